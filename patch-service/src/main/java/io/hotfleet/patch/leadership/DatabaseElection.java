@@ -12,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /// Picks who holds an advisory lock, on a session that serves nothing else: the lock ends with the session.
 ///
@@ -21,17 +22,16 @@ final class DatabaseElection implements Election {
     private static final String CONFIRM = "select true";
 
     private final Vertx vertx;
-    private final PgConnectOptions options;
+    private final Supplier<Future<PgConnectOptions>> server;
     private final String office;
     private final Duration lease;
     private final Duration retry;
     private Session session;
 
-    DatabaseElection(Vertx vertx, PgConnectOptions options, String office, Duration lease, Duration retry) {
+    DatabaseElection(
+            Vertx vertx, Supplier<Future<PgConnectOptions>> server, String office, Duration lease, Duration retry) {
         this.vertx = vertx;
-        this.options = new PgConnectOptions(options)
-                .addProperty("idle_session_timeout", Long.toString(lease.toMillis()))
-                .addProperty("application_name", "hotfleet-leader");
+        this.server = server;
         this.office = office;
         this.lease = lease;
         this.retry = retry;
@@ -82,6 +82,9 @@ final class DatabaseElection implements Election {
         private void round() throws InterruptedException {
             try {
                 if (connection == null) {
+                    PgConnectOptions options = new PgConnectOptions(await(server.get()))
+                            .addProperty("idle_session_timeout", Long.toString(lease.toMillis()))
+                            .addProperty("application_name", "hotfleet-leader");
                     connection = await(PgConnection.connect(vertx, options));
                 }
                 boolean held = await(connection

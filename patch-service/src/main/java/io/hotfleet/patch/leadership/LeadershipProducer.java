@@ -3,6 +3,7 @@ package io.hotfleet.patch.leadership;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaseLock;
 import io.hotfleet.postgres.Database;
+import io.hotfleet.postgres.PrimaryServer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.quarkus.runtime.ShutdownEvent;
@@ -21,8 +22,10 @@ final class LeadershipProducer {
     private static final String IN_KUBERNETES = "KUBERNETES_SERVICE_HOST";
 
     private final LeaderConfig config;
+    private final PrimaryServer primary;
 
-    LeadershipProducer(LeaderConfig config) {
+    LeadershipProducer(LeaderConfig config, PrimaryServer primary) {
+        this.primary = primary;
         this.config = config;
     }
 
@@ -75,7 +78,7 @@ final class LeadershipProducer {
         PgConnectOptions options = PgConnectOptions.fromUri(config.databaseUrl())
                 .setUser(config.databaseUser())
                 .setPassword(config.databasePassword());
-        return new DatabaseElection(vertx, options, config.name(), leaseDuration(), retry());
+        return new DatabaseElection(vertx, () -> primary.find(vertx, options), config.name(), leaseDuration(), retry());
     }
 
     private Duration leaseDuration() {

@@ -7,6 +7,7 @@ import io.hotfleet.patch.testing.Api;
 import io.hotfleet.postgres.Database;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.quarkus.test.junit.QuarkusTest;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.pgclient.PgConnectOptions;
 import jakarta.inject.Inject;
@@ -129,7 +130,10 @@ class FencingTest {
                 .setUser(text("quarkus.datasource.username"))
                 .setPassword(text("quarkus.datasource.password"));
         return new Leadership(
-                terms, new DatabaseElection(vertx, options, office, LEASE, RETRY), name, new SimpleMeterRegistry());
+                terms,
+                new DatabaseElection(vertx, () -> Future.succeededFuture(options), office, LEASE, RETRY),
+                name,
+                new SimpleMeterRegistry());
     }
 
     private static String text(String key) {

@@ -1,14 +1,19 @@
 package io.hotfleet.patch.agent.changes;
 
 import io.hotfleet.patch.planner.store.OpenCommands;
+import io.hotfleet.postgres.PrimaryServer;
 import io.quarkus.logging.Log;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.pgclient.PgConnectOptions;
-import io.vertx.pgclient.pubsub.PgSubscriber;
+import io.vertx.pgclient.PgConnection;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// Hears of commits of every instance, on a session of its own that is made again when it breaks.
 @Singleton
@@ -20,39 +25,79 @@ final class ChangeListener {
 
     private final ChangeFeeds feeds;
     private final Vertx vertx;
-    private final PgSubscriber subscriber;
+    private final PrimaryServer primary;
+    private final PgConnectOptions options;
+    private final AtomicReference<PgConnection> session = new AtomicReference<>();
+    private volatile boolean stopped;
+    private volatile boolean failing;
 
-    ChangeListener(ChangeFeeds feeds, Vertx vertx, ChangeConfig config) {
+    ChangeListener(ChangeFeeds feeds, Vertx vertx, PrimaryServer primary, ChangeConfig config) {
+        this.primary = primary;
         this.feeds = feeds;
         this.vertx = vertx;
-        PgConnectOptions options = PgConnectOptions.fromUri(config.databaseUrl())
+        this.options = PgConnectOptions.fromUri(config.databaseUrl())
                 .setUser(config.databaseUser())
                 .setPassword(config.databasePassword())
                 .addProperty("application_name", "hotfleet-changes");
-        this.subscriber = PgSubscriber.subscriber(vertx, options).reconnectPolicy(_ -> {
-            feeds.disconnected();
-            return PAUSE_MS;
-        });
     }
 
     void start(@Observes StartupEvent event) {
-        subscriber
-                .channel(OpenCommands.CHANNEL)
-                .subscribeHandler(_ -> feeds.connected())
-                .handler(fleet -> feeds.changed(Integer.parseInt(fleet)));
-        vertx.setPeriodic(LOOK_EVERY_MS, _ -> feeds.look());
+        vertx.setPeriodic(LOOK_EVERY_MS, _ -> look());
         connect();
     }
 
-    /// Only a connection that there was is made again by itself.
+    /// A server that has lost its power closes nothing: a session that does not answer is given up.
+    private void look() {
+        feeds.look();
+        PgConnection open = session.get();
+        if (open != null) {
+            listen(open).onFailure(_ -> lost(open));
+        }
+    }
+
     private void connect() {
-        subscriber.connect().onFailure(e -> {
-            Log.warnf("no word of new commands can be had: %s", e.getMessage());
-            vertx.setTimer(LOOK_EVERY_MS, _ -> connect());
-        });
+        primary.find(vertx, options)
+                .compose(server -> PgConnection.connect(vertx, server))
+                .onSuccess(this::connected)
+                .onFailure(this::failed);
+    }
+
+    private void connected(PgConnection open) {
+        failing = false;
+        session.set(open);
+        open.notificationHandler(news -> feeds.changed(Integer.parseInt(news.getPayload())));
+        open.closeHandler(_ -> lost(open));
+        listen(open).onSuccess(_ -> feeds.connected()).onFailure(_ -> lost(open));
+    }
+
+    private static Future<?> listen(PgConnection open) {
+        return open.query("listen " + OpenCommands.CHANNEL).execute().timeout(LOOK_EVERY_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private void lost(PgConnection open) {
+        if (session.compareAndSet(open, null)) {
+            feeds.disconnected();
+            open.close();
+            connectSoon();
+        }
+    }
+
+    private void failed(Throwable why) {
+        if (!failing) {
+            Log.warnf("no word of new commands can be had: %s", why.getMessage());
+        }
+        failing = true;
+        connectSoon();
+    }
+
+    private void connectSoon() {
+        if (!stopped) {
+            vertx.setTimer(PAUSE_MS, _ -> connect());
+        }
     }
 
     void stop(@Observes ShutdownEvent event) {
-        subscriber.close();
+        stopped = true;
+        Optional.ofNullable(session.get()).ifPresent(this::lost);
     }
 }

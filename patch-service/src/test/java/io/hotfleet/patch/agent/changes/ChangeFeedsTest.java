@@ -10,6 +10,7 @@ import io.hotfleet.patch.leadership.Terms;
 import io.hotfleet.patch.rollout.RolloutController;
 import io.hotfleet.patch.testing.Api;
 import io.hotfleet.postgres.Database;
+import io.hotfleet.postgres.PrimaryServer;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -30,6 +31,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -134,7 +136,7 @@ class ChangeFeedsTest {
     void aCommitReachesThoseWhoWaitAtAnotherInstance() {
         enter("a");
         ChangeFeeds other = new ChangeFeeds(tables, names, threads, config, new SimpleMeterRegistry());
-        ChangeListener listener = new ChangeListener(other, vertx, config);
+        ChangeListener listener = new ChangeListener(other, vertx, new PrimaryServer(Optional.empty()), config);
         listener.start(null);
         try {
             ChangeQuery query = new ChangeQuery(new FleetId(fleet), "a", 0, 10, LONG);

@@ -1,0 +1,71 @@
+package io.hotfleet.postgres;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.HostAndPort;
+import io.vertx.pgclient.PgConnectOptions;
+import io.vertx.pgclient.PgConnection;
+import jakarta.inject.Singleton;
+import java.net.ConnectException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+
+/// Finds the server that takes writes, where a database has standbys that may take over: what JDBC calls
+/// `targetServerType=primary`, which the reactive client lacks. Asked for each new connection.
+
+@Singleton
+public final class PrimaryServer {
+    private static final int ANSWER_MS_MAX = 3_000;
+    private static final int USUAL_PORT = 5432;
+
+    private final List<HostAndPort> standbys;
+
+    /// @param standbys each as `host` or `host:port`
+    public PrimaryServer(@ConfigProperty(name = "hotfleet.db.standbys") Optional<List<String>> standbys) {
+        this.standbys =
+                standbys.orElse(List.of()).stream().map(PrimaryServer::address).toList();
+    }
+
+    private static HostAndPort address(String text) {
+        HostAndPort address = HostAndPort.parseAuthority(text.strip(), USUAL_PORT);
+        if (address == null) {
+            throw new IllegalArgumentException("hotfleet.db.standbys: '%s' is not host or host:port".formatted(text));
+        }
+        return address;
+    }
+
+    /// The same options with the primary's address. All servers are asked at once, so that none waits for a dead one.
+    public Future<PgConnectOptions> find(Vertx vertx, PgConnectOptions named) {
+        if (standbys.isEmpty()) {
+            return Future.succeededFuture(named);
+        }
+        List<Future<PgConnectOptions>> asked = Stream.concat(
+                        Stream.of(named), standbys.stream().map(standby -> at(standby, named)))
+                .map(server -> ifPrimary(vertx, server))
+                .toList();
+        return Future.any(asked)
+                .transform(_ ->
+                        asked.stream().filter(Future::succeeded).findFirst().orElseGet(() -> none(asked)));
+    }
+
+    private static PgConnectOptions at(HostAndPort address, PgConnectOptions options) {
+        return new PgConnectOptions(options).setHost(address.host()).setPort(address.port());
+    }
+
+    private static Future<PgConnectOptions> ifPrimary(Vertx vertx, PgConnectOptions server) {
+        return PgConnection.connect(vertx, new PgConnectOptions(server).setConnectTimeout(ANSWER_MS_MAX))
+                .compose(session -> session.query("select true where not pg_is_in_recovery()")
+                        .execute()
+                        .onComplete(_ -> session.close()))
+                .timeout(ANSWER_MS_MAX, TimeUnit.MILLISECONDS)
+                .compose(rows -> rows.size() > 0 ? Future.succeededFuture(server) : Future.failedFuture("a standby"));
+    }
+
+    private static Future<PgConnectOptions> none(List<Future<PgConnectOptions>> asked) {
+        List<String> why = asked.stream().map(one -> one.cause().getMessage()).toList();
+        return Future.failedFuture(new ConnectException("no server is the primary: " + why));
+    }
+}
