@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.YearMonth;
+import java.time.ZoneOffset;
 import java.util.function.Function;
 
 /// Times and months as bodies and parameters may tell them: as texts, and of this century. Arithmetic on calendars
@@ -20,15 +22,46 @@ public final class Times {
     private static final Instant FIRST = Instant.parse("2000-01-01T00:00:00Z");
     private static final Instant END = Instant.parse("2100-01-01T00:00:00Z");
 
+    /// The greatest digit of each place.
+    private static final String USUAL = "9999-19-39T29:59:59Z";
+
     private Times() {}
 
     /// @throws DateTimeException if it is none, or of another century
     public static Instant instant(String text) {
-        Instant time = Instant.parse(text);
+        Instant time = parse(text);
         if (time.isBefore(FIRST) || !time.isBefore(END)) {
             throw new DateTimeException("not from %s to %s".formatted(FIRST, END));
         }
         return time;
+    }
+
+    /// As `Instant.parse`, which takes as long as all the rest of a report: whole seconds in UTC are read by hand.
+    public static Instant parse(String text) {
+        if (!isUsual(text)) {
+            return Instant.parse(text);
+        }
+        return LocalDateTime.of(
+                        number(text, 0, 4),
+                        number(text, 5, 7),
+                        number(text, 8, 10),
+                        number(text, 11, 13),
+                        number(text, 14, 16),
+                        number(text, 17, 19))
+                .toInstant(ZoneOffset.UTC);
+    }
+
+    private static boolean isUsual(String text) {
+        boolean fits = text.length() == USUAL.length() && !text.startsWith("T24", USUAL.indexOf('T'));
+        for (int i = 0; fits && i < USUAL.length(); i++) {
+            char most = USUAL.charAt(i);
+            fits = Character.isDigit(most) ? text.charAt(i) >= '0' && text.charAt(i) <= most : text.charAt(i) == most;
+        }
+        return fits;
+    }
+
+    private static int number(String text, int from, int to) {
+        return Integer.parseInt(text, from, to, 10);
     }
 
     static YearMonth month(String text) {

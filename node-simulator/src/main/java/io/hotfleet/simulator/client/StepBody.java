@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.hotfleet.rest.Times;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.ext.MessageBodyReader;
@@ -156,6 +157,6 @@ public final class StepBody implements MessageBodyWriter<Step>, MessageBodyReade
     private static long minute(JsonParser in) throws IOException {
         return in.currentToken() == JsonToken.VALUE_NULL
                 ? -1
-                : Instant.parse(in.getText()).getEpochSecond() / 60;
+                : Times.parse(in.getText()).getEpochSecond() / 60;
     }
 }

@@ -29,6 +29,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Takes reports and hands out commands.
@@ -100,10 +101,11 @@ public class SyncService {
         List<NodeReport> resolved = new ArrayList<>(bodies.size());
         for (int i = 0; i < bodies.size(); i++) {
             ReportBody body = bodies.get(i);
-            String pointer = "/reports/%d/machine".formatted(i);
-            Member member =
-                    topology.find(body.machine()).orElseThrow(() -> new UnknownMachine(pointer, body.machine()));
-            resolved.add(body.resolved(member));
+            Optional<Member> member = topology.find(body.machine());
+            if (member.isEmpty()) {
+                throw new UnknownMachine("/reports/%d/machine".formatted(i), body.machine());
+            }
+            resolved.add(body.resolved(member.get()));
         }
         return resolved;
     }

@@ -3,10 +3,13 @@ package io.hotfleet.patch.outcome;
 import io.hotfleet.patch.outcome.OfferLines.Membership;
 import io.hotfleet.postgres.Transaction;
 import io.vertx.sqlclient.Row;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// What was installed, by line; counted by the database, where the history lies.
 final class InstallationFigures {
@@ -19,20 +22,21 @@ final class InstallationFigures {
             join unnest($2::text[], $3::text[], $4::int[], $5::int[]) r (product, kb, line, appears)
               on r.product = m.product and r.kb = h.kb
             where h.fleet = $1 and h.outcome in (0, 1) and not h.fix""";
-    private static final String COUNTS = "with i as (" + INSTALLED + """
-            ) select line, count(*) filter (where outcome = 0), count(*) filter (where outcome = 1), sum(down_seconds),
-              count(distinct machine), count(distinct machine) filter (where here), array_agg(distinct kb),
-              percentile_disc(0.5) within group (order by exposure),
-              percentile_disc(0.9) within group (order by exposure), max(exposure)
-            from i group by grouping sets ((line), ())""";
-    private static final String RANKED = "with i as (" + INSTALLED + """
-            ), firsts as (select line, machine, min(exposure) exposure from i group by line, machine),
-            ranked as (select line, exposure, row_number() over (partition by line order by exposure) place from firsts)
-            select line, exposure from ranked join unnest($6::int[], $7::int[]) w (line, place) using (line, place)""";
 
-    private final Object[] parameters;
-    private final Transaction transaction;
-    private final Map<Integer, Count> byLine = new HashMap<>();
+    /// Machines share few minutes: grouping by these spares the database a sort of all installations.
+    private static final String COUNTS = "with i as (" + INSTALLED + """
+            ) select line, exposure, count(*), outcome = 0, sum(down_seconds), kb from i group by line, exposure, outcome, kb""";
+
+    private static final String FIRSTS = "with i as (" + INSTALLED + """
+            ), firsts as (select line, min(exposure) exposure, here from i group by line, machine, here)
+            select line, exposure, count(*), count(*) filter (where here) from firsts group by line, exposure""";
+
+    private static final int PERCENT = 100;
+    private static final int MEDIAN = 50;
+    private static final int P90 = 90;
+
+    private final Map<Integer, Sum> byLine = new HashMap<>();
+    private final Sum total = new Sum();
 
     /// @param machines that have had it, each counted once, and `here` those that the fleet still has
     /// @param median of the minutes from appearance to installation, nearest-rank, like `p90`
@@ -49,58 +53,92 @@ final class InstallationFigures {
         static final Count NONE = new Count(0, 0, 0, 0, 0, List.of(), 0, 0, 0);
     }
 
-    private InstallationFigures(Transaction transaction, int fleet, List<Membership> releases) {
-        this.transaction = transaction;
-        this.parameters = new Object[] {
+    private static final class Sum {
+        /// Installations, and machines by their first one, by the minutes until then.
+        private final SortedMap<Integer, Integer> all = new TreeMap<>();
+
+        private final SortedMap<Integer, Integer> firsts = new TreeMap<>();
+        private final Set<String> kbs = new TreeSet<>();
+        private int installations;
+        private int hotpatched;
+        private long downSeconds;
+        private int machines;
+        private int here;
+
+        void installed(Row row) {
+            int count = row.getInteger(2);
+            all.merge(row.getInteger(1), count, Integer::sum);
+            installations += count;
+            hotpatched += row.getBoolean(3) ? count : 0;
+            downSeconds += row.getLong(4);
+            kbs.add(row.getString(5));
+        }
+
+        void first(Row row) {
+            firsts.put(row.getInteger(1), row.getInteger(2));
+            machines += row.getInteger(2);
+            here += row.getInteger(3);
+        }
+
+        Count count() {
+            return installations == 0
+                    ? Count.NONE
+                    : new Count(
+                            hotpatched,
+                            installations - hotpatched,
+                            downSeconds,
+                            machines,
+                            here,
+                            List.copyOf(kbs),
+                            quantile(MEDIAN),
+                            quantile(P90),
+                            all.lastKey());
+        }
+
+        private int quantile(long percent) {
+            return Rounding.ranked(all, Math.ceilDiv(installations * percent, PERCENT))
+                    .orElseThrow();
+        }
+    }
+
+    private InstallationFigures() {}
+
+    static InstallationFigures read(Transaction transaction, int fleet, List<Membership> releases) {
+        Object[] parameters = {
             fleet,
             releases.stream().map(Membership::product).toArray(String[]::new),
             releases.stream().map(m -> m.row().release().kb()).toArray(String[]::new),
             releases.stream().map(Membership::line).toArray(Integer[]::new),
             releases.stream().map(m -> (int) m.row().appears()).toArray(Integer[]::new)
         };
+        InstallationFigures figures = new InstallationFigures();
+        for (Row row : transaction.rows(COUNTS, parameters)) {
+            figures.line(row.getInteger(0)).installed(row);
+            figures.total.installed(row);
+        }
+        transaction.rows(FIRSTS, parameters).forEach(row -> figures.line(row.getInteger(0))
+                .first(row));
+        return figures;
     }
 
-    static InstallationFigures read(Transaction transaction, int fleet, List<Membership> releases) {
-        InstallationFigures installations = new InstallationFigures(transaction, fleet, releases);
-        transaction
-                .rows(COUNTS, installations.parameters)
-                .forEach(row -> installations.byLine.put(row.getInteger(0), count(row)));
-        return installations;
+    private Sum line(int line) {
+        return byLine.computeIfAbsent(line, _ -> new Sum());
     }
 
     Count of(int line) {
-        return byLine.getOrDefault(line, Count.NONE);
+        return line(line).count();
     }
 
-    /// Over all lines.
+    /// Over all lines; machines are not counted.
     Count total() {
-        Count total = byLine.get(null);
-        return total.hotpatched() + total.restarted() == 0 ? Count.NONE : total;
+        return total.count();
     }
 
     /// The minutes until so many machines had it, by line; a line without so many is missing.
     Map<Integer, Integer> minutesTo(Map<Integer, Integer> places) {
-        List<Object> all = new ArrayList<>(List.of(parameters));
-        List<Integer> lines = List.copyOf(places.keySet());
-        all.add(lines.toArray(Integer[]::new));
-        all.add(lines.stream().map(places::get).toArray(Integer[]::new));
         Map<Integer, Integer> minutes = new HashMap<>();
-        transaction.rows(RANKED, all.toArray()).forEach(row -> minutes.put(row.getInteger(0), row.getInteger(1)));
+        places.forEach((line, place) ->
+                Rounding.ranked(line(line).firsts, place).ifPresent(until -> minutes.put(line, until)));
         return minutes;
-    }
-
-    private static Count count(Row row) {
-        return row.getInteger(1) + row.getInteger(2) == 0
-                ? Count.NONE
-                : new Count(
-                        row.getInteger(1),
-                        row.getInteger(2),
-                        row.getLong(3),
-                        row.getInteger(4),
-                        row.getInteger(5),
-                        List.of(row.getArrayOfStrings(6)),
-                        row.getInteger(7),
-                        row.getInteger(8),
-                        row.getInteger(9));
     }
 }

@@ -108,15 +108,7 @@ final class MachineFigures {
             return new Spread(0, 0, 0);
         }
         int machines = byRestarts.values().stream().mapToInt(Integer::intValue).sum();
-        int place = Math.ceilDiv(machines, 2);
-        int median = byRestarts.firstKey();
-        for (Map.Entry<Integer, Integer> entry : byRestarts.entrySet()) {
-            median = entry.getKey();
-            place -= entry.getValue();
-            if (place <= 0) {
-                break;
-            }
-        }
+        int median = Rounding.ranked(byRestarts, Math.ceilDiv(machines, 2)).orElseThrow();
         return new Spread(byRestarts.firstKey(), median, byRestarts.lastKey());
     }
 

@@ -2,6 +2,9 @@ package io.hotfleet.patch.outcome;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.SortedMap;
 
 /// Rounds a figure, once, half up.
 final class Rounding {
@@ -32,5 +35,19 @@ final class Rounding {
 
     private static BigDecimal tenths(long amount, int unit) {
         return BigDecimal.valueOf(amount).divide(BigDecimal.valueOf(unit), 1, RoundingMode.HALF_UP);
+    }
+
+    /// The value of a rank, from 1; empty where there are fewer.
+    ///
+    /// @param counts how often each value occurs
+    static OptionalInt ranked(SortedMap<Integer, Integer> counts, long rank) {
+        long reached = 0;
+        for (Map.Entry<Integer, Integer> entry : counts.entrySet()) {
+            reached += entry.getValue();
+            if (reached >= rank) {
+                return OptionalInt.of(entry.getKey());
+            }
+        }
+        return OptionalInt.empty();
     }
 }
