@@ -39,6 +39,7 @@ class DistributionTest {
             "live_fleet",
             "package",
             "package_key",
+            "pg_class",
             "release");
 
     /// All that know of fleets: with reports, signs of life, commands and the leader's round also what people ask for.

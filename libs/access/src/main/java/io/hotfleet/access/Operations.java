@@ -82,6 +82,7 @@ public record Operations(List<Operation> rows) {
             POST   /api/v1/fleets/{fleet}/rollouts/{rollout}/pause operator
             POST   /api/v1/fleets/{fleet}/rollouts/{rollout}/resume operator
             GET    /api/v1/fleets/{fleet}/rollouts/{rollout}/units viewer
+            GET    /api/v1/fleets/{fleet}/status viewer
             POST   /api/v1/fleets/{fleet}/steps operator
             GET    /api/v1/fleets/{fleet}/summary viewer
             GET    /api/v1/known-issues viewer

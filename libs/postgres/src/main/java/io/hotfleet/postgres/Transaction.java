@@ -23,6 +23,9 @@ public final class Transaction {
     private final long secondsMax;
     private final List<Future<RowSet<Row>>> unread = new ArrayList<>();
 
+    /// Null unless writes are being gathered.
+    private JoinedWrites joined;
+
     /// @param secondsMax the longest that one of its statements may take
     Transaction(SqlConnection connection, long secondsMax) {
         this.connection = connection;
@@ -55,7 +58,24 @@ public final class Transaction {
 
     /// Sends a write whose answer nobody needs; the commit fails if it does.
     public void write(String sql, Object... parameters) {
-        unread.add(send(sql, parameters));
+        if (joined == null) {
+            unread.add(send(sql, parameters));
+        } else {
+            joined.add(sql, parameters);
+        }
+    }
+
+    /// Sends what `writes` writes as one statement. None of them sees what another one does, so each is for a table of
+    /// its own.
+    public void together(Runnable writes) {
+        JoinedWrites all = new JoinedWrites();
+        joined = all;
+        try {
+            writes.run();
+        } finally {
+            joined = null;
+        }
+        all.send(this);
     }
 
     public static <T> T await(Future<T> answer) {
@@ -82,6 +102,8 @@ public final class Transaction {
     /// After a failed statement the server answers `commit` with a rollback, so every answer is read.
     void commit() {
         unread.add(connection.query("commit").execute());
+        // answers come in order: who waits for the last one is woken once
+        await(unread.getLast().otherwiseEmpty(), secondsMax);
         unread.forEach(answer -> await(answer, secondsMax));
     }
 

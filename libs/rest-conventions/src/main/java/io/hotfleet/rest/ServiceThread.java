@@ -13,10 +13,16 @@ public final class ServiceThread {
 
     /// A virtual thread that runs already.
     public static Thread start(String name, Runnable work) {
-        return Thread.ofVirtual()
-                .name(name)
-                .uncaughtExceptionHandler(ServiceThread::ended)
-                .start(work);
+        return start(Thread.ofVirtual(), name, work);
+    }
+
+    /// A thread of the system's, for what waits a thousand times a second: each wait of a virtual one wakes two others.
+    public static Thread startBusy(String name, Runnable work) {
+        return start(Thread.ofPlatform().daemon(), name, work);
+    }
+
+    private static Thread start(Thread.Builder kind, String name, Runnable work) {
+        return kind.name(name).uncaughtExceptionHandler(ServiceThread::ended).start(work);
     }
 
     private static void ended(Thread thread, Throwable why) {

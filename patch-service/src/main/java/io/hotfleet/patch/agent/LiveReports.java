@@ -6,6 +6,7 @@ import io.hotfleet.patch.agent.ReportedMachines.Fleet;
 import io.hotfleet.patch.agent.ReportedMachines.Machine;
 import io.hotfleet.patch.agent.ReportedMachines.Resolved;
 import io.hotfleet.patch.fleet.Fleets;
+import io.hotfleet.patch.fleet.MachineNames;
 import io.hotfleet.patch.planner.Command;
 import io.hotfleet.patch.planner.Node;
 import io.hotfleet.patch.planner.NodeReport;
@@ -39,17 +40,17 @@ final class LiveReports {
         record Refused(ProblemException why) implements Answer {}
     }
 
-    private LiveReports(Transaction transaction, Fleets fleets, List<Call> calls) {
+    private LiveReports(Transaction transaction, Fleets fleets, ReportedMachines machines) {
         this.transaction = transaction;
         this.fleets = fleets;
-        this.machines = new ReportedMachines(transaction, calls);
+        this.machines = machines;
     }
 
     /// @param answers in the order of the calls
     record Result(List<Answer> answers, List<ReportChanges.Machine> heard, int reports) {}
 
-    static Result take(Transaction transaction, Fleets fleets, List<Call> calls, Instant real) {
-        LiveReports reports = new LiveReports(transaction, fleets, calls);
+    static Result take(Transaction transaction, Fleets fleets, MachineNames names, List<Call> calls, Instant real) {
+        LiveReports reports = new LiveReports(transaction, fleets, new ReportedMachines(transaction, names, calls));
         List<Answer> answers = new ArrayList<>(calls.size());
         for (Call call : calls) {
             try {
@@ -99,7 +100,11 @@ final class LiveReports {
         NodeReport report = open == null ? told : told.endingFrom(open.at() + 1);
         ReportApplier applier = report.outcome().installs() ? applier(fleet) : WITHOUT_PLAN;
         Command answered = applier.answered(open, machine.member(), report);
-        taken.add(fleet.number(), report, answered, before, applier.node(before, answered, machine.member(), report));
+        Node after = applier.node(before, answered, machine.member(), report);
+        taken.add(
+                new ReportHistory.Entry(fleet.number(), report, answered, before, after),
+                machine.member().product(),
+                fleet.listens());
     }
 
     /// Only installs ask for the fleet's plan.

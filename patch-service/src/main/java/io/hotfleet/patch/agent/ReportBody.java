@@ -53,44 +53,55 @@ record ReportBody(
             if (bodies.get(i) == null) {
                 faults.add(pointer + "/" + i, "must be an object");
             } else {
-                bodies.get(i).check(faults, pointer + "/" + i);
+                bodies.get(i).check(faults.under(pointer + "/" + i));
             }
         }
         faults.throwIfAny();
     }
 
-    void check(Faults faults, String pointer) {
-        need(faults, machine != null, pointer + "/machine", "a machine's name is needed");
-        need(faults, seq > 0, pointer + "/seq", "%d is not a number from 1".formatted(seq));
-        need(faults, at != null, pointer + "/at", "a time such as 2025-01-14T18:00:00Z is needed");
-        need(faults, command == null || command > 0, pointer + "/command", "is not a number from 1");
+    void check(Faults faults) {
+        need(faults, machine != null, "/machine", "a machine's name is needed");
+        if (seq <= 0) {
+            faults.add("/seq", "%d is not a number from 1".formatted(seq));
+        }
+        need(faults, at != null, "/at", "a time such as 2025-01-14T18:00:00Z is needed");
+        need(faults, command == null || command > 0, "/command", "is not a number from 1");
         need(
                 faults,
                 outcome != null,
-                pointer + "/outcome",
+                "/outcome",
                 "one of INSTALLED, RESTARTED, FAILED, OFFLINE, ONLINE, PROGRESS, DEFERRED");
         need(
                 faults,
                 outcome != Outcome.DEFERRED || command != null,
-                pointer + "/command",
+                "/command",
                 "whoever gives a command back says which");
-        text(faults, pointer + "/machine", machine);
-        text(faults, pointer + "/kb", kb);
-        text(faults, pointer + "/state", state);
-        text(faults, pointer + "/vbs", vbs);
-        upTo(faults, pointer + "/drainSeconds", drainSeconds, SECONDS_MAX);
-        upTo(faults, pointer + "/installSeconds", installSeconds, SECONDS_MAX);
-        upTo(faults, pointer + "/downSeconds", downSeconds, SECONDS_MAX);
-        upTo(faults, pointer + "/hooks", hooks, MEMORY_MAX);
-        upTo(faults, pointer + "/patchKiB", patchKiB, MEMORY_MAX);
-        upTo(faults, pointer + "/retainedKiB", retainedKiB, MEMORY_MAX);
+        text(faults, "/machine", machine);
+        text(faults, "/kb", kb);
+        text(faults, "/state", state);
+        text(faults, "/vbs", vbs);
+        upTo(faults, "/drainSeconds", drainSeconds, SECONDS_MAX);
+        upTo(faults, "/installSeconds", installSeconds, SECONDS_MAX);
+        upTo(faults, "/downSeconds", downSeconds, SECONDS_MAX);
+        upTo(faults, "/hooks", hooks, MEMORY_MAX);
+        upTo(faults, "/patchKiB", patchKiB, MEMORY_MAX);
+        upTo(faults, "/retainedKiB", retainedKiB, MEMORY_MAX);
     }
 
     private static void text(Faults faults, String pointer, String text) {
-        if (text != null && (text.length() > TEXT_CHARACTERS_MAX || text.chars().anyMatch(Character::isISOControl))) {
+        if (text != null && (text.length() > TEXT_CHARACTERS_MAX || hasControl(text))) {
             faults.add(
                     pointer, "at most %d characters, none of them a control character".formatted(TEXT_CHARACTERS_MAX));
         }
+    }
+
+    private static boolean hasControl(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isISOControl(text.charAt(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static void upTo(Faults faults, String pointer, int value, int valueMax) {

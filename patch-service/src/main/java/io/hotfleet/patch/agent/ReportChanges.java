@@ -3,8 +3,8 @@ package io.hotfleet.patch.agent;
 import io.hotfleet.patch.fleet.Heartbeats;
 import io.hotfleet.patch.planner.Command;
 import io.hotfleet.patch.planner.Node;
-import io.hotfleet.patch.planner.NodeReport;
 import io.hotfleet.patch.planner.NodeReport.Outcome;
+import io.hotfleet.patch.planner.store.NodeTallies;
 import io.hotfleet.patch.planner.store.PendingReports;
 import io.hotfleet.patch.planner.store.StateWriter;
 import io.hotfleet.patch.planner.store.StateWriter.Columns;
@@ -18,10 +18,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What reports change in the database: of one call first, then of all that were taken. One statement a table, rows in
+/// What reports change in the database: of one call first, then of all that were taken. One statement for all, rows in
 /// order of key.
 final class ReportChanges {
     private static final String ANSWERED = """
@@ -33,11 +32,15 @@ final class ReportChanges {
             select n.fleet, pg_backend_pid() % 16, n.outcome, n.reports
             from unnest($1::int[], $2::int[], $3::bigint[]) n (fleet, outcome, reports)
             on conflict (fleet, slot, outcome) do update set reports = t.reports + excluded.reports""";
-    private static final Comparator<Machine> BY_KEY =
-            Comparator.comparingInt(Machine::fleet).thenComparingInt(Machine::number);
+    private static final Comparator<OfFleet> BY_KEY = Comparator.comparingLong(
+            one -> (long) one.fleet() << Integer.SIZE | one.node().machine());
 
-    private final SortedMap<Machine, Node> nodes = new TreeMap<>(BY_KEY);
+    private final Map<Machine, Node> nodes = new HashMap<>();
+
+    /// What each said last, in fleets that listen for signs of life.
     private final Map<Machine, Outcome> last = new HashMap<>();
+
+    private final NodeTallies tallies = new NodeTallies();
     private final List<ReportHistory.Entry> history = new ArrayList<>();
     private final Set<Answer> answers = new HashSet<>();
 
@@ -53,20 +56,26 @@ final class ReportChanges {
         return nodes.get(new Machine(fleet, machine));
     }
 
-    /// @param answered the command that it answers; null if none
-    void add(int fleet, NodeReport report, Command answered, Node before, Node after) {
-        Machine machine = new Machine(fleet, report.machine());
-        nodes.put(machine, after);
-        last.put(machine, report.outcome());
-        if (answered != null) {
-            answers.add(new Answer(fleet, answered.id()));
+    /// @param listens whether the fleet takes it for a sign of life
+    void add(ReportHistory.Entry entry, String product, boolean listens) {
+        Machine machine = new Machine(entry.fleet(), entry.machine());
+        nodes.put(machine, entry.after());
+        if (listens) {
+            last.put(machine, entry.report().outcome());
         }
-        history.add(new ReportHistory.Entry(fleet, report, answered, before, after));
+        if (entry.answered() != null) {
+            answers.add(new Answer(entry.fleet(), entry.answered().id()));
+        }
+        if (entry.report().outcome() != Outcome.PROGRESS) {
+            tallies.move(entry.fleet(), product, entry.before(), entry.after());
+        }
+        history.add(entry);
     }
 
     void add(ReportChanges call) {
         nodes.putAll(call.nodes);
         last.putAll(call.last);
+        tallies.add(call.tallies);
         answers.addAll(call.answers);
         history.addAll(call.history);
     }
@@ -84,15 +93,17 @@ final class ReportChanges {
         if (history.isEmpty()) {
             return;
         }
-        StateWriter.nodes(
-                transaction,
-                nodes.entrySet().stream()
-                        .map(entry -> new OfFleet(entry.getKey().fleet(), entry.getValue()))
-                        .toList());
-        answered(transaction);
-        ReportHistory.add(transaction, history);
-        pending(transaction);
-        count(transaction);
+        List<OfFleet> changed = new ArrayList<>(nodes.size());
+        nodes.forEach((machine, node) -> changed.add(new OfFleet(machine.fleet(), node)));
+        changed.sort(BY_KEY);
+        transaction.together(() -> {
+            StateWriter.nodes(transaction, changed);
+            answered(transaction);
+            ReportHistory.add(transaction, history);
+            pending(transaction);
+            count(transaction);
+            tallies.write(transaction);
+        });
         signOff(transaction, real);
     }
 
@@ -121,11 +132,11 @@ final class ReportChanges {
     }
 
     private void count(Transaction transaction) {
-        Map<Tally, Integer> tallies =
+        Map<Tally, Integer> counts =
                 new TreeMap<>(Comparator.comparingInt(Tally::fleet).thenComparingInt(Tally::outcome));
         history.forEach(entry ->
-                tallies.merge(new Tally(entry.fleet(), entry.report().outcome().ordinal()), 1, Integer::sum));
-        Columns<Map.Entry<Tally, Integer>> c = new Columns<>(List.copyOf(tallies.entrySet()));
+                counts.merge(new Tally(entry.fleet(), entry.report().outcome().ordinal()), 1, Integer::sum));
+        Columns<Map.Entry<Tally, Integer>> c = new Columns<>(List.copyOf(counts.entrySet()));
         transaction.write(
                 COUNT,
                 c.ints(entry -> entry.getKey().fleet()),
@@ -135,26 +146,19 @@ final class ReportChanges {
 
     /// Of those that say that they go, and nothing after it.
     private void signOff(Transaction transaction, Instant real) {
-        List<Machine> gone = nodes.entrySet().stream()
-                .filter(entry -> !entry.getValue().online())
-                .map(Map.Entry::getKey)
-                .filter(this::saidSo)
-                .toList();
+        List<Machine> gone = last.keySet().stream().filter(this::goes).toList();
         if (!gone.isEmpty()) {
             Columns<Machine> c = new Columns<>(gone);
             Heartbeats.signedOff(transaction, c.ints(Machine::fleet), c.ints(Machine::number), real);
         }
     }
 
-    private boolean saidSo(Machine machine) {
+    private boolean goes(Machine machine) {
         return last.get(machine) == Outcome.OFFLINE;
     }
 
     /// Who was heard of and stays.
     List<Machine> heard() {
-        return nodes.entrySet().stream()
-                .filter(entry -> entry.getValue().online() || !saidSo(entry.getKey()))
-                .map(Map.Entry::getKey)
-                .toList();
+        return last.keySet().stream().filter(machine -> !goes(machine)).toList();
     }
 }

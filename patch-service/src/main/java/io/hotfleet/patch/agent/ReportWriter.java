@@ -5,6 +5,7 @@ import io.hotfleet.patch.agent.ReportBuffer.Call;
 import io.hotfleet.patch.agent.ReportBuffer.Taken;
 import io.hotfleet.patch.fleet.Fleets;
 import io.hotfleet.patch.fleet.HeartbeatWriter;
+import io.hotfleet.patch.fleet.MachineNames;
 import io.hotfleet.postgres.Database;
 import io.hotfleet.rest.Batch;
 import io.hotfleet.rest.FleetId;
@@ -31,10 +32,11 @@ import java.util.concurrent.CompletionStage;
 @Singleton
 final class ReportWriter {
     private static final Duration WAIT_MAX = Duration.ofSeconds(30);
-    private static final int BYTES_A_REPORT = 250;
+    private static final int BYTES_A_REPORT = 150;
 
     private final Database database;
     private final Fleets fleets;
+    private final MachineNames names;
     private final HeartbeatWriter heartbeats;
     private final Clock clock;
     private final ReportBuffer buffer;
@@ -43,11 +45,12 @@ final class ReportWriter {
 
     /// What reports are written with.
     @Singleton
-    record Tools(Database database, Fleets fleets, HeartbeatWriter heartbeats, Clock clock) {}
+    record Tools(Database database, Fleets fleets, MachineNames names, HeartbeatWriter heartbeats, Clock clock) {}
 
     ReportWriter(Tools tools, ReportConfig config, MeterRegistry metrics) {
         this.database = tools.database();
         this.fleets = tools.fleets();
+        this.names = tools.names();
         this.heartbeats = tools.heartbeats();
         this.clock = tools.clock();
         this.batchMax = config.batchMax();
@@ -58,7 +61,7 @@ final class ReportWriter {
     }
 
     void start(@Observes StartupEvent event) {
-        ServiceThread.start("report-writer", this::run);
+        ServiceThread.startBusy("report-writer", this::run);
     }
 
     void stop(@Observes ShutdownEvent event) {
@@ -111,7 +114,7 @@ final class ReportWriter {
         try {
             Instant real = clock.instant();
             LiveReports.Result result =
-                    database.atOnce(transaction -> LiveReports.take(transaction, fleets, calls, real));
+                    database.atOnce(transaction -> LiveReports.take(transaction, fleets, names, calls, real));
             result.heard().forEach(machine -> heartbeats.seen(machine.fleet(), machine.number(), real.toEpochMilli()));
             written.increment(result.reports());
             for (int i = 0; i < calls.size(); i++) {

@@ -4,6 +4,8 @@ import io.hotfleet.patch.agent.ReportBuffer.Call;
 import io.hotfleet.patch.fleet.DepartedMachines;
 import io.hotfleet.patch.fleet.FleetNotFound;
 import io.hotfleet.patch.fleet.LiveFleetTables;
+import io.hotfleet.patch.fleet.MachineNames;
+import io.hotfleet.patch.fleet.NamedMachine;
 import io.hotfleet.patch.fleet.UnknownMachine;
 import io.hotfleet.patch.planner.Command;
 import io.hotfleet.patch.planner.Member;
@@ -16,31 +18,24 @@ import io.hotfleet.rest.FleetId;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// What a transaction has to know of the machines that report, of any fleets: their nodes' rows, locked, and the
-/// commands that they answer. One round trip for all.
+/// commands that they answer. One round trip for all, where their names are remembered.
 final class ReportedMachines {
     private static final String FLEETS = """
-            select f.id, f.fleet, f.version, l.real_ms, l.fleet_ms, l.factor
+            select f.id, f.fleet, f.version, l.real_ms, l.fleet_ms, l.factor, l.heartbeat_seconds is not null
             from fleet f left join live_fleet l using (fleet) where f.id = any($1)""";
-    private static final String NODES = """
-            select n.machine, n.seq, n.kb, n.baseline, n.on_track, n.online, n.fix, n.failed_kb, n.failures, n.retry_at,
-              n.restarts, n.hotpatches, n.down_seconds, n.vbs, n.hooks, n.patch_kib, n.retained_kib, k.id, k.name,
-              k.product
-            from (
-              select i.id, f.fleet, m.machine, m.name, m.product
-              from unnest($1::text[], $2::text[]) i (id, name)
-                cross join lateral (select fleet from fleet where id = i.id offset 0) f
-                cross join lateral (select * from machine where fleet = f.fleet and name = i.name offset 0) m
-              order by f.fleet, m.machine offset 0) k
-              cross join lateral (
-                select * from node where fleet = k.fleet and machine = k.machine for no key update) n""";
+
     private static final String COMMANDS = """
             select u.unit, u.at, u.due, u.rested_from, u.settled, u.command, u.command_at, u.command_machine, u.command_fix,
               u.command_kb, u.command_hotpatch, u.command_restart, u.command_roles, u.command_reason, k.id
@@ -54,30 +49,35 @@ final class ReportedMachines {
             where u.command = k.command""";
 
     private final Transaction transaction;
+    private final MachineNames names;
     private final Map<FleetId, Fleet> fleets = new HashMap<>();
     private final Map<Name, Machine> machines = new HashMap<>();
     private final Map<Number, Command> commands = new HashMap<>();
     private final Set<Name> departed = new HashSet<>();
 
-    ReportedMachines(Transaction transaction, List<Call> calls) {
+    ReportedMachines(Transaction transaction, MachineNames names, List<Call> calls) {
         this.transaction = transaction;
-        Set<Name> names = new HashSet<>();
+        this.names = names;
+        SortedMap<FleetId, Set<String>> named = new TreeMap<>();
         Set<Number> numbers = new HashSet<>();
         for (Call call : calls) {
+            Set<String> own = named.computeIfAbsent(call.fleet(), _ -> new HashSet<>());
             for (ReportBody body : call.reports()) {
-                names.add(new Name(call.fleet(), body.machine()));
+                own.add(body.machine());
                 if (body.command() != null) {
                     numbers.add(new Number(call.fleet(), body.command()));
                 }
             }
         }
-        read(calls.stream().map(Call::fleet).distinct().toList(), List.copyOf(names), List.copyOf(numbers));
-        names.removeAll(machines.keySet());
-        names.forEach(this::missing);
+        read(named, numbers);
     }
 
     /// @param edits how often it was edited
-    record Fleet(int number, int edits, FleetClock clock) {}
+    /// @param listens whether its machines count as down when they are silent
+    record Fleet(int number, int edits, FleetClock clock, boolean listens) {}
+
+    /// Rows that were asked for.
+    private record Locking(FleetId fleet, List<NamedMachine> machines, Future<RowSet<Row>> rows) {}
 
     record Machine(Member member, Node node) {}
 
@@ -107,14 +107,14 @@ final class ReportedMachines {
 
     /// A call's reports with the fleet's time of their receipt; those of machines that have left are left out.
     List<Resolved> resolved(Call call) {
-        FleetClock clock = fleet(call.fleet()).clock();
+        Instant receipt = fleet(call.fleet()).clock().at(call.received());
         List<Resolved> resolved = new ArrayList<>(call.reports().size());
         for (int i = 0; i < call.reports().size(); i++) {
             ReportBody body = call.reports().get(i);
             Name name = new Name(call.fleet(), body.machine());
             Machine machine = machines.get(name);
             if (machine != null) {
-                NodeReport report = body.receivedAt(clock.at(call.received())).resolved(machine.member());
+                NodeReport report = body.receivedAt(receipt).resolved(machine.member());
                 resolved.add(new Resolved(report, machine));
             } else if (!departed.contains(name)) {
                 throw new UnknownMachine("/reports/%d/machine".formatted(i), body.machine());
@@ -123,13 +123,13 @@ final class ReportedMachines {
         return resolved;
     }
 
-    private void read(List<FleetId> ids, List<Name> names, List<Number> numbers) {
+    /// Everybody locks in order of fleet and machine, and nodes before commands.
+    private void read(SortedMap<FleetId, Set<String>> named, Set<Number> numbers) {
         Future<RowSet<Row>> fleetRows = transaction.send(
-                FLEETS, (Object) ids.stream().map(FleetId::value).toArray(String[]::new));
-        Future<RowSet<Row>> nodeRows = transaction.send(
-                NODES,
-                names.stream().map(name -> name.fleet().value()).toArray(String[]::new),
-                names.stream().map(Name::machine).toArray(String[]::new));
+                FLEETS, (Object) named.keySet().stream().map(FleetId::value).toArray(String[]::new));
+        List<Locking> locking = new ArrayList<>();
+        named.forEach((id, own) -> lock(id, names.remembered(id, own).orElseGet(() -> lookUp(fleetRows, id, own)))
+                .ifPresent(locking::add));
         if (!numbers.isEmpty()) {
             Future<RowSet<Row>> commandRows = transaction.send(
                     COMMANDS,
@@ -137,32 +137,74 @@ final class ReportedMachines {
                     numbers.stream().map(Number::command).toArray(Long[]::new));
             Transaction.await(commandRows).forEach(this::command);
         }
-        Transaction.await(fleetRows).forEach(this::fleet);
-        StateTables tables = new StateTables(transaction, 0);
-        Transaction.await(nodeRows).forEach(row -> machine(row, tables.node(row)));
+        if (!locking.isEmpty()) {
+            // answers come in order: who waits for the last one is woken once
+            Transaction.await(locking.getLast().rows().otherwiseEmpty());
+        }
+        fleets(fleetRows);
+        for (Locking one : locking) {
+            // these have left since they were remembered; others may have their names by now
+            Set<String> outdated = take(one);
+            lock(one.fleet(), lookUp(fleetRows, one.fleet(), outdated)).ifPresent(this::take);
+        }
     }
 
-    private void fleet(Row row) {
-        FleetClock clock = row.getLong(3) == null ? null : LiveFleetTables.clock(row, 3);
-        fleets.put(new FleetId(row.getString(0)), new Fleet(row.getInteger(1), row.getInteger(2), clock));
+    private List<NamedMachine> lookUp(Future<RowSet<Row>> fleetRows, FleetId id, Set<String> asked) {
+        Fleet fleet = fleets(fleetRows).get(id);
+        if (fleet == null || fleet.clock() == null || asked.isEmpty()) {
+            return List.of();
+        }
+        List<NamedMachine> found = names.read(transaction, id, fleet.number(), asked);
+        if (found.size() < asked.size()) {
+            DepartedMachines.among(transaction, fleet.number(), asked)
+                    .forEach(name -> departed.add(new Name(id, name)));
+        }
+        return found;
     }
 
-    private void machine(Row row, Node node) {
-        Member member = new Member(node.machine(), row.getString(18), row.getString(19), Set.of(), 0, 0, null);
-        machines.put(new Name(new FleetId(row.getString(17)), member.name()), new Machine(member, node));
+    private Optional<Locking> lock(FleetId id, List<NamedMachine> found) {
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        StateTables tables = new StateTables(transaction, found.getFirst().fleet());
+        return Optional.of(new Locking(
+                id,
+                found,
+                tables.lockedNodes(found.stream().map(NamedMachine::number).toList())));
+    }
+
+    /// Returns the names of those that have no row.
+    private Set<String> take(Locking locking) {
+        Map<Integer, Node> nodes = new StateTables(transaction, 0).byMachine(locking.rows());
+        Fleet fleet = fleets.get(locking.fleet());
+        Set<String> without = new HashSet<>();
+        for (NamedMachine one : locking.machines()) {
+            Node node = nodes.get(one.number());
+            if (node == null || fleet == null || fleet.number() != one.fleet()) {
+                names.forget(one.fleet(), one.number());
+                without.add(one.name());
+            } else {
+                Member member = new Member(one.number(), one.name(), one.product(), Set.of(), 0, 0, null);
+                machines.put(new Name(locking.fleet(), one.name()), new Machine(member, node));
+            }
+        }
+        return without;
+    }
+
+    private Map<FleetId, Fleet> fleets(Future<RowSet<Row>> rows) {
+        if (fleets.isEmpty()) {
+            for (Row row : Transaction.await(rows)) {
+                FleetClock clock = row.getLong(3) == null ? null : LiveFleetTables.clock(row, 3);
+                fleets.put(
+                        new FleetId(row.getString(0)),
+                        new Fleet(row.getInteger(1), row.getInteger(2), clock, row.getBoolean(6)));
+            }
+        }
+        return fleets;
     }
 
     private void command(Row row) {
         Command open = StateTables.open(row);
         commands.put(new Number(new FleetId(row.getString(14)), open.id()), open);
-    }
-
-    private void missing(Name name) {
-        Fleet fleet = fleets.get(name.fleet());
-        if (fleet != null
-                && !DepartedMachines.among(transaction, fleet.number(), List.of(name.machine()))
-                        .isEmpty()) {
-            departed.add(name);
-        }
     }
 }

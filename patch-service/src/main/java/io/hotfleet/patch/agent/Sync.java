@@ -22,6 +22,7 @@ import io.hotfleet.patch.planner.UnitPlanner;
 import io.hotfleet.patch.planner.UnitSnapshot;
 import io.hotfleet.patch.planner.UnitState;
 import io.hotfleet.patch.planner.UpdateSelector;
+import io.hotfleet.patch.planner.store.NodeTallies;
 import io.hotfleet.patch.planner.store.OpenCommands;
 import io.hotfleet.patch.planner.store.StateWriter;
 import io.hotfleet.postgres.Minutes;
@@ -87,7 +88,8 @@ final class Sync {
         decideAll(ring, rings != null || until > fleet.clock() ? 0 : fleet.swept());
         write();
         advance();
-        return new Result(commands, cursor, more || moreRings(), history.size(), stale);
+        boolean moreRings = rings != null && RingTables.waiting(transaction, fleet.number(), until);
+        return new Result(commands, cursor, more || moreRings, history.size(), stale);
     }
 
     /// A live fleet's turn begins: units learn of what was reported since. Reports of machines that have left are
@@ -165,11 +167,10 @@ final class Sync {
         if (changes.isEmpty()) {
             return;
         }
-        Map<Integer, Node> nodes = units.tables()
-                .lockedNodes(changes.stream()
-                        .map(Heartbeats.Change::machine)
-                        .sorted()
-                        .toList());
+        List<Integer> machines =
+                changes.stream().map(Heartbeats.Change::machine).toList();
+        Map<Integer, Node> nodes = units.tables().byMachine(units.tables().lockedNodes(machines));
+        NodeTallies tallies = new NodeTallies();
         units.load(changes.stream()
                 .map(change -> known.topology().unitOf(change.machine()))
                 .filter(Objects::nonNull)
@@ -186,8 +187,11 @@ final class Sync {
                 UnitSnapshot after = reporting.reached(units.of(unit), change.machine(), change.up(), until - 1);
                 units.put(after);
                 units.changed(after.node(change.machine()));
+                tallies.move(
+                        fleet.number(), unit.member(change.machine()).product(), node, node.withOnline(change.up()));
             }
         }
+        tallies.writeUnderLock(transaction);
     }
 
     private void apply(List<NodeReport> reports) {
@@ -292,9 +296,5 @@ final class Sync {
                 .toList();
         new OpenCommands(transaction, fleet.number())
                 .add(commands.stream().map(Command::id).toList(), opened);
-    }
-
-    private boolean moreRings() {
-        return rings != null && RingTables.waiting(transaction, fleet.number(), until);
     }
 }

@@ -145,8 +145,7 @@ final class WorkingSet {
     }
 
     private void assemble(List<UnitState> states, Future<RowSet<Row>> nodeRows, Future<RowSet<Row>> clusterRows) {
-        Map<Integer, Node> nodes = new HashMap<>();
-        Transaction.await(nodeRows).forEach(row -> nodes.put(row.getInteger(0), tables.node(row)));
+        Map<Integer, Node> nodes = tables.byMachine(nodeRows);
         Map<Integer, ClusterState> clusters = new HashMap<>();
         if (clusterRows != null) {
             Transaction.await(clusterRows).forEach(row -> clusters.put(row.getInteger(0), StateTables.cluster(row)));

@@ -26,7 +26,7 @@ public final class Cadence {
     private Cadence() {}
 
     /// The last month with hotpatches, where the vendor has set one.
-    static Optional<YearMonth> hotpatchesEnd(String product) {
+    public static Optional<YearMonth> hotpatchesEnd(String product) {
         return Optional.ofNullable(HOTPATCHES_END.get(product));
     }
 

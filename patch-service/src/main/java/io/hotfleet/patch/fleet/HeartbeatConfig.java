@@ -10,7 +10,7 @@ interface HeartbeatConfig {
     @WithDefault("100000")
     int waitingMax();
 
-    /// Machines whose names are remembered, so that a heartbeat asks no database.
-    @WithDefault("100000")
+    /// Machines whose names are remembered, some 30 bytes each, so that what they send asks no database for it.
+    @WithDefault("1250000")
     int namesMax();
 }

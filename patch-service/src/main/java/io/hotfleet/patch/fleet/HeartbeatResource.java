@@ -46,7 +46,10 @@ class HeartbeatResource {
                             + " others are noted, and the answer is 422 and names it.")
     public Uni<Heard> heartbeats(@PathParam("fleet") FleetId fleet, @NotNull List<@NotNull @Valid Beat> beats) {
         List<String> machines = beats.stream().map(Beat::machine).toList();
-        Uni<Heard> heard = Uni.createFrom().item(() -> new Heard(service.heard(fleet, machines)));
-        return service.remembers(fleet, machines) ? heard : heard.runSubscriptionOn(threads);
+        return service.heardAtOnce(fleet, machines)
+                ? Uni.createFrom().item(new Heard(machines.size()))
+                : Uni.createFrom()
+                        .item(() -> new Heard(service.heard(fleet, machines)))
+                        .runSubscriptionOn(threads);
     }
 }

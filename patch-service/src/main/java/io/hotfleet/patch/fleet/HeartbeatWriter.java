@@ -8,11 +8,11 @@ import io.hotfleet.rest.ServiceThread;
 import io.quarkus.logging.Log;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
-import io.vertx.sqlclient.Row;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -22,19 +22,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/// Keeps signs of life in memory and writes them once a second, all in few statements. A crash loses what came in the
-/// second before, and nothing else: the machines give the next sign by themselves.
+/// Keeps signs of life in memory and writes them once a second, a fleet's in few statements. A crash loses what came in
+/// the second before, and nothing else: the machines give the next sign by themselves.
 @Singleton
 public final class HeartbeatWriter {
     static final Duration EVERY = Duration.ofSeconds(1);
 
     private static final int ROWS_MAX = 5_000;
     /// A fleet that is being removed is left out, nobody waits for it.
-    private static final String FLEETS =
-            "select fleet from fleet where fleet = any($1) order by fleet for key share skip locked";
-    private static final String GONE = """
-            select n.fleet, n.machine from unnest($1::int[], $2::int[]) n (fleet, machine)
-            where not exists (select from node o where o.fleet = n.fleet and o.machine = n.machine)""";
+    private static final String FLEET = "select from fleet where fleet = $1 for key share skip locked";
+
+    private static final String THERE = "select machine from node where fleet = $1 and machine = any($2)";
 
     private final Database database;
     private final MachineNames names;
@@ -51,6 +49,8 @@ public final class HeartbeatWriter {
     }
 
     private record Key(int fleet, int machine) {}
+
+    private record Sign(int machine, long ms) {}
 
     void start(@Observes StartupEvent event) {
         ServiceThread.start("heartbeat-writer", this::run);
@@ -89,20 +89,23 @@ public final class HeartbeatWriter {
     /// Writes what has come in. What cannot be written now waits for the next time.
     public void write() {
         synchronized (writing) {
-            List<Map.Entry<Key, Long>> all = waiting.entrySet().stream()
-                    .map(entry -> Map.entry(entry.getKey(), entry.getValue()))
-                    .toList();
-            for (int from = 0; from < all.size(); from += ROWS_MAX) {
-                write(all.subList(from, Math.min(all.size(), from + ROWS_MAX)));
-            }
+            Map<Integer, List<Sign>> byFleet = new HashMap<>();
+            waiting.forEach((key, ms) ->
+                    byFleet.computeIfAbsent(key.fleet(), _ -> new ArrayList<>()).add(new Sign(key.machine(), ms)));
+            byFleet.forEach((fleet, all) -> {
+                all.sort(Comparator.comparingInt(Sign::machine));
+                for (int from = 0; from < all.size(); from += ROWS_MAX) {
+                    write(fleet, all.subList(from, Math.min(all.size(), from + ROWS_MAX)));
+                }
+            });
         }
     }
 
-    private void write(List<Map.Entry<Key, Long>> rows) {
+    private void write(int fleet, List<Sign> signs) {
         try {
-            forget(database.atOnce(transaction -> write(transaction, rows)));
+            database.atOnce(transaction -> write(transaction, fleet, signs)).forEach(gone -> names.forget(fleet, gone));
             // a newer sign that has come in meanwhile stays
-            rows.forEach(row -> waiting.remove(row.getKey(), row.getValue()));
+            signs.forEach(sign -> waiting.remove(new Key(fleet, sign.machine()), sign.ms()));
             failing = false;
         } catch (RuntimeException e) {
             if (!failing) {
@@ -112,37 +115,16 @@ public final class HeartbeatWriter {
         }
     }
 
-    /// Returns those that are not there any more.
-    private static List<Key> write(Transaction transaction, List<Map.Entry<Key, Long>> rows) {
-        Integer[] numbers =
-                rows.stream().map(row -> row.getKey().fleet()).distinct().toArray(Integer[]::new);
-        Set<Integer> fleets = new HashSet<>();
-        transaction.rows(FLEETS, (Object) numbers).forEach(row -> fleets.add(row.getInteger(0)));
-        List<Map.Entry<Key, Long>> there = rows.stream()
-                .filter(row -> fleets.contains(row.getKey().fleet()))
-                .toList();
-        Integer[] fleet = there.stream().map(row -> row.getKey().fleet()).toArray(Integer[]::new);
-        Integer[] machine = there.stream().map(row -> row.getKey().machine()).toArray(Integer[]::new);
-        Heartbeats.seen(
-                transaction,
-                fleet,
-                machine,
-                there.stream().map(Map.Entry::getValue).toArray(Long[]::new));
-        List<Key> gone = new ArrayList<>();
-        rows.stream()
-                .map(Map.Entry::getKey)
-                .filter(key -> !fleets.contains(key.fleet()))
-                .forEach(gone::add);
-        for (Row row : transaction.rows(GONE, fleet, machine)) {
-            gone.add(new Key(row.getInteger(0), row.getInteger(1)));
+    /// Returns the machines that are not there any more.
+    private static Set<Integer> write(Transaction transaction, int fleet, List<Sign> signs) {
+        Integer[] machines = signs.stream().map(Sign::machine).toArray(Integer[]::new);
+        Long[] times = signs.stream().map(Sign::ms).toArray(Long[]::new);
+        if (transaction.rows(FLEET, fleet).size() > 0
+                && Heartbeats.seen(transaction, fleet, machines, times) == machines.length) {
+            return Set.of();
         }
+        Set<Integer> gone = new HashSet<>(List.of(machines));
+        transaction.rows(THERE, fleet, machines).forEach(row -> gone.remove(row.getInteger(0)));
         return gone;
-    }
-
-    private void forget(List<Key> gone) {
-        Map<Integer, List<Integer>> byFleet = new HashMap<>();
-        gone.forEach(key ->
-                byFleet.computeIfAbsent(key.fleet(), _ -> new ArrayList<>()).add(key.machine()));
-        byFleet.forEach(names::forget);
     }
 }

@@ -12,11 +12,12 @@ import java.util.List;
 /// however late an earlier one is written.
 public final class Heartbeats {
     private static final int CHANGES_MAX = 1_000;
+
+    /// Of the machines that are there; `width_bucket` finds a machine's place in the sorted column.
     private static final String SEEN = """
             insert into heartbeat as h (fleet, machine, seen_ms)
-            select n.* from unnest($1::int[], $2::int[], $3::bigint[]) n (fleet, machine, seen_ms)
-            where exists (select from node o where o.fleet = n.fleet and o.machine = n.machine offset 0)
-            order by fleet, machine
+            select $1, machine, ($3::bigint[])[width_bucket(machine, $2::int[])] from node
+            where fleet = $1 and machine = any($2) order by machine
             on conflict (fleet, machine) do update
               set seen_ms = excluded.seen_ms, back = h.back or h.seen_ms < 0
             where excluded.seen_ms > abs(h.seen_ms)""";
@@ -54,17 +55,15 @@ public final class Heartbeats {
     public static void seen(Transaction transaction, int fleet, Collection<Integer> machines, Instant real) {
         if (!machines.isEmpty()) {
             Integer[] sorted = machines.stream().distinct().sorted().toArray(Integer[]::new);
-            Integer[] fleets = new Integer[sorted.length];
             Long[] seen = new Long[sorted.length];
-            Arrays.fill(fleets, fleet);
             Arrays.fill(seen, real.toEpochMilli());
-            seen(transaction, fleets, sorted, seen);
+            seen(transaction, fleet, sorted, seen);
         }
     }
 
-    /// The same of several fleets: a column for each part.
-    static void seen(Transaction transaction, Integer[] fleets, Integer[] machines, Long[] seenMs) {
-        transaction.write(SEEN, fleets, machines, seenMs);
+    /// The same with a time for each, in order of machine. Returns for how many that was news.
+    static int seen(Transaction transaction, int fleet, Integer[] machines, Long[] seenMs) {
+        return transaction.rows(SEEN, fleet, machines, seenMs).rowCount();
     }
 
     /// They said that they go, up to a time: from now on they are down until they are heard of again.

@@ -10,13 +10,15 @@ import io.hotfleet.rest.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// Notes heartbeats and paces clocks.
 @ApplicationScoped
 class LiveFleetService {
-    private static final int BEATS_MAX = 1_000;
 
     private final Database database;
     private final Fleets fleets;
@@ -32,33 +34,32 @@ class LiveFleetService {
         this.writer = writer;
     }
 
-    /// Whether signs of life of these machines can be noted without the database.
-    boolean remembers(FleetId id, List<String> machines) {
-        return names.knows(id, machines);
+    /// Notes signs of life if that needs no database, and returns whether it did.
+    boolean heardAtOnce(FleetId id, List<String> all) {
+        writer.requireRoom();
+        Optional<List<NamedMachine>> known = names.remembered(id, all);
+        known.ifPresent(this::note);
+        return known.isPresent();
     }
 
-    /// Asks the database only for names that it does not remember. A machine that is not there keeps no others from
-    /// being heard.
+    /// Asks the database. A machine that is not there keeps no others from being heard.
     int heard(FleetId id, List<String> all) {
-        if (all.size() > BEATS_MAX) {
-            throw ProblemException.tooMany(BEATS_MAX);
-        }
-        writer.requireRoom();
-        MachineNames.Known known = names.of(id, all);
-        long now = clock.millis();
-        List<Fault> unknown = new ArrayList<>();
-        for (int i = 0; i < all.size(); i++) {
-            Integer machine = known.numbers().get(all.get(i));
-            if (machine == null) {
-                unknown.add(UnknownMachine.fault("/%d/machine".formatted(i), all.get(i)));
-            } else {
-                writer.seen(known.fleet(), machine, now);
-            }
-        }
+        List<NamedMachine> found = names.read(id, all);
+        note(found);
+        Set<String> known = found.stream().map(NamedMachine::name).collect(Collectors.toSet());
+        List<Fault> unknown = IntStream.range(0, all.size())
+                .filter(i -> !known.contains(all.get(i)))
+                .mapToObj(i -> UnknownMachine.fault("/%d/machine".formatted(i), all.get(i)))
+                .toList();
         if (!unknown.isEmpty()) {
             throw new UnknownMachine(unknown);
         }
         return all.size();
+    }
+
+    private void note(List<NamedMachine> machines) {
+        long now = clock.millis();
+        machines.forEach(machine -> writer.seen(machine.fleet(), machine.number(), now));
     }
 
     ClockView clock(FleetId id) {

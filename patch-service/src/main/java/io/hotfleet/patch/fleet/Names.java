@@ -3,69 +3,56 @@ package io.hotfleet.patch.fleet;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
-/// Names by number, as bytes of one array: a million of them take some 20 MB, not 60.
+/// Names by number, as bytes of one array: a million of them take some 25 MB, not 100. For one thread while names are
+/// added.
 final class Names {
-    private static final int FIRST_BYTES = 1_024;
-    /// More than half of the slots stay free, so that few names share a way.
-    private static final int SLOTS = 4;
+    private static final int FIRST_BYTES = 256;
+    private static final int FIRST_SLOTS = 16;
 
-    private final byte[] text;
-    private final int[] ends;
-    /// Numbers by the hash of their name, with open addressing; 0 is free.
-    private final int[] slots;
+    private byte[] text = new byte[FIRST_BYTES];
+    private int[] ends = new int[1];
 
-    private Names(byte[] text, int[] ends) {
-        this.text = text;
-        this.ends = ends;
-        this.slots = new int[Integer.highestOneBit(Math.max(1, ends.length)) * SLOTS];
-        for (int number = 1; number < ends.length; number++) {
-            if (has(number)) {
-                int slot = slot(ends[number - 1], ends[number]);
-                while (slots[slot] != 0) {
-                    slot = next(slot);
-                }
-                slots[slot] = number;
-            }
+    /// Numbers by the hash of their name, with open addressing; 0 is free, and half of the slots at least are.
+    private int[] slots = new int[FIRST_SLOTS];
+
+    private int last;
+    private int count;
+
+    /// In order of their numbers, from 1; some numbers may have none. A name that comes again has the later number.
+    void add(int number, String name) {
+        byte[] bytes = name.getBytes(UTF_8);
+        int from = ends[last];
+        int to = Math.addExact(from, bytes.length);
+        if (to > text.length) {
+            text = Arrays.copyOf(text, Math.addExact(to, to / 4));
         }
+        if (number >= ends.length) {
+            ends = Arrays.copyOf(ends, number + 1 + number / 4);
+        }
+        System.arraycopy(bytes, 0, text, from, bytes.length);
+        Arrays.fill(ends, last + 1, number, from);
+        ends[number] = to;
+        last = number;
+        if (++count > slots.length / 2) {
+            slots = new int[slots.length * 2];
+            IntStream.range(1, number).filter(this::has).forEach(this::index);
+        }
+        index(number);
     }
 
-    /// Takes names in order of their numbers, from 1; some numbers may have none.
-    static final class Builder {
-        private final int[] ends;
-        private byte[] text = new byte[FIRST_BYTES];
-        private int last;
-
-        /// @param numbersMax the greatest number
-        Builder(int numbersMax) {
-            this.ends = new int[numbersMax + 1];
-        }
-
-        void add(int number, String name) {
-            byte[] bytes = name.getBytes(UTF_8);
-            int from = ends[last];
-            int to = Math.addExact(from, bytes.length);
-            if (to > text.length) {
-                text = Arrays.copyOf(text, Math.addExact(to, to / 2));
-            }
-            System.arraycopy(bytes, 0, text, from, bytes.length);
-            Arrays.fill(ends, last + 1, number, from);
-            ends[number] = to;
-            last = number;
-        }
-
-        Names build() {
-            return new Names(Arrays.copyOf(text, ends[last]), Arrays.copyOf(ends, last + 1));
-        }
+    private void index(int number) {
+        slots[slot(text, ends[number - 1], ends[number])] = number;
     }
 
     /// The greatest number that has a name.
     int last() {
-        return ends.length - 1;
+        return last;
     }
 
     boolean has(int number) {
-        return number > 0 && number < ends.length && ends[number] > ends[number - 1];
+        return number > 0 && number <= last && ends[number] > ends[number - 1];
     }
 
     String of(int number) {
@@ -75,23 +62,16 @@ final class Names {
     /// The number of a name; 0 where nothing is called so.
     int find(String name) {
         byte[] bytes = name.getBytes(UTF_8);
-        int slot = hash(bytes, 0, bytes.length) & slots.length - 1;
-        while (slots[slot] != 0) {
-            int number = slots[slot];
-            if (Arrays.equals(text, ends[number - 1], ends[number], bytes, 0, bytes.length)) {
-                return number;
-            }
-            slot = next(slot);
+        return slots[slot(bytes, 0, bytes.length)];
+    }
+
+    /// The slot that has the name, or else the free one that would.
+    private int slot(byte[] name, int from, int to) {
+        int slot = hash(name, from, to) & slots.length - 1;
+        while (slots[slot] != 0 && !Arrays.equals(text, ends[slots[slot] - 1], ends[slots[slot]], name, from, to)) {
+            slot = slot + 1 & slots.length - 1;
         }
-        return 0;
-    }
-
-    private int slot(int from, int to) {
-        return hash(text, from, to) & slots.length - 1;
-    }
-
-    private int next(int slot) {
-        return slot + 1 & slots.length - 1;
+        return slot;
     }
 
     /// Names differ in a few digits at their end: the higher bits have a say in the lower ones, too.

@@ -24,8 +24,8 @@ final class TopologyBuilder {
     private static final Comparator<Member> IN_UPDATE_ORDER =
             Comparator.comparingInt(Member::clusteredRoles).thenComparing(Member::name);
 
-    private final Names.Builder machineNames;
-    private final Names.Builder clusterNames;
+    private final Names names = new Names();
+    private final Names clusterNames = new Names();
     private final int[] unitOf;
     private final int[] kindOf;
     private final int[] windowOf;
@@ -34,13 +34,11 @@ final class TopologyBuilder {
     private final List<MaintenanceWindow> windows = new ArrayList<>();
     private final Map<String, Integer> placeOfWindow = new HashMap<>();
     private final Map<String, Set<String>> roleSets = new HashMap<>();
-    private Names names;
 
     /// @param machinesMax the greatest number of a machine
     /// @param unitsMax the greatest number of a unit
     TopologyBuilder(int machinesMax, int unitsMax) {
-        machineNames = new Names.Builder(machinesMax);
-        clusterNames = new Names.Builder(unitsMax);
+
         unitOf = new int[machinesMax + 1];
         kindOf = new int[machinesMax + 1];
         windowOf = new int[unitsMax + 1];
@@ -50,7 +48,7 @@ final class TopologyBuilder {
     /// @param product of the machine; its clustered roles come with its cluster
     /// @param roles joined by commas
     void machine(int number, String name, int unit, String product, String roles) {
-        machineNames.add(number, name);
+        names.add(number, name);
         unitOf[number] = unit;
         Set<String> own = roleSets.computeIfAbsent(roles, TopologyBuilder::roleSet);
         kindOf[number] = place(new Kind(product, own, 0, List.of(), null));
@@ -84,7 +82,7 @@ final class TopologyBuilder {
         Arrays.sort(inOrder);
         List<List<String>> roles = rolesByNode(inOrder.length, typesAndCounts);
         for (int position = 0; position < inOrder.length; position++) {
-            int machine = names().find(inOrder[position]);
+            int machine = names.find(inOrder[position]);
             if (machine != 0 && unitOf[machine] == unit) {
                 Kind alone = kinds.get(kindOf[machine]);
                 kindOf[machine] =
@@ -94,10 +92,10 @@ final class TopologyBuilder {
     }
 
     Topology build(int revision, Policy policy, long seed) {
-        Machines machines = new Machines(names(), unitOf, kindOf, List.copyOf(kinds));
+        Machines machines = new Machines(names, unitOf, kindOf, List.copyOf(kinds));
         int[] starts = starts();
-        Units units = new Units(
-                clusterNames.build(), starts, members(machines, starts), windowOf, windows, new int[starts.length]);
+        Units units =
+                new Units(clusterNames, starts, members(machines, starts), windowOf, windows, new int[starts.length]);
         if (policy.rings().size() > 1) {
             deal(machines, units, policy, seed);
         }
@@ -106,13 +104,6 @@ final class TopologyBuilder {
                 .mapToObj(unit -> new Place(machines.kind(units.first(unit)).product(), units.ringOf()[unit]))
                 .forEach(place -> sizes.merge(place, 1, Integer::sum));
         return new Topology(revision, machines, units, sizes);
-    }
-
-    private Names names() {
-        if (names == null) {
-            names = machineNames.build();
-        }
-        return names;
     }
 
     private int place(Kind kind) {

@@ -1,15 +1,19 @@
 package io.hotfleet.patch.outcome;
 
+import io.hotfleet.patch.catalog.Catalogue;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.Fleets;
 import io.hotfleet.patch.fleet.KnownFleet;
+import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.outcome.FleetSummary.Cluster;
 import io.hotfleet.patch.outcome.FleetSummary.Month;
 import io.hotfleet.patch.outcome.FleetSummary.Quantiles;
 import io.hotfleet.patch.outcome.InstallationFigures.Count;
+import io.hotfleet.patch.planner.store.NodeTallies;
 import io.hotfleet.patch.policy.FleetDefinition;
 import io.hotfleet.patch.policy.FleetPlan;
 import io.hotfleet.postgres.Database;
+import io.hotfleet.postgres.Minutes;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.FleetId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -37,6 +41,16 @@ class SummaryService {
         return database.snapshotByScans(transaction -> {
             FleetRow fleet = fleets.read(transaction, id);
             return new Reading(transaction, fleet, fleets.known(transaction, fleet)).summary();
+        });
+    }
+
+    FleetStatus status(FleetId id) {
+        return database.snapshotByKeys(transaction -> {
+            FleetRow fleet = fleets.read(transaction, id);
+            LiveFleetTables.require(transaction, fleet.number(), id);
+            Catalogue catalogue = fleets.plan(transaction, fleet).catalogue();
+            return FleetStatus.of(
+                    id, Minutes.instant(fleet.clock()), NodeTallies.read(transaction, fleet.number()), catalogue);
         });
     }
 

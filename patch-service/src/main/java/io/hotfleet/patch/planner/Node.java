@@ -66,7 +66,7 @@ public record Node(
         return TrackColumns.of(track);
     }
 
-    Node withOnline(boolean now) {
+    public Node withOnline(boolean now) {
         return new Node(machine, seq, kb, track, now, fix, failure, restarts, hotpatches, downSeconds, memory);
     }
 

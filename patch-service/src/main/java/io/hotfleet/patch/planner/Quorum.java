@@ -16,6 +16,7 @@ package io.hotfleet.patch.planner;
 /// @param basisWitness the witness's part of them
 /// @param since the minute of the last change
 /// @param running whether the cluster has quorum
+/// @param voteless nodes that never get a vote (NodeWeight 0)
 public record Quorum(
         int nodes,
         boolean witness,
@@ -25,13 +26,18 @@ public record Quorum(
         long basis,
         boolean basisWitness,
         long since,
-        boolean running) {
+        boolean running,
+        long voteless) {
     public static final int NODES_MAX = 64;
 
     /// All nodes up, votes dealt.
     public static Quorum of(int nodes, boolean witness) {
+        return of(nodes, witness, 0);
+    }
+
+    public static Quorum of(int nodes, boolean witness, long voteless) {
         long all = nodes == NODES_MAX ? -1L : (1L << nodes) - 1;
-        return new Quorum(nodes, witness, all, 0, false, 0, false, Long.MIN_VALUE, true)
+        return new Quorum(nodes, witness, all, 0, false, 0, false, Long.MIN_VALUE, true, voteless)
                 .dealt()
                 .judgedFrom(Long.MIN_VALUE);
     }
@@ -68,7 +74,8 @@ public record Quorum(
                 opened(before.basis, node),
                 before.basisWitness,
                 minute,
-                running);
+                running,
+                opened(voteless, node));
         return running ? then.dealt() : then;
     }
 
@@ -85,7 +92,8 @@ public record Quorum(
                 closed(before.basis, node),
                 before.basisWitness,
                 minute,
-                running);
+                running,
+                closed(voteless, node));
         return running || then.majority() ? then.dealt().judgedFrom(minute) : then;
     }
 
@@ -97,6 +105,7 @@ public record Quorum(
         }
         return running
                 && downCount() == 0
+                && (voters() & ~bit(node)) != 0
                 && withUp(up & ~bit(node)).dealt().judgedFrom(since).majority();
     }
 
@@ -108,9 +117,13 @@ public record Quorum(
         return nodes - Long.bitCount(up);
     }
 
-    /// Whether the cluster serves: it has quorum and a node that runs.
+    /// Whether the cluster serves: it has quorum and a node with a vote that runs.
     public boolean serves() {
-        return running && up != 0;
+        return running && voters() != 0;
+    }
+
+    private long voters() {
+        return up & ~voteless;
     }
 
     private Quorum at(long minute) {
@@ -118,15 +131,15 @@ public record Quorum(
     }
 
     private Quorum judgedFrom(long minute) {
-        return new Quorum(nodes, witness, up, votes, witnessVotes, votes, witnessVotes, minute, running);
+        return new Quorum(nodes, witness, up, votes, witnessVotes, votes, witnessVotes, minute, running, voteless);
     }
 
     private Quorum withUp(long nowUp) {
-        return new Quorum(nodes, witness, nowUp, votes, witnessVotes, basis, basisWitness, since, running);
+        return new Quorum(nodes, witness, nowUp, votes, witnessVotes, basis, basisWitness, since, running, voteless);
     }
 
     private Quorum stopped() {
-        return new Quorum(nodes, witness, up, basis, basisWitness, basis, basisWitness, since, false);
+        return new Quorum(nodes, witness, up, basis, basisWitness, basis, basisWitness, since, false, voteless);
     }
 
     private boolean majority() {
@@ -137,9 +150,10 @@ public record Quorum(
 
     /// The node with the highest number gives its vote up where the number is even and no witness makes it odd.
     private Quorum dealt() {
-        boolean even = Long.bitCount(up) % 2 == 0;
-        long dealt = even && !witness && up != 0 ? up & ~Long.highestOneBit(up) : up;
-        return new Quorum(nodes, witness, up, dealt, even && witness, basis, basisWitness, since, true);
+        long voters = voters();
+        boolean even = Long.bitCount(voters) % 2 == 0;
+        long dealt = even && !witness ? voters & ~Long.highestOneBit(voters) : voters;
+        return new Quorum(nodes, witness, up, dealt, even && witness, basis, basisWitness, since, true, voteless);
     }
 
     /// Room for one more at a place: whoever stood there or behind it moves back by one.

@@ -1,6 +1,7 @@
 package io.hotfleet.patch.policy;
 
 import java.util.Optional;
+
 /// How many failures a rollout bears.
 ///
 /// @param number most machines of a ring that may fail; null for any

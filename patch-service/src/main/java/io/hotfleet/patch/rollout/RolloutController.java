@@ -57,6 +57,7 @@ public final class RolloutController {
     private final RoundWatch watch;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final Map<FleetId, RolloutCounts> counts = new HashMap<>();
+    private final BulkEntry entering = new BulkEntry();
     private long counting;
     private boolean behind;
     private String last = "";
@@ -155,6 +156,9 @@ public final class RolloutController {
                 LiveFleet live = LiveFleetTables.require(transaction, fleet.number(), id);
                 // nobody knows what a round has counted that was not committed: what is repeated begins anew
                 RolloutCounts counted = Optional.ofNullable(counts.remove(id)).orElseGet(RolloutCounts::new);
+                if (entering.goesOn(fleet.number(), fleet.machines())) {
+                    return new Turn(List.of(), false, false, counted);
+                }
                 return new FleetReconciler(transaction, fleet, fleets.known(transaction, fleet), live, counted)
                         .reconcile(sync, real, tick);
             });

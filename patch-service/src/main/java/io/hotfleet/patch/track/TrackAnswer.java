@@ -11,6 +11,7 @@ import io.hotfleet.patch.track.Track.OnTrack;
 import io.hotfleet.patch.track.Track.Unknown;
 import java.time.Instant;
 import java.time.YearMonth;
+import java.time.ZoneOffset;
 import java.util.Optional;
 
 /// Where one machine stands, in figures and in a sentence.
@@ -18,7 +19,7 @@ import java.util.Optional;
 /// @param kb what decides, as told or as guessed; null where nothing known does
 /// @param known false where KBs were told, and the catalogue holds none of them for the product
 /// @param onTrack true only where that is certain
-/// @param backOnTrack month of the next baseline, for a machine off track
+/// @param backOnTrack month of the next baseline, for a machine off track; null where no hotpatch follows any
 /// @param wayBack how a machine that missed a baseline gets back before that; null where there is no way
 /// @param reason null where nothing is to be explained
 record TrackAnswer(
@@ -48,6 +49,11 @@ record TrackAnswer(
             Release last = standing.last();
             boolean known = !told.tells() || last != null;
             String kb = last == null ? told.kb() : horizon.kb(last);
+            YearMonth end = Cadence.hotpatchesEnd(asked.product()).orElse(null);
+            if (end != null && YearMonth.from(at.atZone(ZoneOffset.UTC)).isAfter(end)) {
+                String reason = "Hotpatches of %s have ended with %s.".formatted(asked.product(), end);
+                return new TrackAnswer(asked.machine(), kb, known, Track.Answer.OFF, false, null, null, null, reason);
+            }
             return switch (standing.track()) {
                 case OnTrack(String baseline) -> on(kb, known, last, baseline);
                 case OffTrack() -> off(kb, standing);

@@ -122,9 +122,45 @@ class LiveReportsTest {
         remove();
         caller.join();
 
-        for (String table : List.of("history", "node", "pending_report", "report_tally", "unit_due")) {
+        for (String table : List.of("history", "node", "pending_report", "report_tally", "node_tally", "unit_due")) {
             assertThat(rows(table, number)).as(table).isZero();
         }
+    }
+
+    @Test
+    void aNameThatAnotherInstanceHasGivenToAnotherMachineIsLookedUpAgain() {
+        report("m-0", 5, "LOADING").ok();
+        elsewhere(
+                "delete from node where fleet = $1 and machine = 1",
+                "delete from machine where fleet = $1 and machine = 1");
+        Api.put("fleets/" + id + "/machines", "[{\"machine\": \"m-0\", \"product\": \"windows-server-2025\"}]")
+                .ok();
+
+        Answer answer = report("m-0", 1, "LOADING");
+
+        assertThat(answer.ok().get("applied").asInt()).isOne();
+    }
+
+    @Test
+    void soIsThatOfAFleet() {
+        report("m-0", 5, "LOADING").ok();
+        elsewhere("update fleet set id = id || '-before' where fleet = $1");
+        enter();
+
+        Answer answer = report("m-0", 1, "LOADING");
+        Api.call("DELETE", "fleets/" + id + "-before", null);
+
+        assertThat(answer.ok().get("applied").asInt()).isOne();
+        assertThat(rows("history")).isOne();
+    }
+
+    /// So that this instance hears nothing of it.
+    private void elsewhere(String... statements) {
+        database.inTransaction(transaction -> {
+            int fleet = fleets.lock(transaction, id).number();
+            List.of(statements).forEach(statement -> transaction.write(statement, fleet));
+            return fleet;
+        });
     }
 
     /// Each report is sent twice, the second time together with the next one.

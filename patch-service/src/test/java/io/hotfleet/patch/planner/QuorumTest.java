@@ -217,4 +217,24 @@ class QuorumTest {
         boolean none = survived.stream().noneMatch(one -> one);
         return all && !survived.isEmpty() ? "yes" : none ? "no" : "half";
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theOnlyNodeWithAVoteStaysUp(boolean witness) {
+        Quorum quorum = Quorum.of(3, witness, 0b110);
+
+        assertThat(quorum.votes()).isEqualTo(0b001);
+        assertThat(quorum.mayDrain(0)).isFalse();
+        assertThat(quorum.mayDrain(1)).isTrue();
+        assertThat(quorum.lose(1, 5).lose(2, 5).serves()).isTrue();
+        assertThat(quorum.lose(0, 5).serves()).isFalse();
+    }
+
+    @Test
+    void aNodeStaysWithoutAVoteWhoeverComesOrGoes() {
+        Quorum quorum = Quorum.of(3, false, 0b100);
+
+        assertThat(quorum.entered(0, 5).votes()).isEqualTo(0b0111);
+        assertThat(quorum.left(0, 5).voteless()).isEqualTo(0b10);
+    }
 }

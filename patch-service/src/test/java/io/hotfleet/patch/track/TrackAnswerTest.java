@@ -171,4 +171,14 @@ class TrackAnswerTest {
         String product = machine.product();
         return TrackAnswer.of(machine, at, MissedBaseline.of(product), Horizon.of(CATALOGUE, List.of(product), at));
     }
+
+    @ParameterizedTest
+    @CsvSource({"2027-10-31T00:00:00Z, true", "2027-11-01T00:00:00Z, false", "2028-02-20T00:00:00Z, false"})
+    void noTrackOutlastsItsProductsHotpatches(Instant at, boolean on) {
+        TrackAnswer answer =
+                ask(at, new TrackRequest.Machine("m", "windows-server-2022-azure-edition", null, null, true, null));
+
+        assertThat(answer.onTrack()).isEqualTo(on);
+        assertThat(answer.backOnTrack()).isNull();
+    }
 }

@@ -88,8 +88,9 @@ public final class ChangeFeeds {
     /// Who names a machine for the first time finds out whether it is there.
     private Optional<Page<CommandView>> nothing(ChangeQuery query) {
         ChangeFeed feed = feeds.get(query.fleet());
-        boolean named =
-                query.machine() == null || query.after() > 0 || names.knows(query.fleet(), List.of(query.machine()));
+        boolean named = query.machine() == null
+                || query.after() > 0
+                || names.remembered(query.fleet(), List.of(query.machine())).isPresent();
         return feed != null && listening && named ? feed.nothing(query) : Optional.empty();
     }
 

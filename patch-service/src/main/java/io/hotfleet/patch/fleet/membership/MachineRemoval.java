@@ -10,6 +10,7 @@ import io.hotfleet.patch.planner.ReportApplier;
 import io.hotfleet.patch.planner.Unit;
 import io.hotfleet.patch.planner.UnitSnapshot;
 import io.hotfleet.patch.planner.UnitState;
+import io.hotfleet.patch.planner.store.NodeTallies;
 import io.hotfleet.patch.planner.store.OpenCommands;
 import io.hotfleet.patch.planner.store.PendingReports;
 import io.hotfleet.patch.planner.store.StateTables;
@@ -93,8 +94,12 @@ final class MachineRemoval {
                 .interruptionSeconds(member, known.plan().definition().assumptions());
         DepartedMachines.keep(
                 transaction, fleet.number(), new Parting(member.number(), unit.cluster(), minute, seconds));
-        OF_MACHINE.forEach(table -> delete(table, "machine", member.number()));
         StateTables tables = new StateTables(transaction, fleet.number());
+        NodeTallies tallies = new NodeTallies();
+        tables.byMachine(tables.nodes(List.of(member.number())))
+                .forEach((_, node) -> tallies.leave(fleet.number(), member.product(), node));
+        tallies.writeUnderLock(transaction);
+        OF_MACHINE.forEach(table -> delete(table, "machine", member.number()));
         Transaction.await(tables.units(List.of(unit.number()))).forEach(row -> callOff(tables.unit(row), member, unit));
     }
 

@@ -11,8 +11,15 @@ import java.util.List;
 ///
 /// @param witness none | disk | file-share | cloud
 /// @param clusteredRoles absent: one generic role a node
+/// @param withoutVote those of the nodes whose NodeWeight is 0; null for none
 @JsonBody
-record ClusterBody(String cluster, String witness, List<RoleBody> clusteredRoles, WindowBody window, List<String> nodes)
+record ClusterBody(
+        String cluster,
+        String witness,
+        List<RoleBody> clusteredRoles,
+        WindowBody window,
+        List<String> nodes,
+        List<String> withoutVote)
         implements BodyRules {
     private static final List<String> WITNESSES = List.of("none", "disk", "file-share", "cloud");
     private static final int ROLES_MAX = 10_000;
@@ -53,10 +60,24 @@ record ClusterBody(String cluster, String witness, List<RoleBody> clusteredRoles
         if (new HashSet<>(nodes).size() < nodes.size()) {
             faults.add(pointer, "a node is named twice");
         }
+        if (withoutVote != null && (!nodes.containsAll(withoutVote) || withoutVote.containsAll(nodes))) {
+            faults.add("/withoutVote", "names some of the cluster's nodes, and not all");
+        }
     }
 
     boolean hasWitness() {
         return witness != null && !witness.equals(WITNESSES.getFirst());
+    }
+
+    /// A bit for each, by its place among the names.
+    long voteless() {
+        List<String> inOrder = nodes.stream().sorted().toList();
+        return withoutVote == null
+                ? 0
+                : withoutVote.stream()
+                        .distinct()
+                        .mapToLong(node -> 1L << inOrder.indexOf(node))
+                        .sum();
     }
 
     List<RoleBody> roles() {

@@ -20,8 +20,8 @@ final class ClusterImport {
     private static final String ADD_STATE = """
             insert into cluster_state (fleet, unit, nodes, witness, up, votes, witness_votes, basis, basis_witness, changed,
               running, lost_since, lost_minutes, losses, down_max, work, work_window, overruns, restart_position,
-              restart_from, restart_to)
-            values ($1, $2, $3, $4, $5, $6, $7, $8, $9, 0, true, -1, 0, 0, 0, 0, 0, 0, 0, 0, 0)""";
+              restart_from, restart_to, voteless)
+            values ($1, $2, $3, $4, $5, $6, $7, $8, $9, 0, true, -1, 0, 0, 0, 0, 0, 0, 0, 0, 0, $10)""";
 
     private ClusterImport() {}
 
@@ -66,7 +66,7 @@ final class ClusterImport {
                 body.nodes().toArray(String[]::new),
                 window,
                 body.toString());
-        Quorum quorum = Quorum.of(body.nodes().size(), body.hasWitness());
+        Quorum quorum = Quorum.of(body.nodes().size(), body.hasWitness(), body.voteless());
         transaction.write(
                 ADD_STATE,
                 fleet.number(),
@@ -77,6 +77,7 @@ final class ClusterImport {
                 quorum.votes(),
                 quorum.witnessVotes(),
                 quorum.basis(),
-                quorum.basisWitness());
+                quorum.basisWitness(),
+                quorum.voteless());
     }
 }

@@ -1,5 +1,6 @@
 package io.hotfleet.patch.fleet.registry;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.patch.fleet.registry.ClusterBody.RoleBody;
 import io.hotfleet.patch.planner.ClusterState;
 import io.hotfleet.patch.planner.Quorum;
@@ -12,6 +13,7 @@ import java.util.stream.IntStream;
 ///
 /// @param window null without one
 /// @param nodes in order of name, `down` those of them that are
+/// @param withoutVote nodes that never get one; absent where there is none
 /// @param votes of nodes and witness together
 /// @param serves whether it has quorum, and a node that runs
 /// @param quorumLosses how often it had none
@@ -22,6 +24,7 @@ record ClusterView(
         WindowBody window,
         List<String> nodes,
         List<String> down,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> withoutVote,
         int votes,
         boolean serves,
         int quorumLosses) {
@@ -35,12 +38,17 @@ record ClusterView(
                 Arrays.stream(row.getArrayOfStrings(2)).map(RoleBody::parse).toList(),
                 WindowBody.parse(row.getString(3)),
                 nodes,
-                IntStream.range(0, nodes.size())
-                        .filter(position -> !quorum.isUp(position))
-                        .mapToObj(nodes::get)
-                        .toList(),
+                among(nodes, ~quorum.up()),
+                among(nodes, quorum.voteless()),
                 Long.bitCount(quorum.votes()) + (quorum.witnessVotes() ? 1 : 0),
                 quorum.serves(),
                 state.losses());
+    }
+
+    private static List<String> among(List<String> nodes, long bits) {
+        return IntStream.range(0, nodes.size())
+                .filter(place -> (bits >>> place & 1) == 1)
+                .mapToObj(nodes::get)
+                .toList();
     }
 }

@@ -21,6 +21,7 @@ final class FleetTables {
             "history",
             "pending_report",
             "report_tally",
+            "node_tally",
             "unit",
             "unit_due",
             "machine",
@@ -37,6 +38,9 @@ final class FleetTables {
             "fleet");
 
     private static final int ATTEMPTS_MAX = 5;
+    private static final int ROWS_THAT_COUNT = 500;
+    private static final String TAKEN_FOR_SMALL =
+            "select from pg_class where oid = to_regclass($1) and reltuples < $2::int";
 
     private FleetTables() {}
 
@@ -93,5 +97,18 @@ final class FleetTables {
                 fleet.number(),
                 units,
                 machines);
+        refreshStatistics(
+                transaction,
+                machines > 0 ? "machine" : "cluster",
+                machines > 0 ? fleet.machines() + machines : fleet.units() + units);
+    }
+
+    /// Once the last fleet is removed PostgreSQL takes the tables for empty, and any index that begins with the fleet
+    /// for as good as another: it would compare each name with each until its own next look, a minute later.
+    private static void refreshStatistics(Transaction transaction, String table, int rows) {
+        if (rows >= ROWS_THAT_COUNT
+                && transaction.rows(TAKEN_FOR_SMALL, table, ROWS_THAT_COUNT).size() > 0) {
+            transaction.write("analyze (skip_locked) " + table);
+        }
     }
 }

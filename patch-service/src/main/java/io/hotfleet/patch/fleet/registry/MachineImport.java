@@ -3,7 +3,9 @@ package io.hotfleet.patch.fleet.registry;
 import io.hotfleet.patch.catalog.Catalogue;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.membership.ClusterMembership;
+import io.hotfleet.patch.planner.Node;
 import io.hotfleet.patch.planner.Quorum;
+import io.hotfleet.patch.planner.store.NodeTallies;
 import io.hotfleet.patch.policy.FleetPlan;
 import io.hotfleet.patch.track.Horizon;
 import io.hotfleet.patch.track.Standing;
@@ -89,6 +91,9 @@ final class MachineImport {
         }
         if (!entered.isEmpty()) {
             write();
+            if (plan.definition().live()) {
+                count();
+            }
         }
         return new ImportResult(bodies.size(), entered.size(), bodies.size() - entered.size());
     }
@@ -205,6 +210,16 @@ final class MachineImport {
                 plan.definition().live());
         new ClusterMembership(transaction, fleet, fleet.clock()).join(joining);
         FleetTables.entered(transaction, fleet, units, entered.size());
+    }
+
+    private void count() {
+        NodeTallies tallies = new NodeTallies();
+        for (Entered one : entered) {
+            Node node = Node.fresh(
+                    one.number(), one.start().kb(), one.start().track().track());
+            tallies.enter(fleet.number(), one.body().product(), node);
+        }
+        tallies.writeUnderLock(transaction);
     }
 
     /// Nothing happens before the product's first offer; null if there is none.

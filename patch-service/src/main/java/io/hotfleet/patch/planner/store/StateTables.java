@@ -41,10 +41,11 @@ public final class StateTables {
     private static final String NODES = """
             select machine, seq, kb, baseline, on_track, online, fix, failed_kb, failures, retry_at, restarts, hotpatches,
               down_seconds, vbs, hooks, patch_kib, retained_kib from node where fleet = $1 and machine = any($2)""";
+    private static final String NODES_LOCKED = NODES + " order by machine for no key update";
     private static final String CLUSTERS = """
             select unit, nodes, witness, up, votes, witness_votes, basis, basis_witness, changed, running,
               lost_since, lost_minutes, losses, down_max, work, work_window, overruns, restart_position, restart_from,
-              restart_to
+              restart_to, voteless
             from cluster_state where fleet = $1 and unit = any($2)""";
 
     private static final Fix[] FIXES = Fix.values();
@@ -82,12 +83,16 @@ public final class StateTables {
         return transaction.send(NODES, fleet, machines.toArray(Integer[]::new));
     }
 
-    /// By machine; until the transaction ends no report of theirs comes in.
-    public Map<Integer, Node> lockedNodes(Collection<Integer> machines) {
-        Map<Integer, Node> nodes = new HashMap<>();
-        transaction
-                .rows(NODES + " order by machine for no key update", fleet, machines.toArray(Integer[]::new))
-                .forEach(row -> nodes.put(row.getInteger(0), node(row)));
+    /// Until the transaction ends no report of theirs comes in.
+    public Future<RowSet<Row>> lockedNodes(Collection<Integer> machines) {
+        return transaction.send(NODES_LOCKED, fleet, machines.toArray(Integer[]::new));
+    }
+
+    /// Waits for nodes that were asked for.
+    public Map<Integer, Node> byMachine(Future<RowSet<Row>> asked) {
+        RowSet<Row> rows = Transaction.await(asked);
+        Map<Integer, Node> nodes = HashMap.newHashMap(rows.size());
+        rows.forEach(row -> nodes.put(row.getInteger(0), node(row)));
         return nodes;
     }
 
@@ -126,7 +131,7 @@ public final class StateTables {
                 Reason.of(row.getString(13)));
     }
 
-    public Node node(Row row) {
+    private Node node(Row row) {
         String failed = row.getString(7);
         return new Node(
                 row.getInteger(0),
@@ -152,7 +157,8 @@ public final class StateTables {
                 row.getLong(6),
                 row.getBoolean(7),
                 row.getInteger(8),
-                row.getBoolean(9));
+                row.getBoolean(9),
+                row.getLong(20));
         return new ClusterState(
                 quorum,
                 row.getInteger(10),
