@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /// Some of the kills that `./hotfleet bench crashes` does by the thousand.
 class CrashTest {
-    private static final String KILLS = "10";
+    private static final String KILLS = "30";
 
     @Test
     void whatWasAcknowledgedIsThereOnceAndCountedWhoeverIsKilled() {
@@ -22,4 +22,12 @@ class CrashTest {
                 .isZero();
         assertThat(result.out()).contains("seed " + seed).contains("none lost, none twice, all counted");
     }
+
+@Test
+void aSynchronousStandbyTakesOverWithAllThatWasAcknowledged() {
+ Result result = Cli.inTarget("failover").run("bench", "failover");
+
+ assertThat(result.exitCode()).as("%s%n%s", result.out(), String.join("\n", result.err())).isZero();
+ assertThat(result.out()).contains("the leader gives commands again", "none lost, none twice, all counted");
+}
 }

@@ -6,21 +6,32 @@ import io.hotfleet.cli.process.ProcessMark;
 import io.hotfleet.cli.process.ProgressWait;
 import io.hotfleet.cli.supervisor.RunningStack;
 import io.hotfleet.cli.supervisor.StackLease;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.IntStream;
 
 /// Kills patch-service and its database again and again while nodes report, and looks each time whether what was
 /// acknowledged is there, once, and counted.
 public final class CrashBench {
-    private static final int NODES = 16;
+
     private static final int MS_BETWEEN_MAX = 300;
-    private static final String FLEET = "crashes";
+
+    /// Who comes back sooner goes more often.
+    private static final List<Victim> LOTS = List.of(
+            Victim.CLIENTS,
+            Victim.CLIENTS,
+            Victim.CLIENTS,
+            Victim.CLIENTS,
+            Victim.DATABASE,
+            Victim.DATABASE,
+            Victim.DATABASE,
+            Victim.DATABASE,
+            Victim.DATABASE,
+            Victim.DATABASE,
+            Victim.SERVICE,
+            Victim.BOTH);
 
     private final StackLease lease;
     private final PatchProcess patch;
@@ -34,8 +45,8 @@ public final class CrashBench {
         this.random = new Random(seed);
     }
 
-    /// Who is killed. The database comes back sooner, so it goes more often.
     private enum Victim {
+        CLIENTS,
         DATABASE,
         SERVICE,
         BOTH
@@ -55,41 +66,22 @@ public final class CrashBench {
     }
 
     private boolean run(int kills) {
-        LiveFleet fleet = LiveFleet.enter(patch.client(), FLEET, NODES);
-        URI reports = patch.url().resolve("/api/v1/fleets/" + fleet.id() + "/reports");
-        HttpClient http =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-        List<ReportingNode> nodes = IntStream.range(0, NODES)
-                .mapToObj(node -> new ReportingNode(http, reports, patch.token(), Requests.name(node)))
-                .toList();
-        Ledger ledger = new Ledger(postgres, FLEET, nodes);
-        List<Thread> threads = nodes.stream().map(Thread.ofVirtual()::start).toList();
+        ReportingFleet fleet = new ReportingFleet(patch, postgres);
         Map<Victim, Integer> killed = new EnumMap<>(Victim.class);
-        List<String> faults = List.of();
         int done = 0;
-        while (done < kills && faults.isEmpty()) {
+        for (; done < kills && fleet.isRight(); done++) {
+            // a kill shows nothing unless reports flow again
+            fleet.awaitReports(1);
             ProgressWait.pause(Duration.ofMillis(random.nextInt(MS_BETWEEN_MAX)));
-            Victim victim = random.nextInt(4) > 0 ? Victim.DATABASE : Victim.values()[1 + random.nextInt(2)];
-            kill(victim);
+            Victim victim = LOTS.get(random.nextInt(LOTS.size()));
+            if (victim == Victim.CLIENTS) {
+                fleet.hangUp();
+            } else {
+                kill(victim);
+            }
             killed.merge(victim, 1, Integer::sum);
-            done++;
-            faults = ledger.faults();
         }
-        nodes.forEach(ReportingNode::end);
-        threads.forEach(CrashBench::join);
-        faults = faults.isEmpty() ? ledger.faults() : faults;
-        faults.forEach(fault -> System.out.printf("WRONG after kill %d: %s%n", done(killed), fault));
-        System.out.printf(
-                "%d kills %s, %,d reports acknowledged: %s%n",
-                done(killed),
-                killed,
-                ledger.acknowledged(),
-                faults.isEmpty() ? "none lost, none twice, all counted" : "WRONG");
-        return faults.isEmpty();
-    }
-
-    private static int done(Map<Victim, Integer> killed) {
-        return killed.values().stream().mapToInt(Integer::intValue).sum();
+        return fleet.end("%d kills %s".formatted(done, killed));
     }
 
     private void kill(Victim victim) {
@@ -107,14 +99,6 @@ public final class CrashBench {
         }
         if (victim != Victim.DATABASE) {
             patch.start();
-        }
-    }
-
-    private static void join(Thread thread) {
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 }

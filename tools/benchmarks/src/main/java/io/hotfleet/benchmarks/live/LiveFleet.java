@@ -8,21 +8,53 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// A live fleet of stand-alone machines that have what there is, so that none of them has anything to do.
+/// A live fleet of stand-alone machines.
 ///
 /// @param kb what they have
 record LiveFleet(ServiceClient patch, String id, int machines, String kb) {
     private static final int BATCH = 1_000;
+    private static final int POLLS_MAX = 12;
     private static final String PRODUCT = "windows-server-2025";
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
+    /// Its machines have what there is, so that none of them has anything to do.
     static LiveFleet enter(ServiceClient patch, String id, int machines) {
-        String kb = newest(patch);
-        put(patch, "api/v1/fleets/" + id, "{\"strategy\": \"CUMULATIVE\"}");
+        return enter(patch, id, machines, newest(patch), "{\"strategy\": \"CUMULATIVE\"}");
+    }
+
+    /// One whose clock stands still, a millisecond before an update appears that all its machines lack.
+    static LiveFleet behind(ServiceClient patch, String id, int machines) {
+        return enter(patch, id, machines, "KB5048667", """
+           {"strategy": "CUMULATIVE", "clock": {"at": "2025-01-14T17:59:59.999Z", "factor": 0}}""");
+    }
+
+    /// Lets the clock run, and waits for the first commands.
+    Duration firstCommands() {
+        long start = System.nanoTime();
+        put(patch, "api/v1/fleets/" + id + "/clock", "{\"factor\": 1}");
+        HttpRequest poll = patch.request("api/v1/fleets/" + id + "/changes")
+                .header("Prefer", "wait=10")
+                .build();
+        for (int i = 0; i < POLLS_MAX; i++) {
+            if (!get(patch, poll).path("items").isEmpty()) {
+                return Duration.ofNanos(System.nanoTime() - start);
+            }
+        }
+        throw Failure.of("fleet %s gets no commands".formatted(id));
+    }
+
+    /// @param path below the fleet's
+    JsonNode ask(String path) {
+        return get(patch, "api/v1/fleets/" + id + "/" + path);
+    }
+
+    private static LiveFleet enter(ServiceClient patch, String id, int machines, String kb, String definition) {
+        put(patch, "api/v1/fleets/" + id, definition);
         for (int from = 0; from < machines; from += BATCH) {
             String batch = IntStream.range(from, Math.min(machines, from + BATCH))
                     .mapToObj(machine -> "{\"machine\": \"%s\", \"product\": \"%s\", \"kb\": \"%s\"}"
@@ -52,7 +84,7 @@ record LiveFleet(ServiceClient patch, String id, int machines, String kb) {
 
     /// Reports that the service says it has taken.
     long counted() {
-        return get(patch, "api/v1/fleets/" + id + "/reports").path("reports").asLong();
+        return ask("reports").path("reports").asLong();
     }
 
     private static void put(ServiceClient patch, String path, String body) {
@@ -63,11 +95,14 @@ record LiveFleet(ServiceClient patch, String id, int machines, String kb) {
     }
 
     private static JsonNode get(ServiceClient patch, String path) {
-        HttpRequest request = patch.request(path).build();
+        return get(patch, patch.request(path).build());
+    }
+
+    private static JsonNode get(ServiceClient patch, HttpRequest request) {
         try (InputStream body = patch.send(request).body()) {
             return JSON.readTree(body);
         } catch (IOException e) {
-            throw Failure.of(path + " does not answer JSON", e);
+            throw Failure.of(request.uri().getPath() + " does not answer JSON", e);
         }
     }
 }

@@ -38,7 +38,7 @@ final class Load {
     private long start;
     private long last;
     private long sent;
-    private long answered;
+    private long done;
     private long refused;
     private String fault;
 
@@ -86,7 +86,7 @@ final class Load {
         int status = answer.status().code();
         if (status == OK) {
             nanos.recordValue(last - due.get(channel));
-            answered++;
+            done += traffic.done(answer.content());
         } else if (status == REFUSED) {
             refused++;
         } else if (fault == null) {
@@ -138,7 +138,7 @@ final class Load {
 
     /// Things that were acknowledged.
     long done() {
-        return answered * traffic.size();
+        return done;
     }
 
     long refused() {

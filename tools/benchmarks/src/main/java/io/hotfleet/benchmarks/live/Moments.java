@@ -3,13 +3,15 @@ package io.hotfleet.benchmarks.live;
 import io.hotfleet.cli.process.ProgressWait;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 
 /// What no table of rates shows: many who wait at once, more than can be taken, and how long the leader needs.
 final class Moments {
-    private static final int WAITING_MAX = 10_000;
+    private static final String WAITING_MAX = "10000";
+    private static final int READINGS = 101;
     /// Files that both processes have open besides.
-    private static final int FILES = 1_000;
+    private static final int FILES = 500;
 
     private static final int STORM_CONNECTIONS = 128;
     private static final int BATCH = 1_000;
@@ -35,8 +37,9 @@ final class Moments {
 
     /// @param filesMax that a process may have open
     boolean longPolls(long filesMax) {
-        int count = (int) Math.min(WAITING_MAX, filesMax - FILES);
-        long before = patch.mark().ownMiB();
+        int accepted = Integer.parseInt(patch.settings().getOrDefault("HOTFLEET_CHANGES_WAITING_MAX", WAITING_MAX));
+        int count = (int) Math.min(accepted, filesMax - FILES);
+        long before = patch.liveHeapMiB();
         try (Connections connections = Connections.open(patch.url(), count)) {
             Traffic polls = requests.longPolls();
             CompletableFuture<Load> answered = CompletableFuture.supplyAsync(() -> connections.once(polls));
@@ -45,8 +48,8 @@ final class Moments {
             }
             double waiting = patch.metric("hotfleet_patch_changes_waiting");
             out.printf(
-                    "%,.0f long polls wait at once: %,d MiB more than before%n",
-                    waiting, patch.mark().ownMiB() - before);
+                    "%,.0f long polls wait at once: %,d MiB more live heap, the service has %,d MiB in all%n",
+                    waiting, patch.liveHeapMiB() - before, patch.mark().ownMiB());
             Load load = answered.join();
             out.printf("  %,d of them answered 200%n", load.done());
             return waiting == count && load.done() == count;
@@ -90,6 +93,28 @@ final class Moments {
                 "the leader's round with %,d machines: %.1f ms without changes, %.1f ms with %d; %s%n",
                 fleet.machines(), idle.ms(), busy.ms(), CHANGES_A_ROUND, proof.told());
         return proof.holds();
+    }
+
+    /// What people ask of the fleet.
+    boolean reading() {
+        String page = "machines?after=" + Requests.name(fleet.machines() / 2);
+        double status = medianMs("status");
+        int counted = fleet.ask("status").path("machines").asInt();
+        out.printf(
+                "its status: %.1f ms, %,d machines counted; a page from its middle: %.1f ms%n",
+                status, counted, medianMs(page));
+        return counted == fleet.machines();
+    }
+
+    private double medianMs(String path) {
+        double[] ms = new double[READINGS];
+        for (int i = 0; i < ms.length; i++) {
+            long start = System.nanoTime();
+            fleet.ask(path);
+            ms[i] = (System.nanoTime() - start) / 1e6;
+        }
+        Arrays.sort(ms);
+        return ms[READINGS / 2];
     }
 
     /// Mean of some rounds.

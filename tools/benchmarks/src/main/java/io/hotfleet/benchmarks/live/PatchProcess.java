@@ -6,6 +6,7 @@ import io.hotfleet.cli.Service;
 import io.hotfleet.cli.client.ServiceClient;
 import io.hotfleet.cli.process.Child;
 import io.hotfleet.cli.process.ProcessMark;
+import io.hotfleet.cli.process.Program;
 import io.hotfleet.cli.process.ProgressWait;
 import io.hotfleet.cli.process.ServiceProgram;
 import io.hotfleet.cli.process.WaitLimits;
@@ -15,9 +16,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /// patch-service in its place in a stack, started and ended by us.
 final class PatchProcess implements AutoCloseable {
@@ -29,11 +33,17 @@ final class PatchProcess implements AutoCloseable {
     private Child child;
 
     PatchProcess(Home home, StackLease lease) {
+        this(home, lease, Map.of());
+    }
+
+    /// @param settings in place of the stack's
+    PatchProcess(Home home, StackLease lease, Map<String, String> settings) {
         this.home = home;
         this.url = URI.create(lease.status().url(Service.PATCH));
         this.token = lease.token();
         this.loan = lease.lend(Service.PATCH);
         environment.putAll(loan.settings());
+        environment.putAll(settings);
         start();
         // whoever ends a measurement before its time ends this, too
         Runtime.getRuntime().addShutdownHook(new Thread(() -> child.mark().kill()));
@@ -49,11 +59,16 @@ final class PatchProcess implements AutoCloseable {
                 "TERM",
                 home.log("measured-patch-service")));
         ServiceClient client = client();
-        new ProgressWait("patch-service to be ready", child.activity(), WaitLimits.current(), _ -> {}).until(() -> {
+        await("patch-service to be ready", () -> client.answers("/q/health/ready"));
+    }
+
+    /// As long as the service lives and works.
+    void await(String what, BooleanSupplier done) {
+        new ProgressWait(what, child.activity(), WaitLimits.current(), _ -> {}).until(() -> {
             if (!child.alive()) {
                 throw Failure.of(child.ending() + " (" + child.lastError() + ")");
             }
-            return client.answers("/q/health/ready");
+            return done.getAsBoolean();
         });
     }
 
@@ -80,12 +95,21 @@ final class PatchProcess implements AutoCloseable {
         try (InputStream text = client.send(client.request("q/metrics").build()).body()) {
             return new String(text.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
-                    .filter(line -> line.startsWith(name + " ") || line.startsWith(name + "{"))
+                    .filter(line ->
+                            line.startsWith(name + " ") || line.startsWith(name + "{") || line.startsWith(name + ","))
                     .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
                     .sum();
         } catch (IOException e) {
             throw Failure.of("patch-service tells no metrics", e);
         }
+    }
+
+    /// After a full collection.
+    long liveHeapMiB() {
+        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        new Program("jcmd", List.of(jcmd, Long.toString(mark().pid()), "GC.run"), Map.of(), home.log("jcmd"))
+                .run(_ -> {});
+        return (long) metric("jvm_memory_used_bytes{area=\"heap\"") >> 20;
     }
 
     URI url() {
@@ -98,7 +122,7 @@ final class PatchProcess implements AutoCloseable {
 
     /// Environment with which a service reaches the database.
     Map<String, String> settings() {
-        return loan.settings();
+        return Map.copyOf(environment);
     }
 
     @Override

@@ -26,10 +26,11 @@ final class Postgres {
 
     Connection connect() throws SQLException {
         return DriverManager.getConnection(
-                "jdbc:postgresql://%s:%s/%s"
+                "jdbc:postgresql://%s:%s,%s/%s?targetServerType=primary"
                         .formatted(
                                 settings.get("HOTFLEET_DB_HOST"),
                                 settings.get("HOTFLEET_DB_PORT"),
+                                settings.getOrDefault("HOTFLEET_DB_STANDBYS", ""),
                                 settings.get("HOTFLEET_DB_NAME")),
                 settings.get("HOTFLEET_DB_USER"),
                 settings.get("HOTFLEET_DB_PASSWORD"));

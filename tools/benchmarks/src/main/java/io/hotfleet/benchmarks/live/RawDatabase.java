@@ -28,10 +28,18 @@ final class RawDatabase {
     private static final String SINGLE = """
             insert into raw_node as r (node, seq, state, notes) values (?, 1, 'loading', repeat('y', 140))
             on conflict (node) do update set seq = r.seq + 1, state = excluded.state, notes = excluded.notes""";
+    private static final String HISTORY = """
+            create table raw_history (node integer, seq bigint, state text not null, notes text not null, primary key (node, seq));
+            create table raw_tally (slot integer primary key, reports bigint not null)""";
     private static final String MANY = """
-            insert into raw_node as r (node, seq, state, notes)
-            select node, 1, 'loading', repeat('z', 140) from unnest(?::int[]) node
-            on conflict (node) do update set seq = r.seq + 1, state = excluded.state, notes = excluded.notes""";
+            with nodes as (
+              insert into raw_node as r (node, seq, state, notes)
+              select node, 1, 'loading', repeat('z', 140) from unnest(?::int[]) node
+              on conflict (node) do update set seq = r.seq + 1, state = excluded.state, notes = excluded.notes
+              returning node, seq, state),
+            history as (insert into raw_history select node, seq, state, repeat('h', 60) from nodes)
+            insert into raw_tally as t select pg_backend_pid(), count(*) from nodes
+            on conflict (slot) do update set reports = t.reports + excluded.reports""";
 
     private final Postgres postgres;
     private final int rows;
@@ -39,8 +47,7 @@ final class RawDatabase {
     RawDatabase(Postgres postgres, int rows) {
         this.postgres = postgres;
         this.rows = rows;
-        execute("drop table if exists raw_node");
-        execute(TABLE);
+        execute(TABLE, HISTORY);
         execute(FILL.replace("?", Integer.toString(rows)));
         execute("vacuum analyze raw_node");
     }
@@ -57,7 +64,7 @@ final class RawDatabase {
         });
     }
 
-    /// Rows a second, a thousand a commit, each time from all over the table.
+    /// Rows a second, a thousand a commit with history and a tally, each time from all over the table.
     double batches(Duration duration) {
         return BATCH
                 * measure(BATCH_CLIENTS, duration, MANY, statement -> {
@@ -76,7 +83,7 @@ final class RawDatabase {
     }
 
     void drop() {
-        execute("drop table raw_node");
+        execute("drop table raw_node, raw_history, raw_tally");
     }
 
     private double measure(int clients, Duration duration, String sql, Turn turn) {

@@ -2,6 +2,7 @@ package io.hotfleet.benchmarks.live;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.hotfleet.cli.Home;
+import io.hotfleet.cli.process.ProgressWait;
 import io.hotfleet.cli.supervisor.RunningStack;
 import io.hotfleet.cli.supervisor.StackLease;
 import java.io.PrintStream;
@@ -17,8 +18,17 @@ public final class ReportBench {
     private static final int[] BATCH_CONNECTIONS = {1, 8};
     private static final int BATCH = 1_000;
     private static final int WARM_CONNECTIONS = 32;
-    private static final Duration WARM = Duration.ofSeconds(15);
-    private static final int RAW_ROWS = 10_000;
+
+    /// In turns: what the compiler has made for one kind of call alone it throws away at the next.
+    private static final int WARM_TURNS = 5;
+
+    private static final Duration WARM = Duration.ofSeconds(2);
+    private static final int RAW_ROWS_MIN = 10_000;
+    private static final int ROLLOUT_MACHINES = 10_000;
+    private static final String UNDECIDED = """
+            select count(*) from fleet f where exists (select from pending_report p where p.fleet = f.fleet)
+              or (select min(due) from unit_due d where d.fleet = f.fleet) < greatest(f.clock, f.started + 1)""";
+    private static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
     private final PatchProcess patch;
     private final Postgres postgres;
@@ -51,40 +61,75 @@ public final class ReportBench {
     }
 
     private boolean run(int[] sizes) {
-        Raw raw = raw();
+        boolean right = true;
+        for (int machines : sizes) {
+            right &= run(machines);
+        }
+        LiveFleet behind = LiveFleet.behind(patch.client(), "behind", ROLLOUT_MACHINES);
+        settle();
         out.printf(
-                "PostgreSQL alone, durable: %,.0f rows/s by 32 clients one at a time, %,.0f rows/s by 4 clients %,d at a time%n",
+                "a rollout over %,d machines, from due to the first commands: %,d ms%n",
+                ROLLOUT_MACHINES, behind.firstCommands().toMillis());
+        return right;
+    }
+
+    /// Until the leader has nothing left to do, which would count against what is measured next.
+    private void settle() {
+        patch.await("the leader to catch up", () -> {
+            ProgressWait.pause(LOOK_EVERY);
+            return postgres.number(UNDECIDED) == 0;
+        });
+    }
+
+    private LiveFleet enter(int machines) {
+        long start = System.nanoTime();
+        LiveFleet fleet = LiveFleet.enter(patch.client(), "bench-" + machines, machines);
+        long entered = System.nanoTime();
+        settle();
+        out.printf(
+                "%,d machines: entered in %.1f s, all decided for %.1f s later%n",
+                machines, (entered - start) / 1e9, (System.nanoTime() - entered) / 1e9);
+        return fleet;
+    }
+
+    private boolean run(int machines) {
+        LiveFleet fleet = enter(machines);
+        Requests requests = fleet.requests(patch.token());
+        Proof proof = new Proof(postgres, fleet);
+        warm(requests, proof);
+        Raw raw = raw(Math.max(RAW_ROWS_MIN, machines));
+        out.printf(
+                "PostgreSQL alone, durable: %,.0f rows/s by 32 clients one at a time, %,.0f rows/s by 4 clients %,d at a time with history and a tally%n",
                 raw.single(), raw.batches(), BATCH);
         out.println(Row.HEADER);
         boolean right = true;
-        for (int machines : sizes) {
-            LiveFleet fleet = LiveFleet.enter(patch.client(), "bench-" + machines, machines);
-            Requests requests = fleet.requests(patch.token());
-            Proof proof = new Proof(postgres, fleet);
-            warm(requests, proof);
-            for (int connections : CONNECTIONS) {
-                right &= row("reports", requests.reports(1), connections, raw.single(), proof);
-            }
-            for (int connections : BATCH_CONNECTIONS) {
-                right &= row("in batches of 1,000", requests.reports(BATCH), connections, raw.batches(), proof);
-            }
-            for (int connections : CONNECTIONS) {
-                right &= row("signs of life", requests.heartbeats(), connections, raw.single(), null);
-            }
-            for (int connections : CONNECTIONS) {
-                right &= row("polls without news", requests.polls(), connections, raw.single(), null);
-            }
-            Moments moments = new Moments(patch, fleet, requests, proof, out);
-            right &= moments.rounds(duration) & moments.overload(usual, duration) & moments.longPolls(filesMax());
+        for (int connections : CONNECTIONS) {
+            right &= row("reports", requests.reports(1), connections, raw.single(), proof);
         }
-        return right;
+        for (int connections : BATCH_CONNECTIONS) {
+            right &= row("in batches of 1,000", requests.reports(BATCH), connections, raw.batches(), proof);
+        }
+        for (int connections : CONNECTIONS) {
+            right &= row("signs of life", requests.heartbeats(), connections, raw.single(), null);
+        }
+        for (int connections : CONNECTIONS) {
+            right &= row("polls without news", requests.polls(), connections, raw.single(), null);
+        }
+        Moments moments = new Moments(patch, fleet, requests, proof, out);
+        settle();
+        return right
+                & moments.rounds(duration)
+                & moments.reading()
+                & moments.overload(usual, duration)
+                & moments.longPolls(filesMax());
     }
 
     /// What the database does alone: the better of two turns.
     private record Raw(double single, double batches) {}
 
-    private Raw raw() {
-        RawDatabase raw = new RawDatabase(postgres, RAW_ROWS);
+    private Raw raw(int rows) {
+        settle();
+        RawDatabase raw = new RawDatabase(postgres, rows);
         raw.single(duration);
         Raw measured = new Raw(
                 Math.max(raw.single(duration), raw.single(duration)),
@@ -102,14 +147,19 @@ public final class ReportBench {
     private void warm(Requests requests, Proof proof) {
         try (Connections connections = Connections.open(patch.url(), WARM_CONNECTIONS)) {
             Traffic reports = requests.reports(1);
-            proof.acknowledged(connections.asFastAsPossible(reports, WARM).done());
-            connections.asFastAsPossible(requests.heartbeats(), duration);
-            connections.asFastAsPossible(requests.polls(), duration);
+            for (int turn = 0; turn < WARM_TURNS; turn++) {
+                proof.acknowledged(connections
+                        .asFastAsPossible(reports, WARM.multipliedBy(3))
+                        .done());
+                connections.asFastAsPossible(requests.heartbeats(), WARM);
+                connections.asFastAsPossible(requests.polls(), WARM);
+            }
         }
     }
 
     /// @param proof null for what leaves nothing to be counted
     private boolean row(String what, Traffic traffic, int count, double raw, Proof proof) {
+        settle();
         try (Connections connections = Connections.open(patch.url(), count)) {
             Spent before = Spent.now(patch, postgres);
             Load fast = connections.asFastAsPossible(traffic, duration);

@@ -9,6 +9,8 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 
 /// A node that reports one thing after the other, and repeats each until it is acknowledged: its ledger is the number
 /// of the last report that was.
@@ -17,15 +19,16 @@ final class ReportingNode implements Runnable {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
     private static final Duration PAUSE = Duration.ofMillis(20);
 
-    private final HttpClient http;
+    private final Supplier<HttpClient> http;
     private final URI reports;
     private final String token;
     private final String machine;
     private volatile boolean ended;
     private volatile int acknowledged;
     private volatile String fault;
+    private volatile long longestNanos;
 
-    ReportingNode(HttpClient http, URI reports, String token, String machine) {
+    ReportingNode(Supplier<HttpClient> http, URI reports, String token, String machine) {
         this.token = token;
         this.http = http;
         this.reports = reports;
@@ -34,9 +37,13 @@ final class ReportingNode implements Runnable {
 
     @Override
     public void run() {
+        long since = System.nanoTime();
         while (!ended && fault == null) {
             int next = acknowledged + 1;
             if (isTaken(next)) {
+                long now = System.nanoTime();
+                longestNanos = Math.max(longestNanos, now - since);
+                since = now;
                 acknowledged = next;
             } else {
                 ProgressWait.pause(PAUSE);
@@ -53,12 +60,12 @@ final class ReportingNode implements Runnable {
                         .formatted(machine, seq, seq % 2 == 0 ? "ONLINE" : "PROGRESS")))
                 .build();
         try {
-            HttpResponse<String> answer = http.send(request, BodyHandlers.ofString());
+            HttpResponse<String> answer = http.get().send(request, BodyHandlers.ofString());
             if (answer.statusCode() >= 400 && answer.statusCode() < 500) {
                 fault = answer.body();
             }
             return answer.statusCode() == OK;
-        } catch (IOException e) {
+        } catch (IOException | RejectedExecutionException e) {
             // killed before it answered: the report may be stored or not, so it is sent again
             return false;
         } catch (InterruptedException e) {
@@ -66,6 +73,11 @@ final class ReportingNode implements Runnable {
             ended = true;
             return false;
         }
+    }
+
+    /// From one acknowledgement to the next.
+    Duration longestWait() {
+        return Duration.ofNanos(longestNanos);
     }
 
     void end() {

@@ -1,10 +1,12 @@
 package io.hotfleet.benchmarks.live;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// What the nodes of one fleet ask for. Machines come in an order that scatters them over the fleet; each numbers its
 /// reports.
@@ -15,6 +17,11 @@ final class Requests {
     private static final String[] STATES = {"downloading", "verifying", "draining", "loading", "patching", "checking"};
     /// Prime, so that the steps reach every machine.
     private static final int STEP = 7_919;
+
+    /// All names are equally long.
+    private static final int FIRST_NAME = 1_000_000;
+
+    private static final Pattern APPLIED = Pattern.compile("\"applied\":(\\d+)");
 
     private final String fleet;
     private final int machines;
@@ -33,7 +40,7 @@ final class Requests {
     }
 
     static String name(int machine) {
-        return "node-%07d".formatted(machine);
+        return "node-" + (FIRST_NAME + machine);
     }
 
     Traffic reports(int size) {
@@ -44,7 +51,7 @@ final class Requests {
         return new Traffic() {
             @Override
             public ByteBuf next() {
-                String at = Instant.now().toString();
+                String at = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
                 StringBuilder body = new StringBuilder(size * 160).append('[');
                 for (int i = 0; i < size; i++) {
                     body.append(i == 0 ? "" : ",");
@@ -56,6 +63,13 @@ final class Requests {
             @Override
             public int size() {
                 return size;
+            }
+
+            /// A report that another connection's has overtaken is stale.
+            @Override
+            public int done(ByteBuf answer) {
+                Matcher applied = APPLIED.matcher(answer.toString(StandardCharsets.US_ASCII));
+                return applied.find() ? Integer.parseInt(applied.group(1)) : 0;
             }
         };
     }
@@ -84,8 +98,8 @@ final class Requests {
     }
 
     private ByteBuf get(String path, String headers) {
-        String head = "GET /api/v1/fleets/%s/%s HTTP/1.1\r\nHost: localhost\r\n%s%s\r\n"
-                .formatted(fleet, path, caller, headers);
+        String head = "GET /api/v1/fleets/" + fleet + "/" + path + " HTTP/1.1\r\nHost: localhost\r\n" + caller + headers
+                + "\r\n";
         return Unpooled.wrappedBuffer(head.getBytes(StandardCharsets.US_ASCII));
     }
 
@@ -119,8 +133,6 @@ final class Requests {
                 .append(body.length())
                 .append("\r\n\r\n")
                 .append(body);
-        ByteBuf request = Unpooled.buffer(head.length());
-        ByteBufUtil.writeAscii(request, head);
-        return request;
+        return Unpooled.wrappedBuffer(head.toString().getBytes(StandardCharsets.US_ASCII));
     }
 }

@@ -11,4 +11,9 @@ interface Traffic {
     default int size() {
         return 1;
     }
+
+    /// Of these, how many an answer says were done.
+    default int done(ByteBuf answer) {
+        return size();
+    }
 }

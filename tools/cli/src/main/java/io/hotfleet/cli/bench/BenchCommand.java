@@ -29,6 +29,8 @@ import picocli.CommandLine.Parameters;
             "jmh        single steps of the kernel under JMH, with what they allocate",
             "start      each service in its place in a stack: seconds and processor seconds until it answers that it is"
                     + " ready, memory and threads when idle",
+            "failover   kills the database while nodes report, and lets its synchronous standby take over: the longest outage;"
+                    + " what was acknowledged is there",
             "reports    live nodes that report, give signs of life and poll, at 1 to 128 connections, on a stack of its own:"
                     + " rate, times at half that rate, what it costs, beside what the same PostgreSQL does alone; rows and"
                     + " tallies as proof",
@@ -45,7 +47,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "WHAT",
             defaultValue = "rehearsal",
-            description = "rehearsal (default), inventory, kernel, jmh, start, reports or crashes")
+            description = "rehearsal (default), inventory, kernel, jmh, start, failover, reports or crashes")
     private String what;
 
     @Option(
@@ -88,13 +90,14 @@ public final class BenchCommand implements Callable<Integer> {
             case "kernel" -> kernel(Sizes.KERNEL.read(sizes == null ? KERNEL_SIZES : sizes));
             case "jmh" -> new BenchmarkProcess(Home.current()).jmh();
             case "start" -> start();
+            case "failover" -> new BenchmarkProcess(Home.current()).failover();
             case "reports" ->
                 new BenchmarkProcess(Home.current())
                         .reports(Sizes.REPORTS.read(sizes == null ? REPORT_SIZES : sizes), seconds);
             case "crashes" -> new BenchmarkProcess(Home.current()).crashes(seed, kills);
             default ->
                 throw Failure.badInput(
-                        "'%s' is not measured here; accepted: rehearsal, inventory, kernel, jmh, start, reports, crashes"
+                        "'%s' is not measured here; accepted: rehearsal, inventory, kernel, jmh, start, reports, crashes, failover"
                                 .formatted(what));
         };
     }

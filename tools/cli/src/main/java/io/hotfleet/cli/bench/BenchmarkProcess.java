@@ -16,6 +16,7 @@ import java.util.Map;
 final class BenchmarkProcess {
     private static final String KERNEL = "io.hotfleet.benchmarks.KernelBench";
     private static final String JMH = "org.openjdk.jmh.Main";
+    private static final String FAILOVER = "io.hotfleet.benchmarks.live.FailoverBench";
     private static final String REPORTS = "io.hotfleet.benchmarks.live.ReportBench";
     private static final String CRASHES = "io.hotfleet.benchmarks.live.CrashBench";
     private static final int HEAP_MIB_MIN = 512;
@@ -56,12 +57,22 @@ final class BenchmarkProcess {
         return onOwnStack(CRASHES, List.of(Long.toString(seed), Integer.toString(kills)));
     }
 
+    /// The same while the database's standby takes over.
+    int failover() {
+        return onOwnStack(FAILOVER, List.of());
+    }
+
     private int onOwnStack(String main, List<String> arguments) {
         Path own = home.prepare()
                 .folder()
                 .resolve("bench-" + ProcessHandle.current().pid());
         Launch launch = new Launch(
-                List.of("-Xmx512m", "-Dhotfleet.checkout=" + home.checkout()),
+                List.of(
+                        "-Xmx512m",
+                        "-XX:+UseSerialGC",
+                        "--sun-misc-unsafe-memory-access=allow",
+                        "-Dslf4j.internal.verbosity=ERROR",
+                        "-Dhotfleet.checkout=" + home.checkout()),
                 Map.of(Setting.HOTFLEET_HOME.name(), own.toString(), Setting.HOTFLEET_DATABASE_URL.name(), ""),
                 main,
                 arguments);

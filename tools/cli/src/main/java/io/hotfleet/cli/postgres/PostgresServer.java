@@ -11,12 +11,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// One embedded PostgreSQL on the loopback address whose data outlives it.
 ///
@@ -99,12 +101,55 @@ public final class PostgresServer {
     ///
     /// @param tell takes a line now and then while it waits
     public Child start(Consumer<String> tell) {
+        return start(tell, NAME, List.of());
+    }
+
+    /// Starts a server that has never run, and another one with the same passwords as its synchronous standby: a commit
+    /// ends when both have it.
+    ///
+    /// @return this one's process, and the standby's
+    public List<Child> startWithStandby(PostgresServer standby, Consumer<String> tell) {
+        // a standby needs as much room as initdb had
+        List<String> streaming = List.of("wal_level=replica", "max_wal_senders=10", "max_connections=100");
+        try {
+            Folders.delete(standby.folder);
+            // what initdb has left is whole, so a copy of it is a base backup
+            new Program(
+                            "cp",
+                            List.of("cp", "-a", folder.toString(), standby.folder.toString()),
+                            environment(),
+                            home.log("copy"))
+                    .run(tell);
+            runAs.give(Files.createFile(standby.folder.resolve("standby.signal")));
+            configure("synchronous_standby_names='*'");
+            standby.configure("primary_conninfo='host=%s port=%d user=%s password=%s'"
+                    .formatted(admin.host(), admin.port(), ADMIN, admin.password()));
+        } catch (IOException e) {
+            throw Failure.of("cannot make a standby in " + standby.folder, e);
+        }
+        return List.of(start(tell, "primary", streaming), standby.start(tell, "standby", streaming));
+    }
+
+    private void configure(String line) throws IOException {
+        Files.writeString(folder.resolve("postgresql.auto.conf"), line + "\n", StandardOpenOption.APPEND);
+    }
+
+    /// Makes a standby the primary, and waits until it is.
+    public void promote() {
+        try (Connection connection = admin.connect()) {
+            connection.createStatement().execute("select pg_promote()");
+        } catch (SQLException e) {
+            throw Failure.of("the standby does not take over", e);
+        }
+    }
+
+    private Child start(Consumer<String> tell, String record, List<String> further) {
         StaleServer.clear(folder);
         List<String> command = new ArrayList<>(runAs.prefix());
         command.addAll(List.of(binaries.program("postgres"), "-D", folder.toString(), "-p", "" + admin.port()));
-        SETTINGS.forEach(setting -> command.addAll(List.of("-c", setting)));
+        Stream.concat(SETTINGS.stream(), further.stream()).forEach(setting -> command.addAll(List.of("-c", setting)));
         Child child = Child.start(
-                new Launch(NAME, records.resolve("2-" + NAME), command, environment(), "INT", home.log(NAME)));
+                new Launch(NAME, records.resolve("2-" + record), command, environment(), "INT", home.log(NAME)));
         awaitReady(child, tell);
         return child;
     }
