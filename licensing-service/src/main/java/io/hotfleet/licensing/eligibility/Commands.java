@@ -12,6 +12,10 @@ final class Commands {
     static final String ENABLE_SECURE_BOOT = "shutdown /r /fw /t 0  # on a Hyper-V host: Stop-VM <MACHINE>;"
             + " Set-VMFirmware -VMName <MACHINE> -EnableSecureBoot On; Start-VM <MACHINE>";
 
+    static final String ENABLE_SECURE_BOOT_ON_AZURE = "az vm deallocate --resource-group <GROUP> --name <MACHINE>;"
+            + " az vm update --resource-group <GROUP> --name <MACHINE> --security-type TrustedLaunch"
+            + " --enable-secure-boot true --enable-vtpm true; az vm start --resource-group <GROUP> --name <MACHINE>";
+
     static final String SET_TABLE_SIZE = memoryManagement("HotPatchTableSize", "0x1000");
 
     static final String DISABLE_CHPE = memoryManagement("HotPatchRestrictions", "1");

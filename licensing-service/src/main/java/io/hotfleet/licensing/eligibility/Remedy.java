@@ -7,7 +7,8 @@ package io.hotfleet.licensing.eligibility;
 /// Words in angle brackets stand for what only the caller knows.
 enum Remedy {
     ENABLE_VBS(Effort.RESTART, Commands.ENABLE_VBS),
-    ENABLE_SECURE_BOOT(Effort.RESTART, Commands.ENABLE_SECURE_BOOT),
+    ENABLE_SECURE_BOOT(
+            Effort.RESTART, Commands.ENABLE_SECURE_BOOT, Route.AZURE_IMAGE, Commands.ENABLE_SECURE_BOOT_ON_AZURE),
     SET_TABLE_SIZE(Effort.RESTART, Commands.SET_TABLE_SIZE),
     DISABLE_CHPE(Effort.RESTART, Commands.DISABLE_CHPE),
     CONNECT_ARC(Effort.NOW, Commands.CONNECT_ARC),
@@ -60,8 +61,8 @@ enum Remedy {
         this(effort, command, null, command);
     }
 
-    /// Licence and opt-in are turned, and read, elsewhere where no Arc machine is: in the tenant, or on the virtual
-    /// machine.
+    /// Licence, opt-in and firmware are turned, and read, elsewhere where no Arc machine is: in the tenant, or on the
+    /// virtual machine.
     Remedy(Effort effort, String command, Route elsewhere, String commandThere) {
         this.effort = effort;
         this.command = command;

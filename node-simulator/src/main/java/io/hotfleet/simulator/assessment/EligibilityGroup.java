@@ -43,7 +43,8 @@ public record EligibilityGroup(
             TrackGate.of(track).ifPresent(gate -> insert(gates, gate));
         }
         boolean trackKnown = !tracked || !TrackGate.UNKNOWN_TRACK.equals(track.track());
-        boolean fixable = trackKnown && (verdict.gates().isEmpty() || verdict.fixable());
+        boolean leadsBack = !tracked || TrackGate.of(track).map(Gate::fixable).orElse(true);
+        boolean fixable = leadsBack && (verdict.gates().isEmpty() || verdict.fixable());
         return new EligibilityGroup(
                 status(gates),
                 fixable,

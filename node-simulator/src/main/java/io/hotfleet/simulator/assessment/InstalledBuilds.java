@@ -24,7 +24,7 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 /// leaves it open, the KB is unknown, and a line says so.
 ///
 /// What appeared after the month that is asked about tells nothing of that month: files of today beside a year that has
-/// passed. Then the KB counts as not told, as where a fleet file leaves it out.
+/// passed. Then the KB is unknown; a rehearsal, which has to begin somewhere, takes it as left out of a fleet file.
 @ApplicationScoped
 public class InstalledBuilds {
     private final Patch patch;
@@ -38,13 +38,25 @@ public class InstalledBuilds {
     /// @param overlay releases that count beside the catalogue
     /// @param at the moment that is asked about
     public Fleet recognised(Fleet read, List<Release> overlay, Instant at) {
+        return recognised(read, overlay, at, Facts.UNKNOWN_KB);
+    }
+
+    /// The same at the start of a rehearsal.
+    public Fleet atStart(Fleet read, List<Release> overlay, Instant start) {
+        return recognised(read, overlay, start, null);
+    }
+
+    /// @param earlierKb what counts in place of a KB that appeared later
+    private Fleet recognised(Fleet read, List<Release> overlay, Instant at, String earlierKb) {
         Fleet fleet = DefaultPolicy.at(read, at);
         Set<String> products = fleet.machines().stream()
                 .map(Machine::facts)
                 .filter(InstalledBuilds::tellsUpdates)
                 .map(Facts::product)
                 .collect(Collectors.toSet());
-        return products.isEmpty() ? fleet : recognised(fleet, KnownReleases.ask(patch, products, overlay), month(at));
+        return products.isEmpty()
+                ? fleet
+                : recognised(fleet, KnownReleases.ask(patch, products, overlay), month(at), earlierKb);
     }
 
     private static YearMonth month(Instant at) {
@@ -55,7 +67,7 @@ public class InstalledBuilds {
         return facts.installed() != null || facts.kb() != null;
     }
 
-    /// @param kb null where it counts as not told
+    /// @param kb null where it appeared after the month that is asked about
     private record Found(String kb, String build, String remark) {
         static Found of(Facts facts, KnownReleases known, YearMonth asked) {
             InstalledRelease release = facts.installed() == null
@@ -75,7 +87,7 @@ public class InstalledBuilds {
         }
     }
 
-    private static Fleet recognised(Fleet fleet, KnownReleases known, YearMonth asked) {
+    private static Fleet recognised(Fleet fleet, KnownReleases known, YearMonth asked, String earlierKb) {
         Map<Facts, Found> releases = new HashMap<>();
         Map<Facts, Facts> settled = new HashMap<>();
         Map<String, List<String>> remarks = new TreeMap<>();
@@ -91,7 +103,7 @@ public class InstalledBuilds {
                 remarks.computeIfAbsent(facts.product() + " " + found.remark(), _ -> new ArrayList<>())
                         .add(machine.name());
             }
-            Facts recognised = facts.recognised(found.kb(), found.build());
+            Facts recognised = facts.recognised(found.kb() == null ? earlierKb : found.kb(), found.build());
             machines.add(machine.with(settled.computeIfAbsent(recognised, one -> one)));
         }
         List<String> lines = new ArrayList<>();

@@ -54,7 +54,17 @@ public final class TrackGate {
                 null);
     }
 
+    /// @param next null where the product's hotpatches have ended
     private static Gate waiting(YearMonth next) {
+        if (next == null) {
+            return new Gate(
+                    GateOrder.BASELINE,
+                    "FAIL",
+                    false,
+                    false,
+                    "USE_A_BUILD_THAT_HOTPATCHES",
+                    "none: this product gets no more hotpatches");
+        }
         return failed(
                 false,
                 "WAIT_FOR_BASELINE",

@@ -108,7 +108,12 @@ public interface Patch {
             Map<String, Integer> roleInterruptionSeconds) {}
 
     record FleetCluster(
-            String cluster, String witness, List<ClusteredRole> clusteredRoles, Window window, List<String> nodes) {}
+            String cluster,
+            String witness,
+            List<ClusteredRole> clusteredRoles,
+            Window window,
+            List<String> nodes,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> withoutVote) {}
 
     /// @param kb `unknown` where nobody knows; null where the file does not tell
     /// @param eligible on the file's facts, at the start of the period; null where they leave it open

@@ -29,6 +29,8 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.Variant;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -95,8 +97,11 @@ class ComplianceResource {
             Optional<Sufficient> suffices = sufficient.computeIfAbsent(product, one -> Sufficient.of(one, at, known));
             suffices.ifPresent(one -> needed.computeIfAbsent(product, _ -> shown(one)));
             MachineCompliance found = MachineCompliance.of(
-                    machine.facts(), suffices, dated.computeIfAbsent(product, one -> Sufficient.dated(one, known)
-                            .toList()));
+                    machine.facts(),
+                    suffices,
+                    dated.computeIfAbsent(
+                            product, one -> Sufficient.dated(one, known).toList()),
+                    LocalDate.ofInstant(at, ZoneOffset.UTC));
             lines.add(new Line(
                     machine.name(), machine.cluster(), product, found.kb(), found.build(), found.state(), found.why()));
         }

@@ -6,6 +6,7 @@ import io.hotfleet.simulator.inventory.Installed;
 import io.hotfleet.simulator.inventory.Installed.Update;
 import io.hotfleet.simulator.report.ComplianceReport.State;
 import io.hotfleet.windows.WindowsBuild;
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -22,8 +23,8 @@ record MachineCompliance(State state, String kb, String build, String why) {
             Comparator.comparing(Release::releaseDate).thenComparing(Release::kb);
 
     /// @param sufficient empty where nothing of the product had appeared
-    /// @param releases of the product, later ones included: who has one of them lacks nothing
-    static MachineCompliance of(Facts facts, Optional<Sufficient> sufficient, List<Release> releases) {
+    /// @param releases of the product, later ones included
+    static MachineCompliance of(Facts facts, Optional<Sufficient> sufficient, List<Release> releases, LocalDate day) {
         Optional<Release> newest = listed(facts, releases, false);
         String kb = newest.map(Release::kb).orElse(null);
         String build = build(facts);
@@ -43,7 +44,41 @@ record MachineCompliance(State state, String kb, String build, String why) {
             return new MachineCompliance(
                     State.UNKNOWN, kb, build, kb + " is listed without a date: it may wait for its restart");
         }
-        return answer(byKb, byBuild, needed, kb, build);
+        return answer(byKb, byBuild, needed, kb, build).on(day, facts, needed, releases);
+    }
+
+    /// What came after the day that is asked about holds all of that day, and does not tell what the machine had then.
+    private MachineCompliance on(LocalDate day, Facts facts, Sufficient needed, List<Release> releases) {
+        if (state != State.SUFFICES) {
+            return this;
+        }
+        List<Update> listed =
+                facts.installed() == null ? List.of() : facts.installed().updates();
+        List<Release> has = releases.stream()
+                .filter(row -> row.revision() != null && byKb(row, needed) == State.SUFFICES)
+                .filter(row -> row.kb().equals(facts.kb())
+                        || build != null && build.endsWith("." + row.revision())
+                        || listed.stream().anyMatch(one -> one.kb().equals(row.kb())))
+                .toList();
+        boolean late =
+                !has.isEmpty() && has.stream().allMatch(row -> came(row, listed).isAfter(day));
+        return late
+                ? new MachineCompliance(
+                        State.UNKNOWN,
+                        kb,
+                        build,
+                        "what it has suffices, but came after %s: no file tells that it had enough then".formatted(day))
+                : this;
+    }
+
+    /// When it was installed, or else the first day on which it could have been.
+    private static LocalDate came(Release release, List<Update> listed) {
+        return listed.stream()
+                .filter(one -> one.kb().equals(release.kb()) && one.on() != null)
+                .map(Update::on)
+                .filter(release.releaseDate()::isBefore)
+                .findFirst()
+                .orElse(release.releaseDate());
     }
 
     private static MachineCompliance answer(State byKb, State byBuild, Sufficient needed, String kb, String build) {

@@ -26,9 +26,21 @@ public record Cluster(
         return new Cluster(name, witness, clusteredRoles, window, nodes, states, true);
     }
 
-    /// The nodes that a file says are down.
+    /// The nodes that a file says are not up: one that is paused or joining takes no role, either.
     public Stream<String> down() {
-        return states.stream().filter(node -> node.state().equals("down")).map(NodeState::node);
+        return states.stream().filter(node -> !node.isUp()).map(NodeState::node);
+    }
+
+    /// The nodes that are to have no vote; none where that would be all. One that only counts as down is among them, as
+    /// it has cost its cluster no quorum.
+    public List<String> withoutVote() {
+        List<String> named = states.stream()
+                .filter(node -> !node.vote() || !node.isUp() && !node.state().equals("down"))
+                .map(NodeState::node)
+                .filter(nodes::contains)
+                .distinct()
+                .toList();
+        return named.size() < nodes.size() ? named : List.of();
     }
 
     /// How a node was when the file was written.

@@ -4,9 +4,13 @@ import io.hotfleet.simulator.report.Report.Eligibility;
 import io.hotfleet.simulator.report.Report.Strategy;
 import io.hotfleet.simulator.report.Report.WorkItem;
 import java.math.BigDecimal;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What a report comes down to, in a few sentences: the unknown first, then the answer, then what spoils it.
 final class Verdict {
@@ -32,6 +36,7 @@ final class Verdict {
                             + " hotpatching.");
         }
         trouble(sentences, hotpatch);
+        gaps(sentences, report);
         CatalogueEnd.sentence(report.catalogueEnds(), report.to()).ifPresent(sentences::add);
         return sentences;
     }
@@ -67,6 +72,23 @@ final class Verdict {
             sentences.add("Unknown: " + Words.count(eligibility.unknown()) + " of " + Words.counted(servers, "server")
                     + " (" + Words.percent(eligibility.unknown(), servers)
                     + "). Their files do not tell what a gate asks for, so they count as not able to hotpatch.");
+        }
+    }
+
+    /// Months in which nothing was played make every figure too small.
+    private static void gaps(List<String> sentences, Report report) {
+        Set<String> played = report.strategies().values().stream()
+                .flatMap(strategy -> strategy.months().stream())
+                .map(Report.Month::month)
+                .collect(Collectors.toSet());
+        YearMonth last = YearMonth.parse(report.to());
+        List<String> gaps = Stream.iterate(
+                        YearMonth.parse(report.from()), month -> !month.isAfter(last), month -> month.plusMonths(1))
+                .map(YearMonth::toString)
+                .filter(month -> !played.contains(month))
+                .toList();
+        if (!gaps.isEmpty()) {
+            sentences.add("Not counted: " + Words.ranges(gaps) + ", for which the catalogue has no release.");
         }
     }
 

@@ -84,7 +84,12 @@ final class FleetRegistration {
                 id,
                 clusters.stream()
                         .map(one -> new FleetCluster(
-                                one.name(), one.witness(), one.clusteredRoles(), one.window(), one.nodes()))
+                                one.name(),
+                                one.witness(),
+                                one.clusteredRoles(),
+                                one.window(),
+                                one.nodes(),
+                                one.withoutVote()))
                         .toList());
     }
 

@@ -72,10 +72,12 @@ class InstalledBuildsTest {
         Fleet fleet = FleetReader.read(
                 List.of(source("fleet.yaml", "fleet: f\nservers: [{name: a, kb: " + installed + "}]\n")));
 
-        Fleet then = new InstalledBuilds(new FakePatch())
-                .recognised(fleet, OVERLAY, asked.atStartOfDay(ZoneOffset.UTC).toInstant());
+        Instant at = asked.atStartOfDay(ZoneOffset.UTC).toInstant();
+        Fleet then = new InstalledBuilds(new FakePatch()).atStart(fleet, OVERLAY, at);
+        Fleet checked = new InstalledBuilds(new FakePatch()).recognised(fleet, OVERLAY, at);
 
         assertThat(then.machines().getFirst().facts().kb()).isEqualTo(kb);
+        assertThat(checked.machines().getFirst().facts().kb()).isEqualTo(kb == null ? "unknown" : kb);
         assertThat(then.conflicts()).hasSize(kb == null ? 1 : 0).allMatch(line -> line.contains("appeared in 2025-10"));
     }
 

@@ -148,7 +148,8 @@ class HttpServicesTest {
                         "cloud",
                         List.of(new Cluster.ClusteredRole("generic", 4)),
                         Window.weekly("saturday", "22:00", 6, "Europe/Berlin"),
-                        List.of("sql-ag-01-1", "sql-ag-01-2", "sql-ag-01-3", "sql-ag-01-4"))));
+                        List.of("sql-ag-01-1", "sql-ag-01-2", "sql-ag-01-3", "sql-ag-01-4"),
+                        List.of())));
         patch.putFixes(new FleetId("f"), List.of(new MachineRef("legacy-01")));
         patch.track(new TrackQuestions(
                 Instant.parse("2025-11-01T00:00:00Z"),

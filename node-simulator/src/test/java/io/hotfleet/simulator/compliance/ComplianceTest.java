@@ -35,14 +35,15 @@ class ComplianceTest {
         return report(fleet, day).machines().getFirst();
     }
 
-    /// @param installed such as `KB5066835 KB5068861?`, the question mark for a row without a date
+    /// @param installed such as `KB5066835 KB5068861?`, the question mark for a row without a date; `!` for one of
+    /// October, not November
     private static Fleet server(String revision, String installed) {
         StringBuilder rows = new StringBuilder("[{\"ComputerName\": \"A\", \"CurrentBuild\": \"26100\", \"EditionID\":"
                 + " \"ServerStandard\"" + (revision == null ? "" : ", \"UBR\": " + revision) + "}");
         for (String kb : installed == null ? new String[0] : installed.split(" ")) {
-            String date = kb.endsWith("?") ? "null" : "\"2025-11-12\"";
+            String date = kb.endsWith("?") ? "null" : kb.endsWith("!") ? "\"2025-10-25\"" : "\"2025-11-12\"";
             rows.append(", {\"CSName\": \"A\", \"HotFixID\": \"%s\", \"InstalledOn\": %s}"
-                    .formatted(kb.replace("?", ""), date));
+                    .formatted(kb.replaceAll("[?!]", ""), date));
         }
         return FleetReader.read(List.of(Sources.text("x.json", rows + "]")));
     }
@@ -60,7 +61,7 @@ class ComplianceTest {
         "6905, , 2025-11-01, SUFFICES",
         ", KB5066835, 2025-11-15, MISSING",
         // a track that is broken is no missing update
-        ", KB5070881, 2025-11-01, SUFFICES",
+        ", KB5070881!, 2025-11-01, SUFFICES",
         ", KB5070881 KB5068861, 2025-11-15, SUFFICES",
         // on the second Tuesday itself the month's updates have not appeared yet at midnight
         "6899, , 2025-11-11, SUFFICES",
@@ -69,12 +70,14 @@ class ComplianceTest {
         "7100, , 2025-11-15, UNKNOWN",
         "7000, , 2025-11-15, MISSING",
         "7200, , 2025-11-15, SUFFICES",
-        // what appeared after the day that is asked about holds all of that day, by whichever sign it is told
-        ", KB5073379, 2025-11-15, SUFFICES",
-        "32230, , 2025-11-15, SUFFICES",
-        ", KB5072014, 2025-11-15, SUFFICES",
-        "7392, , 2025-11-15, SUFFICES",
-        "32230, KB5073379, 2025-01-20, SUFFICES",
+        // what appeared or was installed after the day that is asked about tells nothing of that day
+        ", KB5073379, 2025-11-15, UNKNOWN",
+        "32230, , 2025-11-15, UNKNOWN",
+        ", KB5072014, 2025-11-15, UNKNOWN",
+        "7392, , 2025-11-15, UNKNOWN",
+        "32230, KB5073379, 2025-01-20, UNKNOWN",
+        "6899, KB5066835, 2025-11-01, UNKNOWN",
+        "32230, KB5068966 KB5073379, 2025-11-15, SUFFICES",
         // what the product was first sold with lacks everything
         "1742, , 2025-11-15, MISSING",
         // a restart is pending, or one of them was read earlier

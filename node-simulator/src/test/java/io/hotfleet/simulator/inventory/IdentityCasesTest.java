@@ -184,4 +184,37 @@ class IdentityCasesTest {
         assertThatThrownBy(() -> read("x.json", "[{'PSComputerName': '10.1.2.3', 'HotPatchTableSize': 4096}]"))
                 .hasMessageContaining("tells the machine by its address 10.1.2.3 alone");
     }
+
+    @ParameterizedTest
+    @CsvSource({"4652, 7092, ", "7092, 4652, ", "7092, 7092, 26100.7092"})
+    void ofTwoMachinesOfOneNameTheNewerBuildHidesNoOlderOne(int one, int other, String build) {
+        String row = """
+                {'id': '/%1$s/Microsoft.HybridCompute/machines/app', 'name': 'app', 'properties': {'status': 'Connected',
+                 'osSku': 'Windows Server 2025 Standard', 'osVersion': '10.0.26100.%2$s'}}""";
+
+        Facts facts = only(read(
+                "a.json",
+                List.of(row.formatted("prod", one), row.formatted("test", other))
+                        .toString()));
+
+        assertThat(facts.build()).isEqualTo(build);
+        assertThat(facts.kb()).isEqualTo(build == null ? "unknown" : null);
+        assertThat(facts.edition()).isEqualTo("standard");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'ComputerName': 'PRODUCTION-SQL1', 'HotPatchTableSize': 4096",
+                "'CSName': 'PRODUCTION-SQL1', 'HotFixID': 'KB5066835'",
+                "'VirtualizationBasedSecurityStatus': 2"
+            })
+    void twoNamesByWhichOneCommandHasAskedAreTwoMachines(String rest) {
+        Fleet fleet = read(
+                "x.json",
+                "[{'PSComputerName': 'production-sql1', %1$s}, {'PSComputerName': 'production-sql10', %1$s}]"
+                        .formatted(rest));
+
+        assertThat(fleet.machines()).hasSize(2);
+    }
 }

@@ -27,6 +27,7 @@ public final class GraphRows {
 
     private final InventoryFile inventory;
     private final ResourceFacts facts = new ResourceFacts();
+    private boolean lacksKind;
 
     public GraphRows(InventoryFile inventory) {
         this.inventory = inventory;
@@ -115,12 +116,17 @@ public final class GraphRows {
     }
 
     /// A row without `kind` was cut down: it might be that of a machine on Azure Local.
-    private static String platform(ResourceRow row) {
+    private String platform(ResourceRow row) {
         if ("HCI".equalsIgnoreCase(row.row().text("kind"))) {
             return "azure-local";
         }
         String cloud = row.text("detectedProperties", "cloudprovider");
         cloud = cloud == null ? row.text("cloudMetadata", "provider") : cloud;
+        if (cloud != null && !row.row().has("kind") && !lacksKind) {
+            lacksKind = true;
+            inventory.note(
+                    "the platform is unknown where a row has no column kind, which tells Azure Local from the rest");
+        }
         if (cloud == null || !row.row().has("kind")) {
             return null;
         }
@@ -148,7 +154,7 @@ public final class GraphRows {
                         String.valueOf(feature.text("subscriptionStatus")).toLowerCase(Locale.ROOT);
                 return switch (status) {
                     case "enabled" -> "enabled";
-                    case "disabled", "enabling", "disabling" -> "disabled";
+                    case "disabled", "disabling" -> "disabled";
                     default -> FactSheet.UNKNOWN;
                 };
             }

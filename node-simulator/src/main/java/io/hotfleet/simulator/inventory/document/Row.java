@@ -1,5 +1,6 @@
 package io.hotfleet.simulator.inventory.document;
 
+import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -194,7 +195,8 @@ public final class Row {
                 continue;
             }
             if (!ADDRESS.matcher(name).matches()) {
-                return name;
+                String called = name.length() == HostName.NETBIOS_CHARS ? text("PSComputerName") : null;
+                return called != null && HostName.isCutOff(name, called) ? called : name;
             }
             address = address == null && !LOOPBACK.contains(name) ? name : address;
         }

@@ -131,10 +131,22 @@ final class ClusterMerge {
         List<Cluster> clusters = new ArrayList<>(entries.size());
         for (Entry entry : entries.values()) {
             Cluster cluster = cluster(entry, nodes.getOrDefault(entry.name, List.of()), displayName);
+            votes(cluster);
             clusters.add(
                     "soft".equals(entry.restart) && softly.has(cluster.name()) ? cluster.restartingSoftly() : cluster);
         }
         return List.copyOf(clusters);
+    }
+
+    private void votes(Cluster cluster) {
+        List<String> voters = new ArrayList<>(cluster.nodes());
+        cluster.states().stream().filter(node -> !node.vote()).forEach(node -> voters.remove(node.node()));
+        if (voters.isEmpty()) {
+            conflicts.add(cluster.name() + ": no node has a vote, and no cluster runs so: each is taken to have one");
+        } else if (voters.size() == 1) {
+            conflicts.add(cluster.name() + ": only " + voters.getFirst()
+                    + " has a vote: its restart would stop the cluster, and is held until another node has one");
+        }
     }
 
     private Cluster cluster(Entry entry, List<String> nodes, UnaryOperator<String> displayName) {

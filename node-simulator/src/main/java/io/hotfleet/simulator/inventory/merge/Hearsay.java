@@ -4,19 +4,26 @@ import io.hotfleet.simulator.inventory.fact.Fact;
 import io.hotfleet.simulator.inventory.fact.FactSheet;
 import io.hotfleet.simulator.inventory.fact.Passing;
 import io.hotfleet.windows.HostName;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// What rows tell under a name that NetBIOS cut off and that fits several machines. It is true of one of them and
 /// nobody knows of which: of each of them that is unknown on which such a row tells anything else.
+///
+/// The same holds for what Azure resources of one name tell differently, where none of them speaks for the others.
 final class Hearsay {
     /// One build, KB or list of updates says what the others mean.
     private static final Set<Fact> OF_A_RELEASE = EnumSet.of(Fact.OS_BUILD, Fact.KB, Fact.BUILD, Fact.UPDATES);
 
     private final Map<String, Map<Fact, Object>> byStem = new HashMap<>();
+    private final Map<String, Set<Fact>> disputed = new HashMap<>();
     private final NameIndex names;
     private final Conflicts conflicts;
 
@@ -44,13 +51,25 @@ final class Hearsay {
         return true;
     }
 
+    /// @param resources what each of them tells with the rows below it
+    void dispute(String machine, Collection<List<FactSheet>> resources) {
+        if (resources.size() < 2) {
+            return;
+        }
+        Set<Fact> open = EnumSet.complementOf(EnumSet.of(Fact.CORES, Fact.ROLES));
+        open.removeIf(fact ->
+                resources.stream().map(rows -> told(rows, fact)).distinct().count() == 1);
+        disputed.put(machine, open);
+    }
+
     boolean isOf(String machine) {
-        return byStem.containsKey(HostName.stem(machine));
+        return disputed.containsKey(machine) || byStem.containsKey(HostName.stem(machine));
     }
 
     /// @param known what all that surely speaks of the machine tells
     FactSheet doubted(String machine, FactSheet known) {
         Set<Fact> open = EnumSet.noneOf(Fact.class);
+        open.addAll(disputed.getOrDefault(machine, Set.of()));
         byStem.getOrDefault(HostName.stem(machine), Map.of()).forEach((fact, value) -> {
             if (!value.equals(fact == Fact.PRODUCT ? Passing.product(known) : known.get(fact))) {
                 open.add(fact);
@@ -72,6 +91,10 @@ final class Hearsay {
             }
         }
         return FactSheet.of(left);
+    }
+
+    private static Set<Object> told(List<FactSheet> rows, Fact fact) {
+        return rows.stream().map(row -> row.get(fact)).filter(Objects::nonNull).collect(Collectors.toSet());
     }
 
     /// Builds and updates are measured or not told at all.

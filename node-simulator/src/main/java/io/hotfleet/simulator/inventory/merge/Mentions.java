@@ -10,7 +10,10 @@ import io.hotfleet.simulator.inventory.fact.FactSheet;
 import io.hotfleet.simulator.inventory.merge.FactMerge.Statement;
 import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /// All mentions of one machine, in the order of the files.
@@ -32,6 +35,7 @@ final class Mentions {
     final String key;
     private final List<Mention> mentions = new ArrayList<>(1);
     private List<Statement> joined = List.of();
+    private List<ChildRecord> below = List.of();
 
     Mentions(String key) {
         this.key = key;
@@ -61,6 +65,33 @@ final class Mentions {
             joined = joined.isEmpty() ? new ArrayList<>(2) : joined;
             joined.add(new Statement(row.facts(), file + ":" + row.line(), true));
         }
+        if (!silenced && mentions.size() > 1) {
+            below = below.isEmpty() ? new ArrayList<>(2) : below;
+            below.add(row);
+        }
+    }
+
+    /// What each resource that speaks for it tells, with the rows below; nothing where one row alone names the machine.
+    Collection<List<FactSheet>> resources() {
+        if (mentions.size() < 2) {
+            return List.of();
+        }
+        Map<Long, List<FactSheet>> byResource = new HashMap<>();
+        for (Mention one : mentions) {
+            if (one.resource() != null) {
+                // rows without an id are told apart by their hardware
+                long id = one.resource().key() == 0
+                        ? one.resource().hardware()
+                        : one.resource().key();
+                byResource
+                        .computeIfAbsent(id, _ -> new ArrayList<>())
+                        .add(one.machine().facts());
+            }
+        }
+        below.stream()
+                .filter(row -> byResource.containsKey(row.key()))
+                .forEach(row -> byResource.get(row.key()).add(row.facts()));
+        return byResource.values();
     }
 
     /// The spelling of the first file that a person wrote, else the short name where that is enough; never a name that

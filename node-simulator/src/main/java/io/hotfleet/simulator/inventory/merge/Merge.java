@@ -88,19 +88,13 @@ public final class Merge {
                 unjudged.beside(machines.keySet()));
     }
 
-    /// A person who writes both a name of 15 characters and a longer one that begins with it means two machines.
+    /// Names that persons wrote: in their files, and into the command that asked the machines.
     private void keepApartWhatPersonsName() {
-        Set<String> written = new HashSet<>();
-        for (InventoryFile file : files) {
-            if (file.kind != InventoryFile.Kind.IMPORT) {
-                file.machines.forEach(machine -> written.add(NameIndex.lower(machine.name())));
-            }
-        }
-        for (String name : written) {
-            if (name.length() > HostName.NETBIOS_CHARS && written.contains(name.substring(0, HostName.NETBIOS_CHARS))) {
-                names.learn(name.substring(0, HostName.NETBIOS_CHARS), true);
-            }
-        }
+        names.keepApart(files.stream()
+                .filter(file -> file.kind != InventoryFile.Kind.IMPORT)
+                .flatMap(file -> file.machines.stream())
+                .map(MachineRecord::name));
+        files.forEach(file -> names.keepApart(file.called.stream()));
     }
 
     private void collect(InventoryFile file, ClusterMerge clusterMerge) {
@@ -214,6 +208,7 @@ public final class Merge {
         OtherBuilds otherBuilds = new OtherBuilds(unjudged);
         for (Mentions mentions : machines.values()) {
             String name = mentions.displayName(names);
+            hearsay.dispute(name, mentions.resources());
             Defaults.Block block = defaults.of(mentions);
             boolean described = mentions.described() && !hearsay.isOf(name) && !unheard.has(name);
             Facts facts = factMerge.facts(name, mentions.statements(), block.facts(), described);

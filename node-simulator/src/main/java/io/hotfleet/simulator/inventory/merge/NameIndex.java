@@ -8,6 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Which mentions mean the same machine: names are compared without case, a short name means the machine of that name
 /// whose domain another file tells, and a name of 15 characters means the one longer name that it is the beginning of,
@@ -34,6 +36,16 @@ final class NameIndex {
         } else if (whole && label.length() == HostName.NETBIOS_CHARS) {
             wholeNames.add(label);
         }
+    }
+
+    /// Who writes both a name of 15 characters and a longer one that begins with it means two machines.
+    void keepApart(Stream<String> names) {
+        Set<String> written = names.map(NameIndex::lower).collect(Collectors.toSet());
+        written.stream()
+                .filter(name -> name.length() > HostName.NETBIOS_CHARS)
+                .map(name -> name.substring(0, HostName.NETBIOS_CHARS))
+                .filter(written::contains)
+                .forEach(name -> learn(name, true));
     }
 
     private static Object join(Object known, Object more) {

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /// Nodes, quorum and groups of a failover cluster.
@@ -19,6 +20,9 @@ public final class ClusterRows {
     private static final int VIRTUAL_MACHINE = 111;
 
     private static final List<String> STATES = List.of("up", "down", "paused", "joining");
+
+    /// Of a resource, by name and by number.
+    private static final List<String> NOT_ONLINE = List.of("offline", "3", "failed", "4");
 
     private final InventoryFile inventory;
     private final Map<String, List<NodeState>> states = new LinkedHashMap<>();
@@ -35,13 +39,13 @@ public final class ClusterRows {
         }
         String cluster = cluster(row, "clusternode");
         inventory.machine(name, FactSheet.EMPTY, cluster, null, row.place().line());
-        if (row.text("State") != null) {
+        if (row.text("State") != null || !votes(row, "NodeWeight")) {
             states.computeIfAbsent(cluster, _ -> new ArrayList<>()).add(state(name, row));
         }
     }
 
     private static NodeState state(String name, Row row) {
-        String text = row.text("State").toLowerCase(Locale.ROOT);
+        String text = Objects.requireNonNullElse(row.text("State"), "up").toLowerCase(Locale.ROOT);
         Integer number = row.number("State");
         String state = number == null
                 ? STATES.contains(text) ? text : "unknown"
@@ -76,6 +80,11 @@ public final class ClusterRows {
                 inventory.note(cluster + ": QuorumType is " + row.text("QuorumType") + " and QuorumResource is empty");
             }
             return row.has("QuorumResource") ? "none" : ofKind(quorum).isEmpty() ? null : ofKind(quorum);
+        }
+        String state = row.text("QuorumResource", "State");
+        if (state != null && NOT_ONLINE.contains(state.toLowerCase(Locale.ROOT))) {
+            inventory.note(cluster + ": its witness is not online (State " + state + "), and counts as none");
+            return "none";
         }
         String type = String.valueOf(row.textOrName("QuorumResource", "ResourceType"));
         String resource = (type + " " + row.textOrName("QuorumResource")).toLowerCase(Locale.ROOT);

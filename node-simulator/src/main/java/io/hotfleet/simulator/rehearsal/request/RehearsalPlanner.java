@@ -53,7 +53,7 @@ public class RehearsalPlanner {
                 Uploads.fleet(request.sources(), request.strict()),
                 start,
                 terms.period().end());
-        Fleet fleet = builds.recognised(read, request.overlay(), start);
+        Fleet fleet = builds.atStart(read, request.overlay(), start);
         checkPlan(terms.pricePlan());
         Set<String> products = new TreeSet<>();
         fleet.machines().forEach(machine -> products.add(machine.facts().product()));

@@ -1,8 +1,12 @@
 package io.hotfleet.cli.output;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotfleet.cli.Failure;
+import java.io.IOException;
 import java.io.InputStream;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import picocli.CommandLine.Option;
@@ -45,6 +49,25 @@ public final class ReportOutputs {
 
     public static void write(Map<String, OutputFile> outputs, Function<String, InputStream> report) {
         outputs.forEach((mediaType, output) -> output.write(report.apply(mediaType)));
+        if (outputs.containsKey("text/csv") && outputs.get("text/csv").standardOutput()) {
+            warnings(report.apply("application/json")).forEach(Messages::print);
+        }
+    }
+
+    /// A table has no place for them. The rest, which may have a row for each machine, is passed over.
+    static List<String> warnings(InputStream json) {
+        try (JsonParser parser = new JsonMapper().createParser(json)) {
+            parser.nextToken();
+            while (parser.nextValue() != null) {
+                if ("warnings".equals(parser.currentName())) {
+                    return List.of(parser.readValueAs(String[].class));
+                }
+                parser.skipChildren();
+            }
+            return List.of();
+        } catch (IOException e) {
+            throw Failure.of("the report's warnings cannot be read", e);
+        }
     }
 
     private static void put(Map<String, OutputFile> outputs, String mediaType, String name) {

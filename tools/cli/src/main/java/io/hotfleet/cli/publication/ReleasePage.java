@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 
@@ -23,7 +24,11 @@ import org.jsoup.nodes.Element;
 final class ReleasePage {
     private static final Pattern KB = Pattern.compile("KB ?([0-9]{7,8})");
     private static final Pattern BUILD = Pattern.compile("([0-9]{5})\\.([0-9]{1,6})");
-    private static final Pattern DATE = Pattern.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}");
+
+    /// Forms in which day and month cannot be taken for each other.
+    private static final Pattern DATE =
+            Pattern.compile("[0-9]{4}([-/.])[0-9]{1,2}\\1[0-9]{1,2}|[0-9]{1,2}\\.[0-9]{1,2}\\.[0-9]{4}");
+
     private static final Pattern UPDATE = Pattern.compile("([0-9]{4})[-.]([0-9]{2}) (OOB|[A-E])\\b.*");
     private static final String MONTHLY = "B";
     private static final String OUT_OF_BAND = "OOB";
@@ -83,7 +88,10 @@ final class ReleasePage {
         if (product == null) {
             passOver("of other versions");
         } else if (kb == null || date == null) {
-            passOver("without KB or date");
+            passOver(
+                    kb == null
+                            ? "without KB or date"
+                            : "without a date such as 2026-11-10 or 10.11.2026 (KB" + kb.group(1) + ")");
         } else if (!letter.equals(MONTHLY) && !letter.equals(OUT_OF_BAND)) {
             passOver("previews");
         } else {
@@ -99,7 +107,7 @@ final class ReleasePage {
             PublishedUpdate told = new PublishedUpdate(
                     product,
                     YearMonth.of(Integer.parseInt(update.group(1)), Integer.parseInt(update.group(2))),
-                    LocalDate.parse(date),
+                    day(date),
                     kind,
                     kb,
                     WindowsLine.firstBuild(product),
@@ -109,6 +117,13 @@ final class ReleasePage {
         } catch (DateTimeException e) {
             passOver("with a date that is none");
         }
+    }
+
+    private static LocalDate day(String text) {
+        List<Integer> told =
+                Stream.of(text.split("[-/.]")).map(Integer::valueOf).toList();
+        List<Integer> parts = told.getFirst() > told.getLast() ? told : told.reversed();
+        return LocalDate.of(parts.get(0), parts.get(1), parts.get(2));
     }
 
     /// Only the rows of a calendar tell whether it is a baseline or a hotpatch.
