@@ -12,7 +12,7 @@ record Sizes(int every, int max) {
     static final Sizes KERNEL = new Sizes(1, 10_000_000);
 
     /// Fewer than the connections would make machines report twice at once.
-    static final Sizes REPORTS = new Sizes(1_000, 250_000);
+    static final Sizes REPORTS = new Sizes(1_000, 1_000_000);
 
     private static final int THOUSAND = 1_000;
 
