@@ -1,5 +1,8 @@
 package io.hotfleet.console.fleet;
 
+import java.math.BigDecimal;
+import java.time.YearMonth;
+import java.util.Map;
 import io.hotfleet.console.session.AsViewer;
 import io.hotfleet.rest.client.Repeated;
 import jakarta.ws.rs.GET;
@@ -25,7 +28,17 @@ interface Licensing {
             @QueryParam("cluster") String cluster,
             @QueryParam("after") String after);
 
-    /// @param next null on the last page
+    @GET
+ @Path("fleets/{fleet}/costs")
+ Costs costs(@PathParam("fleet") String fleet, @QueryParam("from") YearMonth from, @QueryParam("to") YearMonth to);
+
+ /// @param unknownCores machines that were billed nothing because nobody knows their cores
+ record Costs(String currency, BigDecimal total, BigDecimal wasted, Map<YearMonth, BigDecimal> byMonth, int unknownCores, Beside updateManager) {}
+
+ /// What another product charges for the same servers.
+ record Beside(BigDecimal total, Map<YearMonth, BigDecimal> byMonth) {}
+
+ /// @param next null on the last page
     record MachinePage(List<Machine> items, String next) {}
 
     /// @param cluster null for one that stands alone

@@ -54,7 +54,7 @@ class OverviewResource {
     record Coming(Product product, Month month, long days) {}
 
     /// @param newest the rollout that began last; null where none has
-    record FleetLine(Fleet fleet, Rollout newest) {}
+    record FleetLine(Fleet fleet, Rollouts.Status status, Rollout newest) {}
 
     @GET
     public TemplateInstance show(@RestQuery String after) {
@@ -93,6 +93,6 @@ class OverviewResource {
 
     private FleetLine line(Fleet fleet) {
         List<Rollout> begun = rollouts.rollouts(fleet.fleet()).items();
-        return new FleetLine(fleet, begun.isEmpty() ? null : begun.getLast());
+        return new FleetLine(fleet, rollouts.status(fleet.fleet()), begun.isEmpty() ? null : begun.getLast());
     }
 }

@@ -14,12 +14,12 @@ import java.io.InputStream;
 import java.util.Arrays;
 import java.util.Map;
 
-/// The style sheet and the icon. Files that Quarkus serves by itself are out of reach where a mapper has a page for
+/// Style sheet, script and icon. Files that Quarkus serves by itself are out of reach where a mapper has a page for
 /// every address that is none.
 @Path("/assets")
 @RegisterResources(globs = "assets/*")
 class AssetResource {
-    private static final Map<String, String> TYPES = Map.of("console.css", "text/css", "favicon.svg", "image/svg+xml");
+    private static final Map<String, String> TYPES = Map.of("console.css", "text/css", "favicon.svg", "image/svg+xml", "live.js", "text/javascript");
 
     @GET
     @Path("{name}")

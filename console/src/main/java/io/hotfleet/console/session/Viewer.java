@@ -1,5 +1,6 @@
 package io.hotfleet.console.session;
 
+import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import jakarta.enterprise.context.RequestScoped;
@@ -27,7 +28,12 @@ public class Viewer {
         return claims().path("sub").asText();
     }
 
-    private JsonNode claims() {
+    /// Whether buttons that change a fleet are shown. Providers nest their roles, so they are looked for at any depth.
+ public boolean operates() {
+   return claims().findValues("roles").stream().flatMap(JsonNode::valueStream).map(JsonNode::asText).anyMatch(Set.of("operator", "admin")::contains);
+ }
+
+ private JsonNode claims() {
         if (claims == null) {
             claims =
                     Session.token(headers.getRequestHeaders()).map(Viewer::read).orElseGet(JSON::createObjectNode);

@@ -1,5 +1,6 @@
 package io.hotfleet.system.console;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,17 +18,31 @@ import java.nio.file.Files;
 
 /// A live fleet on the shared stack, on the evening of a Patch Tuesday: one machine can hotpatch, one cannot, and of
 /// one nobody knows.
-record SampleFleet(HttpClient http, String token) {
+record SampleFleet(HttpClient http, String token, String fleet) {
     static final String NAME = "looked-at";
     private static final String CLOCK = "{\"clock\": {\"at\": \"2025-10-14T18:00:00Z\", \"factor\": 1}";
 
     static void enter() throws IOException, InterruptedException {
         try (HttpClient http = HttpClient.newHttpClient()) {
-            new SampleFleet(http, SharedStack.token(SharedStack.CLI)).enterAll();
+            new SampleFleet(http, SharedStack.token(SharedStack.CLI), NAME).enterAll();
         }
     }
 
-    private void enterAll() throws IOException, InterruptedException {
+    /// Another fleet, for tests that change it: a cluster that has January's baseline to install.
+ static void enterCluster(String fleet) throws IOException, InterruptedException {
+   try (HttpClient http = HttpClient.newHttpClient()) {
+     SampleFleet sample = new SampleFleet(http, SharedStack.token(SharedStack.CLI), fleet);
+     sample.put("patch-service", "", """
+                {"strategy": "CUMULATIVE", "clock": {"at": "2025-01-15T00:00:00Z", "factor": 1}}""");
+     sample.put("patch-service", "/clusters", """
+                [{"cluster": "sql", "witness": "cloud", "nodes": ["sql-1", "sql-2", "sql-3"], "withoutVote": ["sql-3"]}]""");
+     String node = """
+                {"machine": "sql-%d", "cluster": "sql", "product": "windows-server-2025", "kb": "KB5048667"}""";
+     sample.put("patch-service", "/machines", Stream.of(1, 2, 3).map(node::formatted).toList().toString());
+   }
+ }
+
+ private void enterAll() throws IOException, InterruptedException {
         put("licensing-service", "", CLOCK + "}");
         put(
                 "licensing-service",
@@ -55,7 +70,7 @@ record SampleFleet(HttpClient http, String token) {
     }
 
     private void put(String service, String path, String body) throws IOException, InterruptedException {
-        URI address = URI.create(SharedStack.url(service) + "/api/v1/fleets/" + NAME + path);
+        URI address = URI.create(SharedStack.url(service) + "/api/v1/fleets/" + fleet + path);
         HttpResponse<String> answer = http.send(
                 HttpRequest.newBuilder(address)
                         .header("Authorization", "Bearer " + token)
