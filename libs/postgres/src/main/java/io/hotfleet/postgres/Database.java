@@ -26,8 +26,8 @@ public class Database {
     /// A sum over 100,000 machines takes a minute on a machine that has much else to do.
     private static final long SCAN_SECONDS_MAX = 600;
 
-    /// Transactions of which there is one at a time for each instance, and which wait for no other.
-    private static final int AT_ONCE_MAX = 2;
+    /// Transactions that wait for no other: two of reports, one of signs of life.
+    private static final int AT_ONCE_MAX = 3;
 
     private final Pool pool;
     private final Semaphore atOnce = new Semaphore(AT_ONCE_MAX, true);

@@ -75,6 +75,15 @@ final class ReportBuffer {
         while (lines.isEmpty() && !closed) {
             wait();
         }
+        return next(reportsMaxOnce);
+    }
+
+    /// The same without waiting: none unless so many are there.
+    synchronized List<Call> takeFull(int reports) {
+        return waiting < reports ? List.of() : next(reports);
+    }
+
+    private List<Call> next(int reportsMaxOnce) {
         List<Call> taken = new ArrayList<>();
         int room = reportsMaxOnce;
         while (!lines.isEmpty()) {

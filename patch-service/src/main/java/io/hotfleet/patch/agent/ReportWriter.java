@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 
 /// Writes what live nodes report, many calls in one commit: while one transaction is under way, what comes in meanwhile
 /// is the next one. Each call is answered after the commit.
@@ -41,6 +42,7 @@ final class ReportWriter {
     private final Clock clock;
     private final ReportBuffer buffer;
     private final int batchMax;
+    private final Semaphore second = new Semaphore(1);
     private final Counter written;
 
     /// What reports are written with.
@@ -89,11 +91,22 @@ final class ReportWriter {
     private void run() {
         try {
             for (List<Call> calls = buffer.take(batchMax); !calls.isEmpty(); calls = buffer.take(batchMax)) {
+                if (buffer.waiting() >= batchMax && second.tryAcquire()) {
+                    ServiceThread.start("second-report-writer", this::catchUp);
+                }
                 write(calls.stream().filter(this::inTime).toList());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /// One session keeps one processor of the database busy: a second one joins while whole batches wait.
+    private void catchUp() {
+        for (List<Call> calls = buffer.takeFull(batchMax); !calls.isEmpty(); calls = buffer.takeFull(batchMax)) {
+            write(calls.stream().filter(this::inTime).toList());
+        }
+        second.release();
     }
 
     /// Who has waited for too long is told so: by now its caller may have gone away.

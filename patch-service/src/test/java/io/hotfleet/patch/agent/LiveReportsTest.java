@@ -13,6 +13,7 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -71,6 +72,23 @@ class LiveReportsTest {
         assertThat(rows("history")).isEqualTo(all);
         assertThat(Api.get("fleets/" + id + "/machines?limit=100").get("items").findValuesAsText("seq"))
                 .containsOnly(Integer.toString(REPORTS_EACH));
+    }
+
+    @Test
+    void soDoesEachOfFullBatchesThatTwoWritersTakeSideBySide() {
+        String batch = IntStream.range(0, 1_000)
+                .mapToObj(i -> REPORT.formatted("m-" + i % 40, 1 + i / 40, "LOADING"))
+                .toList()
+                .toString();
+
+        List<CompletableFuture<Answer>> answers = IntStream.range(0, 6)
+                .mapToObj(_ -> CompletableFuture.supplyAsync(
+                        () -> Api.post("fleets/" + id + "/reports", batch), Thread::startVirtualThread))
+                .toList();
+
+        assertThat(answers.stream().map(one -> one.join().ok().get("applied").asInt()))
+                .containsExactlyInAnyOrder(1_000, 0, 0, 0, 0, 0);
+        assertThat(rows("history")).isEqualTo(1_000);
     }
 
     @Test

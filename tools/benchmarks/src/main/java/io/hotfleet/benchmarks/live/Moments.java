@@ -14,6 +14,8 @@ final class Moments {
     private static final int FILES = 500;
 
     private static final int STORM_CONNECTIONS = 128;
+    private static final int STORM_FACTOR = 10;
+    private static final Duration STORM = Duration.ofSeconds(10);
     private static final int BATCH = 1_000;
     private static final int CALM_CONNECTIONS = 32;
     private static final int CHANGES_A_ROUND = 100;
@@ -57,16 +59,17 @@ final class Moments {
     }
 
     /// @param calmRate single reports a second when there is nothing else
-    boolean overload(double calmRate, Duration duration) {
+    /// @param batchRate the same in batches
+    boolean overload(double calmRate, double batchRate) {
         long before = patch.mark().residentMiB();
         try (Connections storm = Connections.open(patch.url(), STORM_CONNECTIONS);
                 Connections calm = Connections.open(patch.url(), CALM_CONNECTIONS)) {
-            Load load = storm.asFastAsPossible(requests.reports(BATCH), duration);
+            Load load = storm.atRate(requests.reports(BATCH), STORM, STORM_FACTOR * batchRate / BATCH);
             Load after = calm.atRate(requests.reports(1), RECOVERY, calmRate / 2);
             proof.acknowledged(load.done() + after.done());
             out.printf(
-                    "%d callers with %,d reports each at once: %,.0f reports/s taken, p99 %.0f ms; %,d calls refused; %+d MiB%n",
-                    STORM_CONNECTIONS,
+                    "%d times what it takes, in batches of %,d: %,.0f reports/s taken, p99 %.0f ms; %,d calls refused; %+d MiB%n",
+                    STORM_FACTOR,
                     BATCH,
                     load.rate(),
                     load.ms(99),

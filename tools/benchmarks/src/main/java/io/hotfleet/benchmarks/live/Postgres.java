@@ -4,6 +4,9 @@ import io.hotfleet.cli.Failure;
 import io.hotfleet.cli.postgres.PostgresServer;
 import io.hotfleet.cli.supervisor.StackLease;
 import io.hotfleet.cli.supervisor.StackStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -15,6 +18,8 @@ import java.util.stream.Stream;
 
 /// The database behind patch-service: what it has written, what it has spent, and what it holds.
 final class Postgres {
+    private static final int CHILDREN_TIME = 15;
+
     private final Map<String, String> settings;
     private final StackLease lease;
 
@@ -70,7 +75,19 @@ final class Postgres {
         return ProcessHandle.of(pid()).stream()
                 .flatMap(server -> Stream.concat(Stream.of(server), server.descendants()))
                 .map(Postgres::processorTime)
-                .reduce(Duration.ZERO, Duration::plus);
+                .reduce(ended(), Duration::plus);
+    }
+
+    /// Of those that have ended, which the system adds to their parent's, in hundredths of a second.
+    private Duration ended() {
+        try {
+            String[] fields =
+                    Files.readString(Path.of("/proc/" + pid() + "/stat")).split(" ");
+            return Duration.ofMillis(
+                    10 * (Long.parseLong(fields[CHILDREN_TIME]) + Long.parseLong(fields[CHILDREN_TIME + 1])));
+        } catch (IOException e) {
+            throw Failure.of("the database has ended", e);
+        }
     }
 
     static Duration processorTime(ProcessHandle process) {

@@ -9,6 +9,8 @@ import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 
 /// Live nodes that report, give signs of life and poll, at several numbers of connections, beside what the same
 /// PostgreSQL does alone.
@@ -28,14 +30,19 @@ public final class ReportBench {
     private static final String UNDECIDED = """
             select count(*) from fleet f where exists (select from pending_report p where p.fleet = f.fleet)
               or (select min(due) from unit_due d where d.fleet = f.fleet) < greatest(f.clock, f.started + 1)""";
+
+    /// New machines are due in their fleet's next minute.
+    private static final String NEVER_DECIDED =
+            "select count(*) from fleet f where (select min(due) from unit_due d where d.fleet = f.fleet) <= f.clock";
+
     private static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
     private final PatchProcess patch;
     private final Postgres postgres;
     private final Duration duration;
     private final PrintStream out;
-    /// Single reports a second over most connections.
-    private double usual;
+    /// Reports a second over most connections, by the size of their calls.
+    private final Map<Integer, Double> usual = new HashMap<>();
 
     private ReportBench(PatchProcess patch, Postgres postgres, Duration duration, PrintStream out) {
         this.patch = patch;
@@ -75,9 +82,13 @@ public final class ReportBench {
 
     /// Until the leader has nothing left to do, which would count against what is measured next.
     private void settle() {
+        await(UNDECIDED);
+    }
+
+    private void await(String none) {
         patch.await("the leader to catch up", () -> {
             ProgressWait.pause(LOOK_EVERY);
-            return postgres.number(UNDECIDED) == 0;
+            return postgres.number(none) == 0;
         });
     }
 
@@ -85,7 +96,7 @@ public final class ReportBench {
         long start = System.nanoTime();
         LiveFleet fleet = LiveFleet.enter(patch.client(), "bench-" + machines, machines);
         long entered = System.nanoTime();
-        settle();
+        await(NEVER_DECIDED);
         out.printf(
                 "%,d machines: entered in %.1f s, all decided for %.1f s later%n",
                 machines, (entered - start) / 1e9, (System.nanoTime() - entered) / 1e9);
@@ -120,7 +131,7 @@ public final class ReportBench {
         return right
                 & moments.rounds(duration)
                 & moments.reading()
-                & moments.overload(usual, duration)
+                & moments.overload(usual.get(1), usual.get(BATCH))
                 & moments.longPolls(filesMax());
     }
 
@@ -167,9 +178,10 @@ public final class ReportBench {
             Load steady = connections.atRate(traffic, duration, fast.rate() / traffic.size() / 2);
             if (proof != null) {
                 proof.acknowledged(fast.done() + steady.done());
+                usual.put(traffic.size(), fast.rate());
             }
             String proven = proof == null ? "each answered 200" : proof.told();
-            usual = traffic.size() == 1 && proof != null ? fast.rate() : usual;
+
             out.println(new Row(what, count, fast, steady, raw, spent, proven).shown());
             return proof == null || proof.holds();
         }
