@@ -8,20 +8,21 @@ import io.hotfleet.system.stack.Json;
 import io.hotfleet.system.stack.Rehearsal;
 import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// What takes a machine off its track, what brings it back, and what happens where nobody knows.
 @ExtendWith(SharedStack.class)
@@ -133,39 +134,93 @@ class TrackTest {
 
     /// Baselines of 2026 as they appeared, and the one that is planned beyond the catalogue's end.
     private static final List<LocalDate> BASELINES = Stream.of(
-                    "2025-10-14", "2026-01-13", "2026-04-14", "2026-06-09", "2026-07-14", "2026-09-08", "2026-10-13")
+                    "2025-10-14",
+                    "2026-01-13",
+                    "2026-04-14",
+                    "2026-06-09",
+                    "2026-07-14",
+                    "2026-09-08",
+                    "2026-10-13",
+                    "2027-01-12")
             .map(LocalDate::parse)
             .toList();
     /// What machines have, with the day of the baseline that it stands on.
     private static final Map<String, LocalDate> STANDS = Map.of(
-            "KB5066835", LocalDate.of(2025, 10, 14),
-            "KB5072014", LocalDate.of(2025, 10, 14),
-            "KB5073379", LocalDate.of(2026, 1, 13),
-            "KB5087423", LocalDate.of(2026, 4, 14),
-            "KB5094125", LocalDate.of(2026, 6, 9),
-            "KB5120228", LocalDate.of(2026, 7, 14),
-            "KB5122871", LocalDate.of(2026, 9, 8));
+            "KB5066835",
+            LocalDate.of(2025, 10, 14),
+            "KB5072014",
+            LocalDate.of(2025, 10, 14),
+            "KB5073379",
+            LocalDate.of(2026, 1, 13),
+            "KB5087423",
+            LocalDate.of(2026, 4, 14),
+            "KB5094125",
+            LocalDate.of(2026, 6, 9),
+            "KB5120228",
+            LocalDate.of(2026, 7, 14),
+            "KB5122871",
+            LocalDate.of(2026, 9, 8),
+            "KB5126646",
+            LocalDate.of(2026, 10, 13));
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
-    void noMachineCanHotpatchThatMissedAKnownOrAPlannedBaseline(int month) throws IOException {
-        LocalDate day = LocalDate.of(2026, month, 20);
+    /// Hotpatches among these, which tell nothing of the months before their own.
+    private static final Map<String, LocalDate> LATER =
+            Map.of("KB5087423", LocalDate.of(2026, 5, 1), "KB5120228", LocalDate.of(2026, 8, 1));
+
+    @Test
+    void onNoDayOfAYearCanAMachineHotpatchThatMissedAKnownOrAPlannedBaseline()
+            throws IOException, InterruptedException {
+        HttpRequest.Builder checks = HttpRequest.newBuilder(
+                        URI.create(SharedStack.url("node-simulator") + "/api/v1/checks"))
+                .header("Authorization", "Bearer " + SharedStack.token(SharedStack.CLI))
+                .header("Accept", "application/json")
+                .header("Content-Type", "multipart/form-data; boundary=part");
+        try (HttpClient http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            for (LocalDate day = LocalDate.of(2026, 1, 1);
+                    day.isBefore(LocalDate.of(2027, 2, 1));
+                    day = day.plusDays(1)) {
+                judge(
+                        day,
+                        Json.parse(http.send(
+                                        checks.POST(BodyPublishers.ofString(form(day)))
+                                                .build(),
+                                        BodyHandlers.ofString())
+                                .body()));
+            }
+        }
+    }
+
+    private static String form(LocalDate day) {
+        List<String> servers = STANDS.keySet().stream()
+                .map(kb -> "{name: %1$s, kb: %1$s}".formatted(kb))
+                .toList();
+        return """
+                --part
+                Content-Disposition: form-data; name="at"
+
+                %s
+                --part
+                Content-Disposition: form-data; name="files"; filename="year.yaml"
+
+                servers: %s
+                --part--
+                """.formatted(day, servers).replace("\n", "\r\n");
+    }
+
+    private static void judge(LocalDate day, JsonNode check) {
         LocalDate newest = BASELINES.stream()
                 .filter(baseline -> baseline.isBefore(day))
                 .max(LocalDate::compareTo)
                 .orElseThrow();
-        String servers = STANDS.keySet().stream()
-                .map(kb -> "  - {name: %s, kb: %s}%n".formatted(kb.toLowerCase(Locale.ROOT), kb))
-                .collect(Collectors.joining());
-        Path fleet = Files.writeString(Files.createTempFile("tracks", ".yaml"), "fleet: year\nservers:\n" + servers);
-
-        JsonNode check = Json.parse(SharedStack.CLI
-                .run("check", fleet.toString(), "--at", day.toString(), "--json", "-")
-                .out());
 
         assertThat(check.path("machines")).hasSize(STANDS.size()).allSatisfy(machine -> {
             LocalDate base = STANDS.get(machine.path("name").asText().toUpperCase(Locale.ROOT));
-            if (base.isBefore(day)) {
+            if (day.isBefore(LATER.getOrDefault(machine.path("name").asText(), base.withDayOfMonth(1)))) {
+                assertThat(machine.path("status").asText())
+                        .as("%s on %s", machine, day)
+                        .isEqualTo("UNKNOWN");
+            } else if (base.isBefore(day)) {
                 assertThat(machine.path("status").asText())
                         .as("%s on %s", machine, day)
                         .isEqualTo(base.isBefore(newest) ? "BLOCKED" : "ELIGIBLE");

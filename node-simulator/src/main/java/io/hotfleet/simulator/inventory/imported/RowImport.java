@@ -43,7 +43,7 @@ public final class RowImport {
         inventory.tally().read();
         try {
             accept(row);
-            inventory.called(plain(row, "PSComputerName"));
+            inventory.tally().called(plain(row, "PSComputerName"));
         } catch (FleetInvalid e) {
             firstRefused = firstRefused == null ? e : firstRefused;
             inventory.tally().refused(machine(row), e.getMessage());

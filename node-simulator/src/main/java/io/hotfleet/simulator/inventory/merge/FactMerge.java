@@ -117,7 +117,9 @@ final class FactMerge {
                 return before;
             }
             boolean newer = order((String) more.value()) > order((String) before.value());
-            say(machine, fact, newer ? more : before, newer ? before : more);
+            if (!hearsay.disputes(machine, fact)) {
+                say(machine, fact, newer ? more : before, newer ? before : more);
+            }
             return newer ? more : before;
         }
         boolean counts = fact != Fact.CORES && fact != Fact.ROLES;

@@ -62,6 +62,10 @@ final class Hearsay {
         disputed.put(machine, open);
     }
 
+    boolean disputes(String machine, Fact fact) {
+        return disputed.getOrDefault(machine, Set.of()).contains(fact);
+    }
+
     boolean isOf(String machine) {
         return disputed.containsKey(machine) || byStem.containsKey(HostName.stem(machine));
     }

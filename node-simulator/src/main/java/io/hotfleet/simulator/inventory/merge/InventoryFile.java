@@ -7,11 +7,9 @@ import io.hotfleet.simulator.inventory.fact.FactSheet;
 import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /// Everything that one file tells of a fleet, in the order of the file.
@@ -42,7 +40,7 @@ public final class InventoryFile {
     final List<ClusterRecord> clusters = new ArrayList<>();
     final List<EventRecord> events = new ArrayList<>();
     final Map<String, String> leftOut = new LinkedHashMap<>();
-    final Set<String> called = new HashSet<>();
+
     final Conflicts notes = new Conflicts();
     final RowTally tally = new RowTally();
     private final Map<FactSheet, FactSheet> sheets = new HashMap<>();
@@ -82,13 +80,6 @@ public final class InventoryFile {
     /// @param whole whether the source would tell a name of more than 15 characters
     public void imported(String name, boolean whole, FactSheet facts, Location place) {
         machine(new MachineRecord(named(name, place), facts, null, null, place.line(), false, null, whole));
-    }
-
-    /// The name by which a command has asked a machine.
-    public void called(String name) {
-        if (name.length() >= HostName.NETBIOS_CHARS) {
-            called.add(name);
-        }
     }
 
     /// What an Azure resource tells of the machine that it stands for.

@@ -124,10 +124,6 @@ final class Mentions {
         return mentions.stream().allMatch(m -> m.file().kind == InventoryFile.Kind.FLEET_FILE);
     }
 
-    boolean tellsProduct() {
-        return mentions.stream().anyMatch(m -> m.machine().facts().get(Fact.PRODUCT) != null);
-    }
-
     /// Whether something that was read from the machine itself tells a product.
     boolean measuresProduct() {
         return mentions.stream()

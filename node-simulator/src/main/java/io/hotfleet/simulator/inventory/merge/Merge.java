@@ -94,7 +94,7 @@ public final class Merge {
                 .filter(file -> file.kind != InventoryFile.Kind.IMPORT)
                 .flatMap(file -> file.machines.stream())
                 .map(MachineRecord::name));
-        files.forEach(file -> names.keepApart(file.called.stream()));
+        files.forEach(file -> names.keepApart(file.tally.called.stream()));
     }
 
     private void collect(InventoryFile file, ClusterMerge clusterMerge) {
@@ -211,8 +211,10 @@ public final class Merge {
             hearsay.dispute(name, mentions.resources());
             Defaults.Block block = defaults.of(mentions);
             boolean described = mentions.described() && !hearsay.isOf(name) && !unheard.has(name);
-            Facts facts = factMerge.facts(name, mentions.statements(), block.facts(), described);
-            boolean told = mentions.tellsProduct() || block.facts().get(Fact.PRODUCT) != null;
+            List<FactMerge.Statement> statements = mentions.statements();
+            Facts facts = factMerge.facts(name, statements, block.facts(), described);
+            boolean told = statements.stream().anyMatch(one -> one.facts().get(Fact.PRODUCT) != null)
+                    || block.facts().get(Fact.PRODUCT) != null;
             if (!described && !told && isAssumed(facts)) {
                 productAssumed.add(name);
             }

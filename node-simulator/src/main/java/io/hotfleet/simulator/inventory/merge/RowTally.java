@@ -1,10 +1,13 @@
 package io.hotfleet.simulator.inventory.merge;
 
+import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -12,6 +15,7 @@ import java.util.stream.Collectors;
 public final class RowTally {
     static final int SHOWN_MAX = 3;
 
+    final Set<String> called = new HashSet<>();
     private final TreeMap<String, Integer> passedOver = new TreeMap<>();
     private final TreeMap<String, Integer> unread = new TreeMap<>();
     private final List<String> refused = new ArrayList<>();
@@ -109,5 +113,12 @@ public final class RowTally {
         return counts.entrySet().stream()
                 .map(entry -> entry.getValue() + " " + entry.getKey())
                 .collect(Collectors.joining(", "));
+    }
+
+    /// The name by which a command has asked a machine; those that NetBIOS leaves whole are not kept.
+    public void called(String name) {
+        if (name.length() >= HostName.NETBIOS_CHARS) {
+            called.add(name);
+        }
     }
 }
