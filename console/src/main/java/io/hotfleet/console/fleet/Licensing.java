@@ -1,15 +1,15 @@
 package io.hotfleet.console.fleet;
 
-import java.math.BigDecimal;
-import java.time.YearMonth;
-import java.util.Map;
 import io.hotfleet.console.session.AsViewer;
 import io.hotfleet.rest.client.Repeated;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
+import java.math.BigDecimal;
+import java.time.YearMonth;
 import java.util.List;
+import java.util.Map;
 import org.eclipse.microprofile.rest.client.annotation.RegisterClientHeaders;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 
@@ -29,16 +29,22 @@ interface Licensing {
             @QueryParam("after") String after);
 
     @GET
- @Path("fleets/{fleet}/costs")
- Costs costs(@PathParam("fleet") String fleet, @QueryParam("from") YearMonth from, @QueryParam("to") YearMonth to);
+    @Path("fleets/{fleet}/costs")
+    Costs costs(@PathParam("fleet") String fleet, @QueryParam("from") YearMonth from, @QueryParam("to") YearMonth to);
 
- /// @param unknownCores machines that were billed nothing because nobody knows their cores
- record Costs(String currency, BigDecimal total, BigDecimal wasted, Map<YearMonth, BigDecimal> byMonth, int unknownCores, Beside updateManager) {}
+    /// @param unknownCores machines that were billed nothing because nobody knows their cores
+    record Costs(
+            String currency,
+            BigDecimal total,
+            BigDecimal wasted,
+            Map<YearMonth, BigDecimal> byMonth,
+            int unknownCores,
+            Beside updateManager) {}
 
- /// What another product charges for the same servers.
- record Beside(BigDecimal total, Map<YearMonth, BigDecimal> byMonth) {}
+    /// What another product charges for the same servers.
+    record Beside(BigDecimal total, Map<YearMonth, BigDecimal> byMonth) {}
 
- /// @param next null on the last page
+    /// @param next null on the last page
     record MachinePage(List<Machine> items, String next) {}
 
     /// @param cluster null for one that stands alone

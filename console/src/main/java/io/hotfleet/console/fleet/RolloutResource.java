@@ -1,19 +1,19 @@
 package io.hotfleet.console.fleet;
 
-import java.util.Map;
-import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.POST;
 import io.hotfleet.console.fleet.Rollouts.Rollout;
 import io.hotfleet.console.fleet.Rollouts.UnitPage;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
-import jakarta.ws.rs.core.UriBuilder;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriBuilder;
 import java.util.List;
+import java.util.Map;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestQuery;
 
@@ -24,10 +24,18 @@ import org.jboss.resteasy.reactive.RestQuery;
 class RolloutResource {
     private static final String ACTION = "{rollout}/{action:pause|resume|abort}";
 
- /// What changes a rollout in each state.
- private static final Map<String, List<String>> ACTIONS = Map.of("RUNNING", List.of("pause", "abort"), "HELD", List.of("pause", "abort"), "PAUSED", List.of("resume", "abort"), "STOPPED", List.of("resume", "abort"));
+    /// What changes a rollout in each state.
+    private static final Map<String, List<String>> ACTIONS = Map.of(
+            "RUNNING",
+            List.of("pause", "abort"),
+            "HELD",
+            List.of("pause", "abort"),
+            "PAUSED",
+            List.of("resume", "abort"),
+            "STOPPED",
+            List.of("resume", "abort"));
 
- private final Rollouts rollouts;
+    private final Rollouts rollouts;
 
     RolloutResource(@RestClient Rollouts rollouts) {
         this.rollouts = rollouts;
@@ -35,10 +43,11 @@ class RolloutResource {
 
     record RolloutList(String fleet, List<Rollout> rollouts) implements TemplateInstance {}
 
-    record RolloutPage(String fleet, Rollout rollout, UnitPage units, List<String> actions) implements TemplateInstance {}
+    record RolloutPage(String fleet, Rollout rollout, UnitPage units, List<String> actions)
+            implements TemplateInstance {}
 
- /// Says what will happen, before it does.
- record Confirmation(String fleet, Rollout rollout, String action) implements TemplateInstance {}
+    /// Says what will happen, before it does.
+    record Confirmation(String fleet, Rollout rollout, String action) implements TemplateInstance {}
 
     @GET
     public TemplateInstance list(@PathParam("fleet") String fleet) {
@@ -50,19 +59,28 @@ class RolloutResource {
     public TemplateInstance show(
             @PathParam("fleet") String fleet, @PathParam("rollout") String rollout, @RestQuery String after) {
         Rollout now = rollouts.rollout(fleet, rollout);
- return new RolloutPage(fleet, now, rollouts.units(fleet, rollout, after), ACTIONS.getOrDefault(now.state(), List.of()));
- }
+        return new RolloutPage(
+                fleet, now, rollouts.units(fleet, rollout, after), ACTIONS.getOrDefault(now.state(), List.of()));
+    }
 
- @GET
- @Path(ACTION)
- public TemplateInstance confirm(@PathParam("fleet") String fleet, @PathParam("rollout") String rollout, @PathParam("action") String action) {
-   return new Confirmation(fleet, rollouts.rollout(fleet, rollout), action);
- }
+    @GET
+    @Path(ACTION)
+    public TemplateInstance confirm(
+            @PathParam("fleet") String fleet,
+            @PathParam("rollout") String rollout,
+            @PathParam("action") String action) {
+        return new Confirmation(fleet, rollouts.rollout(fleet, rollout), action);
+    }
 
- @POST
- @Path(ACTION)
- public Response steer(@PathParam("fleet") String fleet, @PathParam("rollout") String rollout, @PathParam("action") String action) {
-   rollouts.steer(fleet, rollout, action);
-   return Response.seeOther(UriBuilder.fromPath("/fleets/{fleet}/rollouts/{rollout}").build(fleet, rollout)).build();
- }
+    @POST
+    @Path(ACTION)
+    public Response steer(
+            @PathParam("fleet") String fleet,
+            @PathParam("rollout") String rollout,
+            @PathParam("action") String action) {
+        rollouts.steer(fleet, rollout, action);
+        return Response.seeOther(UriBuilder.fromPath("/fleets/{fleet}/rollouts/{rollout}")
+                        .build(fleet, rollout))
+                .build();
+    }
 }

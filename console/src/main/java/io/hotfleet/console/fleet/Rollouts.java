@@ -1,10 +1,10 @@
 package io.hotfleet.console.fleet;
 
-import jakarta.ws.rs.POST;
 import io.hotfleet.console.session.AsViewer;
 import io.hotfleet.rest.client.Repeated;
 import io.quarkus.rest.client.reactive.ClientQueryParam;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
@@ -43,30 +43,41 @@ public interface Rollouts {
             @PathParam("fleet") String fleet, @PathParam("rollout") String rollout, @QueryParam("after") String after);
 
     /// @param action pause | resume | abort; each may be repeated
- @POST
- @Path("fleets/{fleet}/rollouts/{rollout}/{action}")
- Rollout steer(@PathParam("fleet") String fleet, @PathParam("rollout") String rollout, @PathParam("action") String action);
+    @POST
+    @Path("fleets/{fleet}/rollouts/{rollout}/{action}")
+    Rollout steer(
+            @PathParam("fleet") String fleet, @PathParam("rollout") String rollout, @PathParam("action") String action);
 
- @GET
- @Path("fleets/{fleet}/status")
- Status status(@PathParam("fleet") String fleet);
+    @GET
+    @Path("fleets/{fleet}/status")
+    Status status(@PathParam("fleet") String fleet);
 
- @GET
- @Path("fleets/{fleet}/clusters")
- ClusterPage clusters(@PathParam("fleet") String fleet, @QueryParam("after") String after);
+    @GET
+    @Path("fleets/{fleet}/clusters")
+    ClusterPage clusters(@PathParam("fleet") String fleet, @QueryParam("after") String after);
 
- /// Machines; `lackingBaseline` are among those on track.
- record Status(int onTrack, int lackingBaseline, int offTrack, int unknownTrack, int offline) {}
+    /// Machines; `lackingBaseline` are among those on track.
+    record Status(int onTrack, int lackingBaseline, int offTrack, int unknownTrack, int offline) {}
 
- /// @param next null on the last page
- record ClusterPage(List<Cluster> items, String next) {}
+    /// @param next null on the last page
+    record ClusterPage(List<Cluster> items, String next) {}
 
- /// @param votes of nodes and witness together
- record Cluster(String cluster, String witness, List<String> nodes, List<String> down, List<String> withoutVote, int votes, boolean serves, int quorumLosses) {
-   public Cluster { withoutVote = withoutVote == null ? List.of() : withoutVote; }
- }
+    /// @param votes of nodes and witness together
+    record Cluster(
+            String cluster,
+            String witness,
+            List<String> nodes,
+            List<String> down,
+            List<String> withoutVote,
+            int votes,
+            boolean serves,
+            int quorumLosses) {
+        public Cluster {
+            withoutVote = withoutVote == null ? List.of() : withoutVote;
+        }
+    }
 
- record FleetPage(List<Fleet> items, String next) {}
+    record FleetPage(List<Fleet> items, String next) {}
 
     /// @param live false for one that belongs to a rehearsal
     /// @param at the fleet's own time

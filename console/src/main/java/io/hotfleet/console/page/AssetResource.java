@@ -19,7 +19,8 @@ import java.util.Map;
 @Path("/assets")
 @RegisterResources(globs = "assets/*")
 class AssetResource {
-    private static final Map<String, String> TYPES = Map.of("console.css", "text/css", "favicon.svg", "image/svg+xml", "live.js", "text/javascript");
+    private static final Map<String, String> TYPES =
+            Map.of("console.css", "text/css", "favicon.svg", "image/svg+xml", "live.js", "text/javascript");
 
     @GET
     @Path("{name}")

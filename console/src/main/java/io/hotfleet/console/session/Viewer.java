@@ -1,6 +1,5 @@
 package io.hotfleet.console.session;
 
-import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import jakarta.enterprise.context.RequestScoped;
@@ -8,6 +7,7 @@ import jakarta.inject.Named;
 import jakarta.ws.rs.core.HttpHeaders;
 import java.io.IOException;
 import java.util.Base64;
+import java.util.Set;
 
 /// The person who looks, as templates ask for them. What the token says is shown and decides nothing: no signature is
 /// checked here, but at the services, with each call.
@@ -29,11 +29,14 @@ public class Viewer {
     }
 
     /// Whether buttons that change a fleet are shown. Providers nest their roles, so they are looked for at any depth.
- public boolean operates() {
-   return claims().findValues("roles").stream().flatMap(JsonNode::valueStream).map(JsonNode::asText).anyMatch(Set.of("operator", "admin")::contains);
- }
+    public boolean operates() {
+        return claims().findValues("roles").stream()
+                .flatMap(JsonNode::valueStream)
+                .map(JsonNode::asText)
+                .anyMatch(Set.of("operator", "admin")::contains);
+    }
 
- private JsonNode claims() {
+    private JsonNode claims() {
         if (claims == null) {
             claims =
                     Session.token(headers.getRequestHeaders()).map(Viewer::read).orElseGet(JSON::createObjectNode);

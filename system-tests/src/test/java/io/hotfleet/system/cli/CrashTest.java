@@ -23,11 +23,13 @@ class CrashTest {
         assertThat(result.out()).contains("seed " + seed).contains("none lost, none twice, all counted");
     }
 
-@Test
-void aSynchronousStandbyTakesOverWithAllThatWasAcknowledged() {
- Result result = Cli.inTarget("failover").run("bench", "failover");
+    @Test
+    void aSynchronousStandbyTakesOverWithAllThatWasAcknowledged() {
+        Result result = Cli.inTarget("failover").run("bench", "failover");
 
- assertThat(result.exitCode()).as("%s%n%s", result.out(), String.join("\n", result.err())).isZero();
- assertThat(result.out()).contains("the leader gives commands again", "none lost, none twice, all counted");
-}
+        assertThat(result.exitCode())
+                .as("%s%n%s", result.out(), String.join("\n", result.err()))
+                .isZero();
+        assertThat(result.out()).contains("the leader gives commands again", "none lost, none twice, all counted");
+    }
 }

@@ -2,11 +2,11 @@ package io.hotfleet.system.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.options.RequestOptions;
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.Cookie;
+import com.microsoft.playwright.options.RequestOptions;
 import com.microsoft.playwright.options.SameSiteAttribute;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.SharedStack;
@@ -33,7 +33,7 @@ class ConsoleTest {
     static void signIn() throws IOException, InterruptedException {
         visitor = new Visitor();
         SampleFleet.enter();
-SampleFleet.enterCluster("steered");
+        SampleFleet.enterCluster("steered");
         page = visitor.signedIn(new NewContextOptions().setViewportSize(1280, 800));
     }
 
@@ -58,8 +58,8 @@ SampleFleet.enterCluster("steered");
         "machine, /fleets/looked-at/machines/web-018",
         "rollouts, /fleets/looked-at/rollouts",
         "rehearsals, /rehearsals",
-"costs, /fleets/looked-at/costs?year=2025",
-"clusters, /fleets/steered/clusters",
+        "costs, /fleets/looked-at/costs?year=2025",
+        "clusters, /fleets/steered/clusters",
     })
     void aPageIsForEverybodyAndEveryScreen(String name, String address) {
         page.navigate(address);
@@ -167,43 +167,56 @@ SampleFleet.enterCluster("steered");
     }
 
     @Test
- void anOperatorSteersARolloutWhileAViewerWatches() {
-   page.navigate("/fleets/steered/rollouts");
-   click("January 2025");
-   Page operator = visitor.signedOut(new NewContextOptions());
-   String token = SharedStack.CLI.run("token", "--role=operator", "--fleet=steered").out().strip();
-   operator.context().addCookies(List.of(new Cookie("hotfleet-session", token).setUrl(SharedStack.url("console"))));
-   page.waitForURL("**/rollouts/*");
-   operator.navigate(page.url());
+    void anOperatorSteersARolloutWhileAViewerWatches() {
+        page.navigate("/fleets/steered/rollouts");
+        click("January 2025");
+        Page operator = visitor.signedOut(new NewContextOptions());
+        String token = SharedStack.CLI
+                .run("token", "--role=operator", "--fleet=steered")
+                .out()
+                .strip();
+        operator.context()
+                .addCookies(List.of(new Cookie("hotfleet-session", token).setUrl(SharedStack.url("console"))));
+        page.waitForURL("**/rollouts/*");
+        operator.navigate(page.url());
 
-   assertThat(page.locator("main .button").count()).isZero();
-   assertThat(page.request().post(page.url() + "/abort").status()).isEqualTo(403);
-   assertThat(operator.request().post(page.url() + "/abort", RequestOptions.create().setHeader("Origin", "https://elsewhere.example")).status()).isEqualTo(403);
-   assertThat(visitor.barriers(operator, "rollout")).isEmpty();
-   for (String step : List.of("Pause .PAUSED", "Resume :is(.RUNNING,.HELD)", "Abort .ABORTED")) {
-     operator.getByText(step.split(" ")[0] + "…").click();
-     operator.locator("main button").click();
-     page.locator("h1 " + step.split(" ")[1]).waitFor();
-   }
- }
+        assertThat(page.locator("main .button").count()).isZero();
+        assertThat(page.request().post(page.url() + "/abort").status()).isEqualTo(403);
+        assertThat(operator.request()
+                        .post(
+                                page.url() + "/abort",
+                                RequestOptions.create().setHeader("Origin", "https://elsewhere.example"))
+                        .status())
+                .isEqualTo(403);
+        assertThat(visitor.barriers(operator, "rollout")).isEmpty();
+        for (String step : List.of("Pause .PAUSED", "Resume :is(.RUNNING,.HELD)", "Abort .ABORTED")) {
+            operator.getByText(step.split(" ")[0] + "…").click();
+            operator.locator("main button").click();
+            page.locator("h1 " + step.split(" ")[1]).waitFor();
+        }
+    }
 
- @Test
- void aNodeGoesDownBeforeOnesEyesAndAPageSaysWhenItIsOld() {
-   page.navigate("/fleets/steered/clusters");
-   page.context().setOffline(true);
-   page.locator("#stale").waitFor();
-   page.context().setOffline(false);
+    @Test
+    void aNodeGoesDownBeforeOnesEyesAndAPageSaysWhenItIsOld() {
+        page.navigate("/fleets/steered/clusters");
+        page.context().setOffline(true);
+        page.locator("#stale").waitFor();
+        page.context().setOffline(false);
 
-   page.request().post(SharedStack.url("patch-service") + "/api/v1/fleets/steered/reports", RequestOptions.create()
-     .setHeader("Authorization", "Bearer " + SharedStack.token(SharedStack.CLI)).setHeader("Content-Type", "application/json")
-     .setData("[{\"machine\": \"sql-3\", \"seq\": 1, \"outcome\": \"OFFLINE\"}]"));
+        page.request()
+                .post(
+                        SharedStack.url("patch-service") + "/api/v1/fleets/steered/reports",
+                        RequestOptions.create()
+                                .setHeader("Authorization", "Bearer " + SharedStack.token(SharedStack.CLI))
+                                .setHeader("Content-Type", "application/json")
+                                .setData("[{\"machine\": \"sql-3\", \"seq\": 1, \"outcome\": \"OFFLINE\"}]"));
 
-   assertThat(page.locator(".nodes .down").innerText()).contains("sql-3", "down, no vote");
-   assertThat(page.locator("#stale").isHidden()).isTrue();
-   visitor.complaints().removeIf(complaint -> complaint.contains("ERR_INTERNET_DISCONNECTED"));
- }
+        assertThat(page.locator(".nodes .down").innerText()).contains("sql-3", "down, no vote");
+        assertThat(page.locator("#stale").isHidden()).isTrue();
+        visitor.complaints().removeIf(complaint -> complaint.contains("ERR_INTERNET_DISCONNECTED"));
+    }
 
- private static void click(String link) {
+    private static void click(String link) {
         page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(link))
                 .first()
                 .click();

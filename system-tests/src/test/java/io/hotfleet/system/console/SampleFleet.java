@@ -1,6 +1,5 @@
 package io.hotfleet.system.console;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -15,6 +14,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
+import java.util.stream.Stream;
 
 /// A live fleet on the shared stack, on the evening of a Patch Tuesday: one machine can hotpatch, one cannot, and of
 /// one nobody knows.
@@ -29,20 +29,23 @@ record SampleFleet(HttpClient http, String token, String fleet) {
     }
 
     /// Another fleet, for tests that change it: a cluster that has January's baseline to install.
- static void enterCluster(String fleet) throws IOException, InterruptedException {
-   try (HttpClient http = HttpClient.newHttpClient()) {
-     SampleFleet sample = new SampleFleet(http, SharedStack.token(SharedStack.CLI), fleet);
-     sample.put("patch-service", "", """
+    static void enterCluster(String fleet) throws IOException, InterruptedException {
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            SampleFleet sample = new SampleFleet(http, SharedStack.token(SharedStack.CLI), fleet);
+            sample.put("patch-service", "", """
                 {"strategy": "CUMULATIVE", "clock": {"at": "2025-01-15T00:00:00Z", "factor": 1}}""");
-     sample.put("patch-service", "/clusters", """
+            sample.put("patch-service", "/clusters", """
                 [{"cluster": "sql", "witness": "cloud", "nodes": ["sql-1", "sql-2", "sql-3"], "withoutVote": ["sql-3"]}]""");
-     String node = """
+            String node = """
                 {"machine": "sql-%d", "cluster": "sql", "product": "windows-server-2025", "kb": "KB5048667"}""";
-     sample.put("patch-service", "/machines", Stream.of(1, 2, 3).map(node::formatted).toList().toString());
-   }
- }
+            sample.put(
+                    "patch-service",
+                    "/machines",
+                    Stream.of(1, 2, 3).map(node::formatted).toList().toString());
+        }
+    }
 
- private void enterAll() throws IOException, InterruptedException {
+    private void enterAll() throws IOException, InterruptedException {
         put("licensing-service", "", CLOCK + "}");
         put(
                 "licensing-service",
