@@ -13,6 +13,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>com.bucket4j</groupId>
+      <artifactId>bucket4j_jdk17-core</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.hotfleet</groupId>
       <artifactId>access</artifactId>
     </dependency>
@@ -35,6 +39,11 @@
     <dependency>
       <groupId>io.hotfleet</groupId>
       <artifactId>service-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -25,6 +25,11 @@ public class CurrentCaller {
         call.put(KEY, caller);
     }
 
+    /// Nothing where no token was asked for.
+    public static Optional<Caller> of(RoutingContext call) {
+        return Optional.ofNullable(call.get(KEY));
+    }
+
     /// The only fleets that the caller may know of; nothing where that is all of them.
     public Optional<Set<String>> onlyFleets() {
         RoutingContext call = request.getCurrent();

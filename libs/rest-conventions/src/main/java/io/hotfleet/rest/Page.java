@@ -2,11 +2,12 @@ package io.hotfleet.rest;
 
 import java.util.List;
 import java.util.function.Function;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// One page of a list.
 ///
 /// @param next what to give as `after` for the following page; null on the last one
-public record Page<T>(List<T> items, String next) {
+public record Page<T>(@Schema(required = true) List<T> items, String next) {
     /// Cuts a page out of what comes after the cursor; one item more than the limit says that there is a next page.
     public static <T> Page<T> of(List<T> rest, int limit, Function<T, String> key) {
         boolean more = rest.size() > limit;

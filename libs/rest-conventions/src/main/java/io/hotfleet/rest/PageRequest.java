@@ -1,6 +1,7 @@
 package io.hotfleet.rest;
 
 import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.jboss.resteasy.reactive.RestQuery;
 
@@ -10,6 +11,7 @@ public class PageRequest {
 
     @RestQuery
     @Parameter(description = "The `next` of the page before; the list begins without it")
+    @Schema(maxLength = KEY_CHARS_MAX)
     String after;
 
     @RestQuery

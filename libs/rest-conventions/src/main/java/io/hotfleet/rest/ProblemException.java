@@ -68,7 +68,7 @@ public class ProblemException extends RuntimeException {
     }
 
     /// Null where another attempt is of no use.
-    Duration retryAfter() {
+    public Duration retryAfter() {
         return retryAfter;
     }
 }

@@ -35,10 +35,12 @@ public class ProblemMappers {
 
     private final List<FailureTranslator> translators;
     private final CurrentVertxRequest request;
+    private final AllowedMethods methods;
 
-    ProblemMappers(@All List<FailureTranslator> translators, CurrentVertxRequest request) {
+    ProblemMappers(@All List<FailureTranslator> translators, CurrentVertxRequest request, AllowedMethods methods) {
         this.translators = List.copyOf(translators);
         this.request = request;
+        this.methods = methods;
     }
 
     @ServerExceptionMapper
@@ -67,10 +69,10 @@ public class ProblemMappers {
                 type == null
                         ? Problem.blank(given.getStatus(), given.getStatusInfo().getReasonPhrase())
                         : Problem.of(type, detail(type)));
-        Object allow = given.getHeaders().getFirst(HttpHeaders.ALLOW);
-        return allow == null
-                ? answer.build()
-                : answer.header(HttpHeaders.ALLOW, allow).build();
+        if (type == ProblemType.METHOD_NOT_ALLOWED) {
+            answer.header(HttpHeaders.ALLOW, methods.at(request.getCurrent().normalizedPath()));
+        }
+        return answer.build();
     }
 
     @ServerExceptionMapper

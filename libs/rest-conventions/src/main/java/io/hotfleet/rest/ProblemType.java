@@ -21,6 +21,7 @@ public enum ProblemType {
     ADDRESS_TOO_LONG(414, "The address is too long"),
     UNSUPPORTED_MEDIA_TYPE(415, "Unsupported media type"),
     MISDIRECTED(421, "The service has another name"),
+    TOO_MANY_REQUESTS(429, "The caller asks too often"),
     HEADERS_TOO_LARGE(431, "The headers are too large"),
     INTERNAL(500, "Internal error"),
     OVERLOADED(503, "Too much at once"),

@@ -19,6 +19,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 @Path("/api/v1/eligibility")
@@ -72,7 +73,8 @@ class EligibilityResource {
             @Pattern(regexp = HostName.SPELLING, message = "has to be " + HostName.ACCEPTED + ".")
             String cluster,
 
-            @NotNull(message = "is missing.") ObjectNode facts) {
+            @NotNull(message = "is missing.") @Schema(implementation = Facts.class, required = true)
+            ObjectNode facts) {
         Item answer() {
             return new Item(machine, Eligibility.decide(FactsIn.all(facts)));
         }

@@ -15,6 +15,7 @@ import jakarta.validation.constraints.Pattern;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// A machine as it is told whole.
 @JsonBody(key = "machine")
@@ -25,7 +26,9 @@ record MachineBody(
         String cluster,
 
         @Name String hardwareId,
-        @NotNull(message = "is missing.") ObjectNode facts)
+
+        @NotNull(message = "is missing.") @Schema(implementation = Facts.class, required = true)
+        ObjectNode facts)
         implements BodyRules {
     @Override
     public void check(Faults faults) {

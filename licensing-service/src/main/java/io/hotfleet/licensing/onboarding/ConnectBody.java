@@ -2,6 +2,7 @@ package io.hotfleet.licensing.onboarding;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.licensing.eligibility.Fact;
+import io.hotfleet.licensing.eligibility.Facts;
 import io.hotfleet.licensing.eligibility.FactsIn;
 import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.licensing.fleet.Name;
@@ -13,6 +14,7 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.util.EnumSet;
 import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// The body with which a machine connects.
 @JsonBody
@@ -23,7 +25,8 @@ record ConnectBody(
         @Pattern(regexp = HostName.SPELLING, message = "has to be " + HostName.ACCEPTED + ".")
         String cluster,
 
-        @NotNull(message = "is missing.") ObjectNode facts)
+        @NotNull(message = "is missing.") @Schema(implementation = Facts.class, required = true)
+        ObjectNode facts)
         implements BodyRules {
     /// Whoever holds a token must not enable what it is the owner's to enable.
     private static final Set<Fact> SWITCHES = EnumSet.of(Fact.LICENCE, Fact.OPT_IN);

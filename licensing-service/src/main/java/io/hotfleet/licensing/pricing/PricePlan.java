@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// A plan of prices, each from a day on until the next one begins; before the first one nothing is charged.
 record PricePlan(String name, String title, String currency, List<Period> periods) {
@@ -11,7 +12,9 @@ record PricePlan(String name, String title, String currency, List<Period> period
     record Period(
             LocalDate from,
             Meter meter,
-            @JsonFormat(shape = JsonFormat.Shape.STRING) BigDecimal amount) {}
+
+            @JsonFormat(shape = JsonFormat.Shape.STRING) @Schema(implementation = String.class)
+            BigDecimal amount) {}
 
     private static final Period BEFORE = new Period(LocalDate.MIN, Meter.NONE, BigDecimal.ZERO);
 

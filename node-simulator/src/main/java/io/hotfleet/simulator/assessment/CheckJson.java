@@ -2,11 +2,18 @@ package io.hotfleet.simulator.assessment;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.simulator.client.Release;
+import io.hotfleet.simulator.upload.Uploads;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// A check as one JSON document.
 ///
 /// @param fleet a fleet file
 @RegisterForReflection(registerFullHierarchy = true)
-record CheckJson(JsonNode fleet, List<Release> releases, String at) {}
+record CheckJson(
+        @Schema(required = true, description = "A fleet file: /api/v1/schemas/fleet")
+        JsonNode fleet,
+
+        @Schema(maxItems = Uploads.RELEASES_MAX) List<Release> releases,
+        String at) {}

@@ -27,6 +27,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 @Path("/api/v1/checks")
@@ -53,6 +54,14 @@ class CheckResource {
             summary = "Checks uploaded fleet files",
             description = "Parts: files (one or more), optionally releases, at, strict. By Accept: application/json,"
                     + " text/csv (one row a machine) or text/plain.")
+    @APIResponse(
+            responseCode = "200",
+            description = "Who can hotpatch",
+            content = {
+                @Content(mediaType = MediaType.APPLICATION_JSON, schema = @Schema(implementation = CheckReport.class)),
+                @Content(mediaType = MediaType.TEXT_PLAIN),
+                @Content(mediaType = "text/csv")
+            })
     public Response checkFiles(@BeanParam CheckForm form, @Context Request request) {
         Fleet fleet = Uploads.fleet(Uploads.sources(form.files), form.strict);
         return answer(fleet, Uploads.releases(form.releases), form.at, request);
@@ -63,7 +72,15 @@ class CheckResource {
     @Produces({MediaType.APPLICATION_JSON, MediaType.TEXT_PLAIN, "text/csv"})
     @RunOnVirtualThread
     @Operation(summary = "Checks a fleet given as JSON", description = "The fleet file is a member of the body.")
-    @RequestBody(content = @Content(schema = @Schema(implementation = Object.class)))
+    @RequestBody(content = @Content(schema = @Schema(implementation = CheckJson.class)))
+    @APIResponse(
+            responseCode = "200",
+            description = "Who can hotpatch",
+            content = {
+                @Content(mediaType = MediaType.APPLICATION_JSON, schema = @Schema(implementation = CheckReport.class)),
+                @Content(mediaType = MediaType.TEXT_PLAIN),
+                @Content(mediaType = "text/csv")
+            })
     public Response checkJson(InputStream body, @Context Request request) {
         CheckJson json = Uploads.json(body, CheckJson.class);
         Fleet fleet = Uploads.fleet(Uploads.sources(json.fleet()), true);

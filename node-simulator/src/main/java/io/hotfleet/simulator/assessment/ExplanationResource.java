@@ -20,6 +20,9 @@ import jakarta.ws.rs.core.Variant;
 import java.time.Clock;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 @Path("/api/v1/explanations")
@@ -44,6 +47,15 @@ class ExplanationResource {
             summary = "Explains single machines of uploaded fleet files",
             description = "Parts: files (one or more), machines (1 to 100 names), optionally releases, at, strict. By"
                     + " Accept: application/json or text/plain.")
+    @APIResponse(
+            responseCode = "200",
+            description = "One for each machine",
+            content = {
+                @Content(
+                        mediaType = MediaType.APPLICATION_JSON,
+                        schema = @Schema(implementation = Explanation[].class)),
+                @Content(mediaType = MediaType.TEXT_PLAIN)
+            })
     public Response explain(@BeanParam ExplanationForm form, @Context Request request) {
         List<String> machines = form.machines == null ? List.of() : form.machines;
         if (machines.isEmpty() || machines.size() > MACHINES_MAX) {

@@ -8,11 +8,13 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// A row of the release data, as far as it is handed on and as an own install needs it.
 ///
 /// @param channels handed on; null where nobody told
 /// @param releaseDate null where it is not known: such a release is never offered
+@Schema(requiredProperties = {"product", "month", "kb"})
 public record Release(
         String product,
         YearMonth month,

@@ -38,6 +38,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
@@ -63,6 +66,16 @@ class ComplianceResource {
             summary = "Tells of each machine whether it has the newest month's security content",
             description = "A hotpatch or a cumulative update suffices. Parts: files (one or more), optionally releases,"
                     + " at, strict. By Accept: application/json, text/csv (one row a machine) or text/plain.")
+    @APIResponse(
+            responseCode = "200",
+            description = "Who has the content",
+            content = {
+                @Content(
+                        mediaType = MediaType.APPLICATION_JSON,
+                        schema = @Schema(implementation = ComplianceReport.class)),
+                @Content(mediaType = MediaType.TEXT_PLAIN),
+                @Content(mediaType = "text/csv")
+            })
     public Response comply(@BeanParam ComplianceForm form, @Context Request request) {
         Fleet fleet = Uploads.fleet(Uploads.sources(form.files), form.strict);
         Instant at = AskedInstant.of(form.at, clock);

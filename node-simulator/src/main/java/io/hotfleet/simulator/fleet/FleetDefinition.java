@@ -13,6 +13,7 @@ import io.hotfleet.simulator.client.Release;
 import io.hotfleet.simulator.fleet.FleetForm.ClockForm;
 import io.hotfleet.simulator.fleet.FleetForm.GroupForm;
 import io.hotfleet.simulator.fleet.FleetForm.PolicyForm;
+import io.hotfleet.simulator.upload.Uploads;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ import java.util.stream.Collectors;
 /// Reads what a caller describes: fills in the defaults, checks it, makes a fleet of it.
 final class FleetDefinition {
     private static final int FACTOR = 1;
-    private static final int CORES_MAX = 2_048;
+    static final int CORES_MAX = 2_048;
     private static final Instant EARLIEST = Instant.parse("2000-01-01T00:00:00Z");
     static final Instant LATEST = Instant.parse("2100-01-01T00:00:00Z");
 
@@ -48,7 +49,7 @@ final class FleetDefinition {
                     "/from", "'" + from + "' is not accepted; whole seconds from 2000 to 2099 are");
         }
         ScenarioEvent.requireValues(Objects.requireNonNullElse(told.events(), List.of()));
-        List<Release> releases = releases(told.nodes(), told.releases(), catalogue);
+        List<Release> releases = releases(told.nodes(), Uploads.accepted(told.releases()), catalogue);
         FleetReleases known = new FleetReleases(releases, false);
         return new FleetForm(
                 told.seed() == null ? 1L : told.seed(),
@@ -201,15 +202,14 @@ final class FleetDefinition {
 
     private static List<Release> releases(
             List<GroupForm> groups, List<Release> overlay, Function<String, List<Release>> catalogue) {
-        List<Release> all = new ArrayList<>(overlay == null ? List.of() : overlay);
+        List<Release> all = new ArrayList<>(overlay);
         for (String product : groups.stream()
                 .map(group -> KnownReleases.rowsOf(group.product()))
                 .collect(Collectors.toCollection(TreeSet::new))) {
             for (Release row : catalogue.apply(product)) {
-                boolean replaced = overlay != null
-                        && overlay.stream()
-                                .anyMatch(other -> other.kb().equals(row.kb())
-                                        && other.product().equals(row.product()));
+                boolean replaced = overlay.stream()
+                        .anyMatch(other ->
+                                other.kb().equals(row.kb()) && other.product().equals(row.product()));
                 if (!replaced) {
                     all.add(row);
                 }

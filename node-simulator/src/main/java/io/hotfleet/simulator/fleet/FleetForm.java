@@ -16,12 +16,14 @@ import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.simulator.client.Release;
 import io.hotfleet.simulator.inventory.Durations;
+import io.hotfleet.simulator.upload.Uploads;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// A live fleet as a caller describes it; with all defaults filled in, as it is stored and shown.
 ///
@@ -38,13 +40,20 @@ public record FleetForm(
         PolicyForm policies,
         AssumptionsForm assumptions,
         FleetId patchFleet,
+
+        @Schema(required = true, minItems = 1, maxItems = SimulatedFleet.GROUPS_MAX)
         List<GroupForm> nodes,
+
         List<ScenarioEvent.EventForm> events,
-        List<Release> releases) {
+        @Schema(maxItems = Uploads.RELEASES_MAX) List<Release> releases) {
     /// @param mode `manual` or `live`
     /// @param factor of a live clock: fleet seconds that pass in one second
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record ClockForm(String mode, Integer factor) {}
+    public record ClockForm(
+            @Schema(enumeration = {"manual", "live"}) String mode,
+
+            @Schema(minimum = "1", maximum = "" + FleetClock.FACTOR_MAX)
+            Integer factor) {}
 
     /// @param retention `referenced`, `timed` or `until-restart`
     /// @param withdrawal `uninstall` or `restart-alone`
@@ -106,13 +115,17 @@ public record FleetForm(
     /// @param tableBytes the registry's HotPatchTableSize
     /// @param cores processors, 8 where it is not told
     public record GroupForm(
+            @Schema(required = true, examples = "web-[001-120]")
             String names,
+
             String product,
             String kb,
             String shape,
             VbsForm vbs,
             Integer tableBytes,
             Boolean entitled,
+
+            @Schema(minimum = "1", maximum = "" + FleetDefinition.CORES_MAX)
             Integer cores) {
         private static final String PRODUCT = "windows-server-2025";
         private static final int CORES = 8;

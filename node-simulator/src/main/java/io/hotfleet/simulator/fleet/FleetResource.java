@@ -53,8 +53,14 @@ class FleetResource {
                     + " The same description again changes nothing. Up to 1,000,000 nodes in up to 100 groups, up to 1,000"
                     + " events. patchFleet connects it with a live fleet of patch-service.")
     @RequestBody(content = @Content(schema = @Schema(implementation = FleetForm.class)))
-    @APIResponse(responseCode = "201", description = "Made")
-    @APIResponse(responseCode = "200", description = "It was there")
+    @APIResponse(
+            responseCode = "201",
+            description = "Made",
+            content = @Content(schema = @Schema(implementation = FleetView.class)))
+    @APIResponse(
+            responseCode = "200",
+            description = "It was there",
+            content = @Content(schema = @Schema(implementation = FleetView.class)))
     @APIResponse(responseCode = "409", description = "The name has another fleet, or there are too many")
     public Response put(@PathParam("fleet") FleetId fleet, InputStream body) {
         boolean made = fleets.put(fleet, Uploads.json(body, FleetForm.class));
@@ -86,6 +92,7 @@ class FleetResource {
             summary = "Puts a manual clock forward",
             description = "A time that it has passed already changes nothing.")
     @RequestBody(content = @Content(schema = @Schema(implementation = ClockMove.class)))
+    @APIResponse(responseCode = "200", description = "The fleet at its new time")
     @APIResponse(responseCode = "409", description = "The clock runs by itself")
     public FleetView clock(@PathParam("fleet") FleetId fleet, InputStream body) {
         ClockMove move = Uploads.json(body, ClockMove.class);
@@ -105,5 +112,5 @@ class FleetResource {
     }
 
     @RegisterForReflection(registerFullHierarchy = true)
-    record ClockMove(Instant to) {}
+    record ClockMove(@Schema(required = true) Instant to) {}
 }

@@ -42,7 +42,7 @@ class FleetStore {
             Optional<Set<String>> only) {
         String text = "from LiveFleet f where true"
                 + (after.isEmpty() ? "" : " and f.name > :after")
-                + (product.isEmpty() ? "" : " and array_contains(f.products, :product)")
+                + (product.isEmpty() ? "" : " and array_position(f.products, :product) > 0")
                 + (clock.isEmpty() ? "" : " and f.clock = :clock")
                 + (only.isEmpty() ? "" : " and f.name in :only")
                 + " order by f.name";

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// Something that a fleet's description lets happen at a time to some of its nodes. Which ones is a draw of (seed,
 /// node, number of the event), so a scenario is told in a few lines and costs nothing until its nodes are looked at.
@@ -29,9 +30,9 @@ record ScenarioEvent(int number, long atSeconds, Optional<NodeNames> nodes, int 
     /// @param step in which power is lost
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record EventForm(
-            Instant at,
+            @Schema(required = true) Instant at,
             String nodes,
-            Integer sharePercent,
+            @Schema(minimum = "1", maximum = "100") Integer sharePercent,
             String fault,
             Integer value,
             String step,

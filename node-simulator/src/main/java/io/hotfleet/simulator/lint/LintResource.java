@@ -40,7 +40,11 @@ class LintResource {
     @APIResponse(
             responseCode = "200",
             description = "What was found; nothing is a result, too",
-            content = @Content(schema = @Schema(implementation = LintReport.class)))
+            content = {
+                @Content(mediaType = MediaType.APPLICATION_JSON, schema = @Schema(implementation = LintReport.class)),
+                @Content(mediaType = Sarif.MEDIA_TYPE),
+                @Content(mediaType = MediaType.TEXT_PLAIN)
+            })
     public Response lint(@BeanParam LintForm form, @Context Request request) {
         LintReport report = report(form);
         Variant chosen = request.selectVariant(

@@ -6,6 +6,7 @@ import io.hotfleet.simulator.rehearsal.request.RehearsalForm;
 import io.hotfleet.simulator.rehearsal.request.RehearsalJson;
 import io.hotfleet.simulator.rehearsal.request.RehearsalParameters;
 import io.hotfleet.simulator.rehearsal.request.RehearsalRequest;
+import io.hotfleet.simulator.report.Report;
 import io.hotfleet.simulator.upload.IdempotencyKey;
 import io.hotfleet.simulator.upload.Uploads;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -54,7 +55,10 @@ class RehearsalResource {
             description = "Parts: files (one or more; their names matter), optionally releases (further releases in the"
                     + " form of the release data), from, to, seed, pricePlan, runs, detail, strict. With an Idempotency-Key the"
                     + " same request begins one rehearsal, however often it is sent.")
-    @APIResponse(responseCode = "202", description = "Begun; Location tells where to look")
+    @APIResponse(
+            responseCode = "202",
+            description = "Begun; Location tells where to look",
+            content = @Content(schema = @Schema(implementation = RehearsalView.class)))
     @APIResponse(responseCode = "400", description = "Not valid: the detail says where and what is accepted")
     @APIResponse(responseCode = "503", description = "As many rehearsals as may be are under way")
     public Response beginWithFiles(
@@ -73,8 +77,11 @@ class RehearsalResource {
     @Operation(
             summary = "Begins a rehearsal of a fleet given as JSON",
             description = "The same with the fleet file as a member of the body, up to 4 MiB.")
-    @RequestBody(content = @Content(schema = @Schema(implementation = Object.class)))
-    @APIResponse(responseCode = "202", description = "Begun; Location tells where to look")
+    @RequestBody(content = @Content(schema = @Schema(implementation = RehearsalJson.class)))
+    @APIResponse(
+            responseCode = "202",
+            description = "Begun; Location tells where to look",
+            content = @Content(schema = @Schema(implementation = RehearsalView.class)))
     public Response beginWithJson(InputStream body, @RestHeader("Idempotency-Key") String idempotencyKey) {
         RehearsalJson json = Uploads.json(body, RehearsalJson.class);
         return begin(new RehearsalRequest(
@@ -126,6 +133,15 @@ class RehearsalResource {
             summary = "Shows the report of a rehearsal that is done",
             description = "By Accept: application/json (the same bytes for the same rehearsal), text/csv, text/html,"
                     + " text/plain.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The report",
+            content = {
+                @Content(mediaType = MediaType.APPLICATION_JSON, schema = @Schema(implementation = Report.class)),
+                @Content(mediaType = ReportFormat.CSV),
+                @Content(mediaType = MediaType.TEXT_HTML),
+                @Content(mediaType = MediaType.TEXT_PLAIN)
+            })
     public Response report(@PathParam("id") String id, @Context Request request) {
         return ReportFormat.negotiate(request).answer(rehearsals.report(id));
     }

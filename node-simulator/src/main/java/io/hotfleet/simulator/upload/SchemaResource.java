@@ -13,6 +13,10 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 @RegisterResources(globs = "schema/*")
@@ -26,7 +30,11 @@ class SchemaResource {
     @Produces("application/schema+json")
     @RunOnVirtualThread
     @Operation(summary = "Gives the JSON Schema of fleet files (fleet) or of reports (report)")
-    public byte[] schema(@PathParam("name") String name) {
+    @APIResponse(
+            responseCode = "200",
+            description = "A JSON Schema",
+            content = @Content(schema = @Schema(type = SchemaType.OBJECT)))
+    public byte[] schema(@PathParam("name") @Schema(enumeration = {"fleet", "report"}) String name) {
         if (!NAMES.contains(name)) {
             throw new ProblemException(
                     ProblemType.SCHEMA_NOT_FOUND, "No schema '" + name + "'; there are fleet and report");

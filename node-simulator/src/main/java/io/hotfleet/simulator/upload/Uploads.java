@@ -25,7 +25,7 @@ import org.jboss.resteasy.reactive.multipart.FileUpload;
 /// Reads what callers hand in.
 public final class Uploads {
     /// Leaves room for the forecast's rows in what patch-service takes at once.
-    static final int RELEASES_MAX = 500;
+    public static final int RELEASES_MAX = 500;
 
     /// One fleet is read at a time: a large one takes more of the heap while it is read than ever after.
     private static final Lock READING = new ReentrantLock(true);

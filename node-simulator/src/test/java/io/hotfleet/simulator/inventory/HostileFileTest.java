@@ -6,16 +6,27 @@ import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import io.hotfleet.simulator.inventory.reader.FleetReader;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Files that are broken or meant to break the reader cost one line, whatever their size.
 class HostileFileTest {
@@ -106,6 +117,45 @@ class HostileFileTest {
 
         assertThatThrownBy(() -> FleetReader.read(List.of(Sources.bytes("x.yaml", windows1252))))
                 .hasMessage("x.yaml:3: is not valid UTF-8 text: save the file as UTF-8");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"x.xml", "x.yaml", "x.json", "x.csv"})
+    void expandsNoEntityOfXml(String name, @TempDir Path folder) throws IOException {
+        Path secret = Files.writeString(folder.resolve("entity"), "a-secret");
+        String laughs = IntStream.range(0, 30)
+                .mapToObj(level -> "<!ENTITY e%d \"&e%2$d;&e%2$d;\">".formatted(level + 1, level))
+                .collect(Collectors.joining());
+        String xml = "<?xml version=\"1.0\"?><!DOCTYPE a [<!ENTITY e0 SYSTEM \"%s\">%s]><a>&e30;</a>"
+                .formatted(secret.toUri(), laughs);
+
+        assertThatThrownBy(() -> FleetReader.read(List.of(Sources.text(name, xml))))
+                .isInstanceOf(FleetInvalid.class)
+                .hasMessageNotContaining("a-secret");
+    }
+
+    /// What is in them would be a good fleet file: no archive is opened, so none can explode.
+    @ParameterizedTest
+    @ValueSource(strings = {"x.zip", "x.yaml.gz", "x.yaml"})
+    void unpacksNoArchive(String name) throws IOException {
+        ByteArrayOutputStream archive = new ByteArrayOutputStream();
+        try (OutputStream packed =
+                name.endsWith(".zip") ? new ZipOutputStream(archive) : new GZIPOutputStream(archive)) {
+            if (packed instanceof ZipOutputStream zip) {
+                zip.putNextEntry(new ZipEntry("../x.yaml"));
+            }
+            packed.write("servers: [a]\n".getBytes(StandardCharsets.UTF_8));
+        }
+
+        assertThatThrownBy(() -> FleetReader.read(List.of(Sources.bytes(name, archive.toByteArray()))))
+                .isInstanceOf(FleetInvalid.class);
+    }
+
+    @Test
+    void refusesDeepYaml() {
+        Source deep = Sources.text("x.yaml", "servers: " + "[".repeat(100_000));
+
+        assertThatThrownBy(() -> FleetReader.read(List.of(deep))).isInstanceOf(FleetInvalid.class);
     }
 
     @Test

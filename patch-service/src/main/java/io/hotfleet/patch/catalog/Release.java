@@ -9,27 +9,29 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// One published update of one product, as the vendor's release history lists it.
 ///
 /// @param releaseDate null where no source gives it: such a release is listed and never offered
 /// @param channels how machines get it; null where nobody told: then every machine does
 /// @param baseline the baseline KB whose lineage the release belongs to; null where the history does not tell
+@Schema(requiredProperties = {"product", "month", "kind", "kb", "restart", "track"})
 public record Release(
-        String product,
+        @Schema(pattern = ReleaseRows.PRODUCT_SPELLING) String product,
         YearMonth month,
         LocalDate releaseDate,
         Kind kind,
-        String kb,
+        @Schema(pattern = ReleaseRows.KB_SPELLING) String kb,
         Integer build,
         Integer revision,
         boolean planned,
         Restart restart,
         TrackEffect track,
-        String baseline,
-        String confidence,
-        String source,
-        String note,
+        @Schema(pattern = ReleaseRows.KB_SPELLING) String baseline,
+        @Schema(maxLength = ReleaseRows.WORD_CHARACTERS_MAX) String confidence,
+        @Schema(maxLength = ReleaseRows.TEXT_CHARACTERS_MAX) String source,
+        @Schema(maxLength = ReleaseRows.TEXT_CHARACTERS_MAX) String note,
         List<Channel> channels) {
     private static final String WSUS = "wsus";
     private static final LocalTime HOUR_OF_RELEASE = LocalTime.of(10, 0);

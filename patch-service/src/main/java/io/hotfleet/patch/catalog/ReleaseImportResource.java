@@ -20,6 +20,10 @@ import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestQuery;
 
@@ -42,8 +46,10 @@ class ReleaseImportResource {
             summary = "Imports releases, all or none",
             description = "A JSON array or NDJSON of up to 1,000 rows in the form of the release data. The same content"
                     + " changes nothing; other content for a known product and KB is 409 unless replace=true.")
+    @RequestBody(content = @Content(schema = @Schema(type = SchemaType.ARRAY, implementation = Release.class)))
     public Uni<ReleaseImport.Counts> importAll(
-            @NotNull List<JsonNode> body, @RestQuery @DefaultValue("false") String replace) {
+            @NotNull List<JsonNode> body,
+            @RestQuery @DefaultValue("false") @Schema(enumeration = {"true", "false"}) String replace) {
         List<Release> rows = ReleaseRows.read(body, "");
         refuseForecasts(rows);
         return imports.run(rows, flag("replace", replace)).invoke(this::count);

@@ -23,12 +23,14 @@ public final class ReleaseRows {
     static final String FORECAST_PREFIX = "FORECAST-";
 
     private static final int FAULTS_MAX = 100;
-    private static final int WORD_CHARACTERS_MAX = 40;
-    private static final int TEXT_CHARACTERS_MAX = 4_000;
+    static final int WORD_CHARACTERS_MAX = 40;
+    static final int TEXT_CHARACTERS_MAX = 4_000;
     private static final YearMonth FIRST_MONTH = YearMonth.of(2015, 1);
     private static final YearMonth LAST_MONTH = YearMonth.of(2099, 12);
-    private static final Pattern PRODUCT = Pattern.compile("(?=.{1,64}$)[a-z0-9]+(-[a-z0-9]+)*");
-    private static final Pattern KB = Pattern.compile("KB\\d{6,8}|" + FORECAST_PREFIX + "[A-Za-z0-9-]{1,80}");
+    static final String PRODUCT_SPELLING = "(?=.{1,64}$)[a-z0-9]+(-[a-z0-9]+)*";
+    private static final Pattern PRODUCT = Pattern.compile(PRODUCT_SPELLING);
+    static final String KB_SPELLING = "KB\\d{6,8}|" + FORECAST_PREFIX + "[A-Za-z0-9-]{1,80}";
+    private static final Pattern KB = Pattern.compile(KB_SPELLING);
     private static final Set<String> FIELDS = Collections.unmodifiableSet(new LinkedHashSet<>(List.of(
             "product",
             "month",

@@ -12,6 +12,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Instant;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
@@ -28,7 +29,9 @@ class LiveFleetResource {
     }
 
     /// @param factor fleet seconds that pass in a real one
-    record Pace(@NotNull Double factor) {}
+    record Pace(
+            @NotNull @Schema(minimum = "0", maximum = "1000000")
+            Double factor) {}
 
     /// @param at the fleet's time now
     record ClockView(Instant at, double factor) {}

@@ -17,6 +17,10 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestQuery;
 
@@ -51,6 +55,11 @@ class PackageResource {
     @Path("{digest}")
     @Produces({CMS, MediaType.APPLICATION_JSON})
     @Operation(summary = "One package, by the SHA-256 that an offer carries", description = "CMS SignedData in DER")
+    @APIResponse(
+            responseCode = "200",
+            description = "The package",
+            content = @Content(mediaType = CMS, schema = @Schema(type = SchemaType.STRING, format = "binary")))
+    @APIResponse(responseCode = "304", description = "The caller has it")
     public Response byDigest(@PathParam("digest") String digest, @HeaderParam(HttpHeaders.IF_NONE_MATCH) String known) {
         return content(digest, known, FOREVER);
     }
@@ -59,6 +68,11 @@ class PackageResource {
     @Path("{product}/{kb}")
     @Produces({CMS, MediaType.APPLICATION_JSON})
     @Operation(summary = "The package of a release of the catalogue", description = "CMS SignedData in DER")
+    @APIResponse(
+            responseCode = "200",
+            description = "The package",
+            content = @Content(mediaType = CMS, schema = @Schema(type = SchemaType.STRING, format = "binary")))
+    @APIResponse(responseCode = "304", description = "The caller has it")
     public Response ofRelease(
             @PathParam("product") String product,
             @PathParam("kb") String kb,
@@ -76,7 +90,7 @@ class PackageResource {
     public PackageService.Taken take(
             @PathParam("product") String product,
             @PathParam("kb") String kb,
-            @RestQuery @DefaultValue("false") String replace,
+            @RestQuery @DefaultValue("false") @Schema(enumeration = {"true", "false"}) String replace,
             byte[] body) {
         if (!replace.equals("true") && !replace.equals("false")) {
             throw ProblemException.invalid("replace", "'%s' is not true or false".formatted(replace));

@@ -5,8 +5,11 @@ import io.hotfleet.patch.entitlement.Gate;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// Why a machine is told to install just this.
+@Schema(type = SchemaType.STRING)
 public sealed interface Reason {
     /// What is due for it anyway; `CATCH_UP` is a baseline that it missed; `STRATEGY` and `NO_HOTPATCH` tell why it is
     /// a cumulative update.

@@ -1,6 +1,7 @@
 package io.hotfleet.patch.policy;
 
 import java.util.Map;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// What is taken for granted about durations; nodes draw around it, windows are planned with the longest.
 ///
@@ -14,10 +15,15 @@ public record Assumptions(
     private static final Map<String, Integer> INTERRUPTIONS =
             Map.of("generic", 30, "sql-fci", 30, "sql-ag", 10, "hyper-v", 0, "file-server", 5);
 
+    public static final int SECONDS_MAX = 604_800;
     public static final Assumptions DEFAULT = new Assumptions(null, null, null, null, null);
 
     /// A median that is drawn around, or a fixed value.
-    public record Span(int seconds, boolean fixed) {
+    public record Span(
+            @Schema(minimum = "0", maximum = "" + SECONDS_MAX)
+            int seconds,
+
+            boolean fixed) {
         /// No draw exceeds one and a half medians.
         public int longestSeconds() {
             return fixed ? seconds : Math.ceilDiv(seconds * 3, 2);

@@ -1,13 +1,15 @@
 package io.hotfleet.patch.policy;
 
 import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// How many failures a rollout bears.
 ///
 /// @param number most machines of a ring that may fail; null for any
 /// @param sharePercent largest share of a ring's machines that may fail; null for any
-
-public record FailureGate(Integer number, Double sharePercent) {
+public record FailureGate(
+        @Schema(minimum = "0") Integer number,
+        @Schema(minimum = "0", maximum = "100") Double sharePercent) {
     private static final double PERCENT = 100;
 
     /// What is exceeded, in words; empty if nothing is.

@@ -5,6 +5,7 @@ import io.hotfleet.patch.catalog.Release;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// What a fleet is told once, when it is made.
 ///
@@ -28,7 +29,9 @@ public record FleetDefinition(
         Integer rebootTimeoutSeconds) {
     /// @param at what the clock shows when the fleet is made; null for the wall clock's time
     /// @param factor fleet seconds that pass in a real one; null for 1
-    public record Pace(Instant at, Double factor) {}
+    public record Pace(
+            Instant at,
+            @Schema(minimum = "0", maximum = "1000000") Double factor) {}
 
     public FleetDefinition {
         strategy = strategy == null ? Strategy.HOTPATCH : strategy;

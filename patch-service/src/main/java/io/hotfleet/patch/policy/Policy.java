@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.hotfleet.patch.catalog.MissedBaseline;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// How updates are rolled out.
 ///
@@ -16,12 +17,14 @@ import java.util.List;
 public record Policy(
         OutOfBand outOfBand,
         IfRestartNeeded ifRestartNeeded,
-        int clusterSoakMinutes,
-        List<Ring> rings,
+        @Schema(minimum = "0", maximum = "" + MINUTES_MAX) int clusterSoakMinutes,
+        @Schema(maxItems = RINGS_MAX) List<Ring> rings,
         Coordination coordination,
         FailureGate failureGate,
         MissedBaseline missedBaseline,
         KnownIssues knownIssues) {
+    public static final int RINGS_MAX = 100;
+    public static final int MINUTES_MAX = 527_040;
     public static final Policy DEFAULT = new Policy(null, null, 0, null);
 
     /// Whether nodes of a cluster wait for each other.
@@ -59,7 +62,14 @@ public record Policy(
 
     /// @param sharePercent of all units, those of the rings before included
     /// @param soakMinutes from the last unit's settling to the opening of the next ring
-    public record Ring(String name, double sharePercent, int soakMinutes) {}
+    public record Ring(
+            String name,
+
+            @Schema(required = true, minimum = "0", maximum = "100")
+            double sharePercent,
+
+            @Schema(minimum = "0", maximum = "" + MINUTES_MAX)
+            int soakMinutes) {}
 
     public Policy {
         outOfBand = outOfBand == null ? OutOfBand.HOTPATCH_ONLY : outOfBand;

@@ -2,6 +2,7 @@ package io.hotfleet.patch.track;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.patch.catalog.MissedBaseline;
+import io.hotfleet.patch.catalog.Release;
 import io.hotfleet.patch.track.Standing.Told;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
@@ -10,6 +11,8 @@ import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// Machines whose tracks are asked for, at one moment.
 ///
@@ -17,7 +20,10 @@ import java.util.List;
 /// @param missedBaseline of all products; null for each product's own
 record TrackRequest(
         @NotNull Instant at,
+
+        @Schema(type = SchemaType.ARRAY, implementation = Release.class)
         JsonNode releases,
+
         MissedBaseline missedBaseline,
         @NotNull List<@NotNull @Valid Machine> machines) {
     static final int INSTALLED_MAX = 1_000;

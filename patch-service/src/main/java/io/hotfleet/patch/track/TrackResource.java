@@ -82,10 +82,10 @@ class TrackResource {
             @PathParam("product") String product,
             @PathParam("kb") String kb,
             @RestQuery String machineKb,
-            @RestQuery Set<String> role) {
+            @RestQuery List<String> role) {
         return catalogues.current().map(catalogue -> {
             Release release = require(catalogue, product, kb);
-            WhatIf question = new WhatIf(catalogue, product, release, role);
+            WhatIf question = new WhatIf(catalogue, product, release, Set.copyOf(role));
             if (machineKb != null && !Told.UNKNOWN.equals(machineKb)) {
                 require(catalogue, product, machineKb);
             }

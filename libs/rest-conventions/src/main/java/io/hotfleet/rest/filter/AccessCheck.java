@@ -12,6 +12,7 @@ import io.hotfleet.rest.ProblemType;
 import io.quarkus.logging.Log;
 import io.quarkus.runtime.ApplicationConfig;
 import io.quarkus.runtime.configuration.ConfigurationException;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -31,11 +32,13 @@ class AccessCheck {
     /// What is revoked holds for this time at most.
     private static final Duration SOON = Duration.ofSeconds(1);
 
+    private final Verifications verifications;
     private final Refusals refusals;
     private final Operations operations;
     private final Optional<Believed> believed;
 
-    AccessCheck(AccessConfig config, ApplicationConfig application, Refusals refusals) {
+    AccessCheck(AccessConfig config, ApplicationConfig application, Refusals refusals, Vertx vertx) {
+        this.verifications = new Verifications(vertx);
         this.refusals = refusals;
         this.operations = Operations.of(application.name().orElse(""));
         this.believed = believed(config);
@@ -86,9 +89,11 @@ class AccessCheck {
 
     /// On another thread, for the issuer may have to be asked for its keys; the body waits, as the server lets it.
     private void verify(RoutingContext call, TokenVerifier verifier, String token) {
-        call.vertx().executeBlocking(() -> verifier.verify(token), false).onComplete(answer -> {
+        verifications.run(() -> verifier.verify(token)).onComplete(answer -> {
             if (answer.succeeded()) {
                 judge(call, answer.result());
+            } else if (answer.cause() instanceof ProblemException full) {
+                refusals.answer(call, full);
             } else if (answer.cause() instanceof TokenRefused refused) {
                 refuse(call, CHALLENGE + ", error=\"invalid_token\"", refused.getMessage());
             } else {

@@ -2,15 +2,20 @@ package io.hotfleet.rest.filter;
 
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
+import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
 import java.util.regex.Pattern;
 
 /// Refuses bodies that are announced too large, which the server would refuse without a problem, and those that do not
 /// say what they are: a browser sends them for any page.
 ///
 /// @param bytesMax of any body; what JSON may have is the matter of its reader
-record BodyCheck(long bytesMax) implements Check {
+public record BodyCheck(long bytesMax) implements Check {
+    /// A client that sends or reads more slowly is cut off in the end.
+    public static final int SLOWEST_BYTES_A_MS = 64;
+
     private static final String JSON = "application/json";
     private static final Pattern TYPES =
             Pattern.compile("\\s*+%1$s/%1$s(?:\\s*+;\\s*+(?:%1$s=(?:%1$s|\"[^\"\\\\]*+\"))?)*+\\s*+"
@@ -25,16 +30,34 @@ record BodyCheck(long bytesMax) implements Check {
         if (type != null && !type.equals(JSON) && !TYPES.matcher(type).matches()) {
             throw new ProblemException(ProblemType.UNSUPPORTED_MEDIA_TYPE, "The Content-Type is none.");
         }
+        String encoding = request.getHeader(HttpHeaders.CONTENT_ENCODING);
+        if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
+            throw new ProblemException(
+                    ProblemType.UNSUPPORTED_MEDIA_TYPE,
+                    "No body is unpacked here; send it without a Content-Encoding.");
+        }
         requireWellFormed(request.getHeader(HttpHeaders.ACCEPT));
         if (announced(request) > bytesMax) {
-            throw new ProblemException(
-                    ProblemType.TOO_LARGE,
-                    "The body is larger than the %,d bytes that this service takes.".formatted(bytesMax));
+            throw tooLarge(bytesMax);
         }
     }
 
+    static ProblemException tooLarge(long bytesMax) {
+        return new ProblemException(
+                ProblemType.TOO_LARGE,
+                "The body is larger than the %,d bytes that this service takes.".formatted(bytesMax));
+    }
+
     static boolean hasBody(HttpServerRequest request) {
-        return announced(request) > 0 || request.headers().contains(HttpHeaders.TRANSFER_ENCODING);
+        return announced(request) > 0 || isOpenEnded(request);
+    }
+
+    /// Whether a body comes that does not tell its length; HTTP/2 has no header that says so.
+    public static boolean isOpenEnded(HttpServerRequest request) {
+        MultiMap headers = request.headers();
+        return request.version() == HttpVersion.HTTP_2
+                ? headers.contains(HttpHeaders.CONTENT_TYPE) && !headers.contains(HttpHeaders.CONTENT_LENGTH)
+                : headers.contains(HttpHeaders.TRANSFER_ENCODING);
     }
 
     private static void requireWellFormed(String accept) {
@@ -48,7 +71,7 @@ record BodyCheck(long bytesMax) implements Check {
         }
     }
 
-    static long announced(HttpServerRequest request) {
+    public static long announced(HttpServerRequest request) {
         String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
         try {
             return length == null ? 0 : Long.parseLong(length);

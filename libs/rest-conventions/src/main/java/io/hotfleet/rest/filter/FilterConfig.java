@@ -18,4 +18,8 @@ interface FilterConfig {
     /// How long a body may take to arrive; it has a second more for each 64 KiB.
     @WithDefault("60s")
     Duration bodyTime();
+
+    /// Whether every caller needs a certificate that the trust store vouches for.
+    @WithDefault("false")
+    boolean mutualTls();
 }

@@ -1,5 +1,6 @@
 package io.hotfleet.rest.filter;
 
+import io.hotfleet.rest.Problem;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import io.quarkus.runtime.configuration.MemorySize;
@@ -14,6 +15,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /// Lets a request in, or answers it with a [Problem] at once.
 @ApplicationScoped
@@ -30,7 +32,7 @@ class RequestFilter {
             "Cross-Origin-Resource-Policy", "same-origin",
             "Referrer-Policy", "no-referrer");
 
-    private static final int SLOWEST_BYTES_A_MS = 64;
+    private static final int LOOK_AGAIN_MS = 100;
 
     private final List<Check> checks;
     private final long bytesMax;
@@ -44,7 +46,12 @@ class RequestFilter {
         CalledNames names = new CalledNames(
                 CalledNames.isLocal(server.host()), config.names().orElse(List.of()));
         this.checks = List.of(
-                new NameCheck(names), new PageCheck(), new AddressCheck(), new HeaderCheck(), new BodyCheck(bytesMax));
+                new MutualTls(config),
+                new NameCheck(names),
+                new PageCheck(),
+                new AddressCheck(),
+                new HeaderCheck(),
+                new BodyCheck(bytesMax));
         this.bodyTimeMs = config.bodyTime().toMillis();
         this.access = access;
         this.refusals = refusals;
@@ -78,31 +85,52 @@ class RequestFilter {
             refusals.answer(call, refused);
             return;
         }
+        // generated clients ask so where a problem is the only JSON that an operation has, as for a DELETE
+        if (Problem.MEDIA_TYPE.equals(call.request().getHeader(HttpHeaders.ACCEPT))) {
+            call.request().headers().remove(HttpHeaders.ACCEPT);
+        }
         if (BodyCheck.hasBody(call.request())) {
             limitTime(call);
+        }
+        if (BodyCheck.isOpenEnded(call.request())) {
+            limitSize(call);
         }
         access.admit(call);
     }
 
-    /// Who sends a body drop by drop keeps a thread from others. One that did not tell its length may have any, and
-    /// none may follow it: what a proxy takes for its end need not be what this server does.
+    /// Before it answers, the framework reads to the end of a body that was given up, however long that is.
+    private void limitSize(RoutingContext call) {
+        long timer = call.vertx().setPeriodic(LOOK_AGAIN_MS, _ -> {
+            if (call.request().bytesRead() > bytesMax && !call.response().headWritten()) {
+                refusals.answer(call, BodyCheck.tooLarge(bytesMax));
+            }
+        });
+        cancelAtTheEnd(call, timer);
+    }
+
+    /// Where the framework refuses a body by itself, it puts an end handler of its own in the place of ours.
+    private static void cancelAtTheEnd(RoutingContext call, long timer) {
+        call.addEndHandler(_ -> call.vertx().cancelTimer(timer));
+        call.addBodyEndHandler(_ -> call.vertx().cancelTimer(timer));
+    }
+
+    /// Who sends a body drop by drop keeps a thread from others. Time is earned by what has come, not by what is
+    /// announced. None may follow one that did not tell its length: what a proxy takes for its end need not be
+    /// what this server does.
     private void limitTime(RoutingContext call) {
         HttpServerRequest request = call.request();
         boolean isOpenEnded = request.headers().contains(HttpHeaders.TRANSFER_ENCODING);
-        long bytes = isOpenEnded ? bytesMax : BodyCheck.announced(request);
-        long timer = call.vertx().setTimer(bodyTimeMs + bytes / SLOWEST_BYTES_A_MS, _ -> {
-            if (!request.isEnded()) {
+        long start = System.nanoTime();
+        long timer = call.vertx().setPeriodic(bodyTimeMs, LOOK_AGAIN_MS, _ -> {
+            long allowedMs = bodyTimeMs + request.bytesRead() / BodyCheck.SLOWEST_BYTES_A_MS;
+            if (!request.isEnded() && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) >= allowedMs) {
                 request.connection().close();
             }
         });
+        cancelAtTheEnd(call, timer);
         if (isOpenEnded) {
             call.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
+            call.addEndHandler(_ -> request.connection().close());
         }
-        call.addEndHandler(_ -> {
-            call.vertx().cancelTimer(timer);
-            if (isOpenEnded) {
-                request.connection().close();
-            }
-        });
     }
 }

@@ -144,6 +144,36 @@ class RequestFilterTest {
         assertThat(answer).isEmpty();
     }
 
+    @Test
+    void whoNamesOnlyTheTypeOfProblemsTakesAnyAnswer() throws IOException {
+        assertThat(send("GET /samples/view", host(), "Accept: " + Problem.MEDIA_TYPE))
+                .startsWith("HTTP/1.1 200");
+    }
+
+    @Test
+    void aBodyOfUntoldLengthIsRefusedOnceItIsTooLarge() throws IOException {
+        String chunk = "200000\r\n" + "]".repeat(1_048_577);
+
+        String answer = exchange("POST /samples/parts HTTP/1.1\r\n" + host() + "\r\n" + JSON
+                + "\r\nTransfer-Encoding: chunked\r\n\r\n" + chunk);
+
+        assertRefused(answer, 413, "too-large");
+    }
+
+    @Test
+    void noBodyIsUnpacked() throws IOException {
+        assertRefused(sendOrder(JSON + "\r\nContent-Encoding: gzip"), 415, "unsupported-media-type");
+    }
+
+    @Test
+    void whoUsesAnotherMethodIsToldWhichThereAre() throws IOException {
+        String answer = send("DELETE /samples", host());
+
+        assertRefused(answer, 405, "method-not-allowed");
+        assertThat(answer).contains("Allow: GET, HEAD, OPTIONS, POST");
+        assertThat(send("OPTIONS /samples/restart", host())).contains("Allow: OPTIONS, POST\r\n");
+    }
+
     /// Of two lengths a proxy in between may believe the other one, and take the rest for a request of somebody else's.
     @Test
     void nothingIsReadBehindABodyWithTwoLengths() throws IOException {

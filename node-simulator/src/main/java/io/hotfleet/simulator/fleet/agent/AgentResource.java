@@ -29,6 +29,7 @@ class AgentResource {
             description =
                     "Fleets with a live clock do it by themselves; one with a manual clock is asked. The simulator"
                             + " that is asked does it for all nodes, whatever its share is.")
+    @APIResponse(responseCode = "200", description = "What was exchanged")
     @APIResponse(responseCode = "409", description = "The fleet takes no commands of patch-service")
     @APIResponse(responseCode = "502", description = "patch-service refused: its words are in the detail")
     public UpdateAgent.Exchange exchange(@PathParam("fleet") FleetId fleet) {

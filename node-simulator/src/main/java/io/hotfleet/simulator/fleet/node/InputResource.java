@@ -54,7 +54,10 @@ class InputResource {
                     "With the SHA-256 of a package that patch-service has, the node fetches and verifies it and hooks what"
                             + " is in it; without, what is in the release is made up.")
     @RequestBody(content = @Content(schema = @Schema(implementation = Update.class)))
-    @APIResponse(responseCode = "202", description = "In the node's log")
+    @APIResponse(
+            responseCode = "202",
+            description = "In the node's log",
+            content = @Content(schema = @Schema(implementation = Accepted.class)))
     @APIResponse(responseCode = "400", description = "The fleet knows no such release of the node's product")
     public Response update(
             @PathParam("fleet") FleetId fleet,
@@ -84,7 +87,10 @@ class InputResource {
                             + " and power-loss without a step strike at once. value tells which function or process,"
                             + " the per cent of reports, how slow in per cent, how many seconds off.")
     @RequestBody(content = @Content(schema = @Schema(implementation = FaultCall.class)))
-    @APIResponse(responseCode = "202", description = "In the node's log")
+    @APIResponse(
+            responseCode = "202",
+            description = "In the node's log",
+            content = @Content(schema = @Schema(implementation = Accepted.class)))
     public Response fault(
             @PathParam("fleet") FleetId fleet,
             @PathParam("id") String id,
@@ -103,7 +109,10 @@ class InputResource {
     @POST
     @Path("restart")
     @Operation(summary = "Restarts the node")
-    @APIResponse(responseCode = "202", description = "In the node's log")
+    @APIResponse(
+            responseCode = "202",
+            description = "In the node's log",
+            content = @Content(schema = @Schema(implementation = Accepted.class)))
     public Response restart(
             @PathParam("fleet") FleetId fleet, @PathParam("id") String id, @RestHeader("Idempotency-Key") String key) {
         return accepted(fleet, id, InputForm.of(InputForm.Type.RESTART), key);
@@ -114,7 +123,10 @@ class InputResource {
     @Operation(
             summary = "Withdraws the node's hotpatch, which was found faulty",
             description = "As the fleet's policy says: uninstalled, last good baseline, restart; or a restart alone.")
-    @APIResponse(responseCode = "202", description = "In the node's log")
+    @APIResponse(
+            responseCode = "202",
+            description = "In the node's log",
+            content = @Content(schema = @Schema(implementation = Accepted.class)))
     public Response withdraw(
             @PathParam("fleet") FleetId fleet, @PathParam("id") String id, @RestHeader("Idempotency-Key") String key) {
         return accepted(fleet, id, InputForm.of(InputForm.Type.WITHDRAWAL), key);
@@ -125,7 +137,10 @@ class InputResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(summary = "Switches one of the things that ask for VBS; takes effect at the next restart")
     @RequestBody(content = @Content(schema = @Schema(implementation = VbsCall.class)))
-    @APIResponse(responseCode = "202", description = "In the node's log")
+    @APIResponse(
+            responseCode = "202",
+            description = "In the node's log",
+            content = @Content(schema = @Schema(implementation = Accepted.class)))
     public Response vbs(
             @PathParam("fleet") FleetId fleet,
             @PathParam("id") String id,
@@ -144,7 +159,10 @@ class InputResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(summary = "Entitles the node to hotpatches until a time; without a time takes the entitlement away")
     @RequestBody(content = @Content(schema = @Schema(implementation = EntitlementCall.class)))
-    @APIResponse(responseCode = "202", description = "In the node's log")
+    @APIResponse(
+            responseCode = "202",
+            description = "In the node's log",
+            content = @Content(schema = @Schema(implementation = Accepted.class)))
     public Response entitle(
             @PathParam("fleet") FleetId fleet,
             @PathParam("id") String id,
@@ -165,7 +183,7 @@ class InputResource {
     /// @param digest of the package to verify
     @RegisterForReflection(registerFullHierarchy = true)
     record Update(
-            String kb,
+            @Schema(required = true) String kb,
 
             @JsonProperty("package") @Schema(pattern = "sha256:[0-9a-f]{64}")
             String digest) {}
@@ -173,10 +191,12 @@ class InputResource {
     /// @param value which function, which process, how slow, how far off; the fault tells
     /// @param step in which power is lost; at once where it is not told
     @RegisterForReflection(registerFullHierarchy = true)
-    record FaultCall(String fault, Integer value, String step, Boolean heal) {}
+    record FaultCall(@Schema(required = true) String fault, Integer value, String step, Boolean heal) {}
 
     @RegisterForReflection(registerFullHierarchy = true)
-    record VbsCall(String enabler, Boolean on) {}
+    record VbsCall(
+            @Schema(required = true) String enabler,
+            @Schema(required = true) Boolean on) {}
 
     @RegisterForReflection(registerFullHierarchy = true)
     record EntitlementCall(Instant until) {}

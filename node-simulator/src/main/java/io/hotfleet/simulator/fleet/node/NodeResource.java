@@ -89,6 +89,7 @@ class NodeResource {
     @GET
     @Path("{id}")
     @Operation(summary = "Shows where a node stands: state, disk, VBS, entitlement, faults, totals of its memory")
+    @APIResponse(responseCode = "200", description = "The node")
     @APIResponse(responseCode = "404", description = "No such fleet or node")
     public NodeView get(@PathParam("fleet") FleetId fleet, @PathParam("id") String id, @RestQuery("at") Instant at) {
         return nodes.view(fleet, id, at);

@@ -39,6 +39,7 @@ class SimulatorResource {
     @Operation(
             summary = "Says how many simulators there are",
             description = "Each plays its share of the nodes of live fleets. Outside Kubernetes there is one.")
+    @APIResponse(responseCode = "200", description = "How many there are")
     @APIResponse(responseCode = "503", description = "Kubernetes does not tell: its words are in the detail")
     public SimulatorsView get() {
         return view(shares.size());
@@ -52,6 +53,7 @@ class SimulatorResource {
                     "Answered when the number is wanted; `ready` tells how far it is. The same number again changes"
                             + " nothing. Only nodes of simulators that come or go move.")
     @RequestBody(content = @Content(schema = @Schema(implementation = Scaling.class)))
+    @APIResponse(responseCode = "200", description = "How many are wanted, and ready")
     @APIResponse(responseCode = "400", description = "No whole number from 1 to `replicasMax`")
     @APIResponse(responseCode = "409", description = "This simulator runs in no StatefulSet")
     @APIResponse(responseCode = "503", description = "Kubernetes did not do it: its words are in the detail")
@@ -77,7 +79,7 @@ class SimulatorResource {
 
     @RegisterForReflection(registerFullHierarchy = true)
     record Scaling(
-            @Schema(type = SchemaType.INTEGER, implementation = Integer.class, minimum = "1")
+            @Schema(type = SchemaType.INTEGER, implementation = Integer.class, minimum = "1", required = true)
             JsonNode replicas) {}
 
     /// @param statefulSet absent outside Kubernetes

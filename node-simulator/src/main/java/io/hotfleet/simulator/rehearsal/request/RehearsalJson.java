@@ -2,19 +2,26 @@ package io.hotfleet.simulator.rehearsal.request;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.simulator.client.Release;
+import io.hotfleet.simulator.upload.Uploads;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// A rehearsal as one JSON document.
 ///
 /// @param fleet a fleet file
 @RegisterForReflection(registerFullHierarchy = true)
 public record RehearsalJson(
+        @Schema(required = true, description = "A fleet file: /api/v1/schemas/fleet")
         JsonNode fleet,
-        List<Release> releases,
+
+        @Schema(maxItems = Uploads.RELEASES_MAX) List<Release> releases,
         String from,
         String to,
         Long seed,
         String pricePlan,
+
+        @Schema(minimum = "1", maximum = "" + RehearsalParameters.RUNS_MAX)
         Integer runs,
+
         Boolean detail) {}

@@ -4,8 +4,10 @@ import io.hotfleet.patch.planner.Quorum;
 import io.hotfleet.rest.BodyRules;
 import io.hotfleet.rest.Faults;
 import io.hotfleet.rest.JsonBody;
+import io.hotfleet.windows.HostName;
 import java.util.HashSet;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// A failover cluster as it is entered.
 ///
@@ -14,18 +16,27 @@ import java.util.List;
 /// @param withoutVote those of the nodes whose NodeWeight is 0; null for none
 @JsonBody
 record ClusterBody(
+        @Schema(required = true, pattern = HostName.SPELLING)
         String cluster,
+
+        @Schema(enumeration = {"none", "disk", "file-share", "cloud"})
         String witness,
+
         List<RoleBody> clusteredRoles,
         WindowBody window,
+
+        @Schema(required = true, minItems = 1, maxItems = Quorum.NODES_MAX, uniqueItems = true)
         List<String> nodes,
+
         List<String> withoutVote)
         implements BodyRules {
     private static final List<String> WITNESSES = List.of("none", "disk", "file-share", "cloud");
     private static final int ROLES_MAX = 10_000;
     private static final String GENERIC = "generic";
 
-    record RoleBody(String type, int count) {
+    record RoleBody(
+            @Schema(required = true) String type,
+            @Schema(minimum = "0", maximum = "" + ROLES_MAX) int count) {
         /// The form in which it is stored.
         String text() {
             return type + ":" + count;
@@ -45,7 +56,7 @@ record ClusterBody(
             faults.add("/witness", "'%s' is not one of %s".formatted(witness, String.join(", ", WITNESSES)));
         }
         checkNodes(faults, "/nodes");
-        if (roles().stream().anyMatch(role -> role.type() == null || role.count() < 0)
+        if (roles().stream().anyMatch(role -> role == null || role.type() == null || role.count() < 0)
                 || roles().stream().mapToLong(RoleBody::count).sum() > ROLES_MAX) {
             faults.add("/clusteredRoles", "each has a type and a count; %,d at most".formatted(ROLES_MAX));
         }

@@ -15,6 +15,8 @@ import io.hotfleet.rest.Faults;
 import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// What a fleet is told. Without `from` and `to` it is a live one.
 ///
@@ -26,14 +28,18 @@ record FleetBody(
         Long seed,
         Policy policy,
         Assumptions assumptions,
+
+        @Schema(type = SchemaType.ARRAY, implementation = Release.class)
         JsonNode releases,
+
         Pace clock,
+
+        @Schema(minimum = "1", maximum = "" + SILENCE_SECONDS_MAX)
         Integer heartbeatSeconds,
+
+        @Schema(minimum = "1", maximum = "" + SILENCE_SECONDS_MAX)
         Integer rebootTimeoutSeconds) {
     private static final int MONTHS_MAX = 120;
-    private static final int RINGS_MAX = 100;
-    private static final int MINUTES_MAX = 527_040;
-    private static final int SECONDS_MAX = 604_800;
     private static final double PERCENT_MAX = 100;
     private static final int SILENCE_SECONDS_MAX = 86_400;
 
@@ -55,8 +61,7 @@ record FleetBody(
             check(faults, assumptions);
         }
         faults.throwIfAny();
-        boolean none = releases == null || releases.isNull();
-        List<Release> rows = none ? List.of() : ReleaseRows.read(releases, "/releases");
+        List<Release> rows = ReleaseRows.overlay(releases, "/releases");
         return new FleetDefinition(
                 strategy, from, to, seed, policy, assumptions, rows, clock, heartbeatSeconds, rebootTimeoutSeconds);
     }
@@ -96,10 +101,10 @@ record FleetBody(
         if (policy.failureGate() != null) {
             check(faults, policy.failureGate(), at + "/failureGate");
         }
-        upTo(faults, at + "/clusterSoakMinutes", policy.clusterSoakMinutes(), MINUTES_MAX);
+        upTo(faults, at + "/clusterSoakMinutes", policy.clusterSoakMinutes(), Policy.MINUTES_MAX);
         List<Ring> rings = policy.rings();
-        if (rings.size() > RINGS_MAX) {
-            faults.add(at + "/rings", "at most %d rings are accepted".formatted(RINGS_MAX));
+        if (rings.size() > Policy.RINGS_MAX) {
+            faults.add(at + "/rings", "at most %d rings are accepted".formatted(Policy.RINGS_MAX));
             return;
         }
         double before = 0;
@@ -110,7 +115,7 @@ record FleetBody(
                 faults.add(
                         place + "/sharePercent", "shares are cumulative: more than %s, at most 100".formatted(before));
             }
-            upTo(faults, place + "/soakMinutes", ring.soakMinutes(), MINUTES_MAX);
+            upTo(faults, place + "/soakMinutes", ring.soakMinutes(), Policy.MINUTES_MAX);
             before = ring.sharePercent();
         }
         if (before < PERCENT_MAX) {
@@ -119,17 +124,17 @@ record FleetBody(
     }
 
     private static void check(Faults faults, Assumptions assumed) {
-        upTo(faults, "/assumptions/hotpatchInstall", assumed.hotpatchInstall().seconds(), SECONDS_MAX);
+        upTo(faults, "/assumptions/hotpatchInstall", assumed.hotpatchInstall().seconds(), Assumptions.SECONDS_MAX);
         upTo(
                 faults,
                 "/assumptions/cumulativeInstall",
                 assumed.cumulativeInstall().seconds(),
-                SECONDS_MAX);
-        upTo(faults, "/assumptions/restart", assumed.restart().seconds(), SECONDS_MAX);
-        upTo(faults, "/assumptions/drainPerRole", assumed.drainPerRole().seconds(), SECONDS_MAX);
+                Assumptions.SECONDS_MAX);
+        upTo(faults, "/assumptions/restart", assumed.restart().seconds(), Assumptions.SECONDS_MAX);
+        upTo(faults, "/assumptions/drainPerRole", assumed.drainPerRole().seconds(), Assumptions.SECONDS_MAX);
         assumed.roleInterruptionSeconds()
                 .forEach((type, value) ->
-                        upTo(faults, "/assumptions/roleInterruptionSeconds/" + type, value, SECONDS_MAX));
+                        upTo(faults, "/assumptions/roleInterruptionSeconds/" + type, value, Assumptions.SECONDS_MAX));
     }
 
     private static void upTo(Faults faults, String pointer, int value, int valueMax) {

@@ -62,7 +62,7 @@ class FleetResource {
     @GET
     @Path("policy")
     @Operation(summary = "Shows a fleet's policy, defaults filled in")
-    public RestResponse<Policy> policy(@PathParam("fleet") FleetId fleet) {
+    public RestResponse<Policy> currentPolicy(@PathParam("fleet") FleetId fleet) {
         Versioned<FleetView> shown = queries.fleet(fleet);
         return new Versioned<>(shown.value().definition().policy(), shown.version()).answer();
     }

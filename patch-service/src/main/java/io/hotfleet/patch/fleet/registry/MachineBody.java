@@ -5,9 +5,11 @@ import io.hotfleet.patch.track.Standing.Told;
 import io.hotfleet.rest.BodyRules;
 import io.hotfleet.rest.Faults;
 import io.hotfleet.rest.JsonBody;
+import io.hotfleet.windows.HostName;
 import io.hotfleet.windows.MachineRole;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// A machine as it is entered.
 ///
@@ -19,19 +21,24 @@ import java.util.regex.Pattern;
 /// @param build such as `26100.1742`, which counts where no KB is known
 @JsonBody
 record MachineBody(
+        @Schema(required = true, pattern = HostName.SPELLING)
         String machine,
+
+        @Schema(required = true, pattern = HostName.SPELLING)
         String product,
+
         String kb,
         Boolean eligible,
         List<String> roles,
         String cluster,
         WindowBody window,
-        List<String> installed,
+        @Schema(maxItems = INSTALLED_MAX) List<String> installed,
         UpdateSource updateSource,
-        String build)
+        @Schema(pattern = BUILD_SPELLING) String build)
         implements BodyRules {
     private static final int INSTALLED_MAX = 1_000;
-    private static final Pattern BUILD = Pattern.compile("[0-9]{5}([.][0-9]{1,5})?");
+    private static final String BUILD_SPELLING = "[0-9]{5}([.][0-9]{1,5})?";
+    private static final Pattern BUILD = Pattern.compile(BUILD_SPELLING);
     private static final List<String> NOT_TOLD = List.of(", build=null]", ", updateSource=null]", ", installed=null]");
 
     @Override

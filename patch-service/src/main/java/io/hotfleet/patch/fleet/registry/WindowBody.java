@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// A window as it is spelt at the door: weekly, or once a month after the second Tuesday.
 ///
@@ -22,7 +23,19 @@ import java.util.function.Function;
 /// @param start 24-hour local time, `22:00`
 /// @param zone an IANA zone
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record WindowBody(String day, Integer daysAfterPatchTuesday, String start, Integer hours, String zone) {
+record WindowBody(
+        @Schema(enumeration = {"monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"})
+        String day,
+
+        @Schema(minimum = "0", maximum = "" + MaintenanceWindow.DAYS_AFTER_PATCH_TUESDAY_MAX)
+        Integer daysAfterPatchTuesday,
+
+        @Schema(required = true, examples = "22:00") String start,
+
+        @Schema(required = true, minimum = "1", maximum = "" + MaintenanceWindow.HOURS_MAX)
+        Integer hours,
+
+        @Schema(required = true, examples = "Europe/Berlin") String zone) {
     /// The form that is stored, or null without a window.
     static String stored(WindowBody body) {
         return body == null

@@ -32,6 +32,7 @@ public final class ServiceClient {
     // a rehearsal of the largest fleet may be in the way
     private static final Duration BUSY_MAX = Duration.ofMinutes(10);
     private static final int BUSY = 503;
+    private static final int TOO_MANY_REQUESTS = 429;
     /// What stands in front of a service answers for one that is away.
     private static final Set<Integer> AWAY = Set.of(502, BUSY, 504);
 
@@ -199,7 +200,8 @@ public final class ServiceClient {
     /// Seconds to wait where the service is busy; nothing for any other answer.
     static OptionalLong retryAfter(HttpResponse<?> response) {
         String seconds = response.headers().firstValue("Retry-After").orElse("");
-        if (response.statusCode() != BUSY || !seconds.matches("[0-9]{1,9}")) {
+        boolean isBusy = response.statusCode() == BUSY || response.statusCode() == TOO_MANY_REQUESTS;
+        if (!isBusy || !seconds.matches("[0-9]{1,9}")) {
             return OptionalLong.empty();
         }
         return OptionalLong.of(Math.clamp(Long.parseLong(seconds), 1, RETRY_AFTER_SECONDS_MAX));

@@ -1,5 +1,7 @@
-package io.hotfleet.rest;
+package io.hotfleet.rest.openapi;
 
+import io.hotfleet.rest.Problem;
+import io.hotfleet.rest.ProblemType;
 import io.quarkus.smallrye.openapi.OpenApiFilter;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +22,7 @@ public final class ProblemAnswers implements OASFilter {
         if (api.getComponents() == null) {
             api.setComponents(OASFactory.createComponents());
         }
-        api.getComponents().addResponse(NAME, problem());
+        api.getComponents().addSchema(NAME, schema()).addResponse(NAME, problem());
         // an application may have no endpoint
         if (api.getPaths() != null) {
             api.getPaths().getPathItems().values().forEach(path -> path.getOperations()
@@ -30,21 +32,36 @@ public final class ProblemAnswers implements OASFilter {
     }
 
     private static void complete(Operation operation) {
+        operation.getResponses().getAPIResponses().forEach((status, answer) -> {
+            if (status.startsWith("4") || status.startsWith("5")) {
+                Schema schema = OASFactory.createSchema().ref(NAME);
+                answer.setContent(OASFactory.createContent()
+                        .addMediaType(
+                                Problem.MEDIA_TYPE, OASFactory.createMediaType().schema(schema)));
+            }
+        });
         operation
                 .getResponses()
                 .addAPIResponse("default", OASFactory.createAPIResponse().ref("#/components/responses/" + NAME));
     }
 
-    private static APIResponse problem() {
+    private static Schema schema() {
         Schema text = of(Schema.SchemaType.STRING);
-        Schema fault =
-                of(Schema.SchemaType.OBJECT).properties(Map.of("pointer", text, "parameter", text, "detail", text));
-        Schema schema = of(Schema.SchemaType.OBJECT)
+        Schema fault = of(Schema.SchemaType.OBJECT)
+                .addProperty("pointer", text)
+                .addProperty("parameter", text)
+                .addProperty("detail", text);
+        return of(Schema.SchemaType.OBJECT)
+                .required(List.of("type", "title", "status"))
                 .addProperty("type", text)
                 .addProperty("title", text)
                 .addProperty("status", of(Schema.SchemaType.INTEGER))
                 .addProperty("detail", text)
                 .addProperty("errors", of(Schema.SchemaType.ARRAY).items(fault));
+    }
+
+    private static APIResponse problem() {
+        Schema schema = OASFactory.createSchema().ref(NAME);
         return OASFactory.createAPIResponse()
                 .description("A problem (RFC 9457); errors names the fields and parameters at fault, if any")
                 .content(OASFactory.createContent()

@@ -1,4 +1,4 @@
-package io.hotfleet.rest;
+package io.hotfleet.rest.openapi;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.json.JsonMapper;

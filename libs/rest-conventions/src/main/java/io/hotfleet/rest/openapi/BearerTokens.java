@@ -1,4 +1,4 @@
-package io.hotfleet.rest;
+package io.hotfleet.rest.openapi;
 
 import io.quarkus.smallrye.openapi.OpenApiFilter;
 import java.util.List;

@@ -1,0 +1,32 @@
+package io.hotfleet.rest.filter;
+
+import io.hotfleet.rest.ProblemException;
+import io.hotfleet.rest.ProblemType;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Semaphore;
+
+/// Where tokens are verified. Anybody can send forged ones, so they take no thread of endpoints and health checks, and
+/// only so many wait.
+final class Verifications {
+    static final int WAITING_MAX = 1_000;
+    private static final int THREADS = 8;
+
+    private final Semaphore room = new Semaphore(WAITING_MAX);
+    private final WorkerExecutor threads;
+
+    Verifications(Vertx vertx) {
+        this.threads = vertx.createSharedWorkerExecutor("verification", THREADS);
+    }
+
+    /// Fails with a [ProblemException] where too many wait.
+    <T> Future<T> run(Callable<T> verification) {
+        if (!room.tryAcquire()) {
+            return Future.failedFuture(new ProblemException(
+                    ProblemType.OVERLOADED, "At most " + WAITING_MAX + " tokens wait to be verified."));
+        }
+        return threads.executeBlocking(verification, false).andThen(_ -> room.release());
+    }
+}

@@ -1,0 +1,51 @@
+package io.hotfleet.licensing.eligibility;
+
+import io.quarkus.smallrye.openapi.OpenApiFilter;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import org.eclipse.microprofile.openapi.OASFactory;
+import org.eclipse.microprofile.openapi.OASFilter;
+import org.eclipse.microprofile.openapi.models.OpenAPI;
+import org.eclipse.microprofile.openapi.models.media.Schema;
+import org.eclipse.microprofile.openapi.models.media.Schema.SchemaType;
+
+/// Describes the facts of a machine for OpenAPI, as [FactsIn] takes them.
+@OpenApiFilter(stages = OpenApiFilter.RunStage.BUILD, priority = 3)
+public final class FactsSchema implements OASFilter {
+    @Override
+    public void filterOpenAPI(OpenAPI api) {
+        Schema facts = of(SchemaType.OBJECT).description("A machine that is told whole needs its product.");
+        for (Fact fact : Fact.values()) {
+            facts.addProperty(fact.json(), of(fact));
+        }
+        api.getComponents().addSchema("Facts", facts);
+    }
+
+    private static Schema of(Fact fact) {
+        return switch (fact.kind()) {
+            case WORD -> {
+                Schema words = of(SchemaType.STRING).enumeration(new ArrayList<>(fact.accepted()));
+                yield fact == Fact.PRODUCT ? words : words.addEnumeration(Facts.UNKNOWN);
+            }
+            case KB -> of(SchemaType.STRING).pattern(FactsIn.KB + "|" + Facts.UNKNOWN);
+            case BUILD -> of(SchemaType.STRING).pattern(FactsIn.BUILD + "|" + Facts.UNKNOWN);
+            case FLAG -> orUnknown(of(SchemaType.BOOLEAN));
+            case COUNT ->
+                orUnknown(
+                        of(SchemaType.INTEGER).minimum(BigDecimal.ONE).maximum(BigDecimal.valueOf(FactsIn.CORES_MAX)));
+            // an empty array says the same as "unknown", and generators of clients fail at "an array or a text"
+            case WORDS ->
+                of(SchemaType.ARRAY)
+                        .maxItems(FactsIn.ROLES_MAX)
+                        .items(of(SchemaType.STRING).pattern(FactsIn.WORD.pattern()));
+        };
+    }
+
+    private static Schema orUnknown(Schema known) {
+        return known.addType(SchemaType.STRING).pattern(Facts.UNKNOWN);
+    }
+
+    private static Schema of(SchemaType type) {
+        return OASFactory.createSchema().addType(type);
+    }
+}
