@@ -35,7 +35,9 @@ import picocli.CommandLine.Parameters;
                     + " rate, times at half that rate, what it costs, beside what the same PostgreSQL does alone; rows and"
                     + " tallies as proof",
             "crashes    kills patch-service and its database at random while nodes report: what was acknowledged is there,"
-                    + " once, and counted"
+                    + " once, and counted",
+            "floods     patch-service under ten times its load, forged tokens, idle connections, slow writers and a huge"
+                    + " body: its memory, and how a well-behaved caller fares beside them"
         })
 public final class BenchCommand implements Callable<Integer> {
 
@@ -47,7 +49,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "WHAT",
             defaultValue = "rehearsal",
-            description = "rehearsal (default), inventory, kernel, jmh, start, failover, reports or crashes")
+            description = "rehearsal (default), inventory, kernel, jmh, start, failover, floods, reports or crashes")
     private String what;
 
     @Option(
@@ -95,9 +97,10 @@ public final class BenchCommand implements Callable<Integer> {
                 new BenchmarkProcess(Home.current())
                         .reports(Sizes.REPORTS.read(sizes == null ? REPORT_SIZES : sizes), seconds);
             case "crashes" -> new BenchmarkProcess(Home.current()).crashes(seed, kills);
+            case "floods" -> new BenchmarkProcess(Home.current()).floods();
             default ->
                 throw Failure.badInput(
-                        "'%s' is not measured here; accepted: rehearsal, inventory, kernel, jmh, start, reports, crashes, failover"
+                        "'%s' is not measured here; accepted: rehearsal, inventory, kernel, jmh, start, reports, crashes, failover, floods"
                                 .formatted(what));
         };
     }

@@ -19,6 +19,7 @@ final class BenchmarkProcess {
     private static final String FAILOVER = "io.hotfleet.benchmarks.live.FailoverBench";
     private static final String REPORTS = "io.hotfleet.benchmarks.live.ReportBench";
     private static final String CRASHES = "io.hotfleet.benchmarks.live.CrashBench";
+    private static final String FLOODS = "io.hotfleet.benchmarks.flood.FloodBench";
     private static final int HEAP_MIB_MIN = 512;
     private static final int BYTES_A_MACHINE = 1_024;
 
@@ -60,6 +61,11 @@ final class BenchmarkProcess {
     /// The same while the database's standby takes over.
     int failover() {
         return onOwnStack(FAILOVER, List.of());
+    }
+
+    /// patch-service under floods.
+    int floods() {
+        return onOwnStack(FLOODS, List.of());
     }
 
     private int onOwnStack(String main, List<String> arguments) {
