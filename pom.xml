@@ -47,6 +47,7 @@
     <postgres-binaries.version>18.6.0</postgres-binaries.version>
     <jsoup.version>1.21.2</jsoup.version>
     <jmh.version>1.37</jmh.version>
+    <keycloak.version>26.4.0</keycloak.version>
     <playwright.version>1.62.0</playwright.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <!-- the packaging that an ahead-of-time cache serves best: every class on the application's class path -->

@@ -15,6 +15,7 @@ class AccessTest {
             walk.requireARowForEveryOperation();
             walk.requireAValidToken();
             walk.requireTheRolesOfTheTable();
+            System.out.println(walk);
             walk.requireListsWithoutOthers("{\"strategy\": \"HOTPATCH\"}", "fleet");
         }
     }

@@ -30,8 +30,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Rows can lie apart by fleet: each one's key begins with it, and no statement brings rows of two fleets together.
 @QuarkusTest
 class DistributionTest {
-    /// Small tables of which every place would have a copy.
+    /// Small tables of which every place would have a copy, and those of the coordinator alone.
     private static final Set<String> SHARED = Set.of(
+            "audit_entry",
+            "audit_head",
             "catalogue_version",
             "fleet",
             "flyway_schema_history",

@@ -1,18 +1,41 @@
 package io.hotfleet.access;
 
+import java.util.Optional;
 import java.util.Set;
 
 /// Who calls, as a token tells.
 ///
 /// @param subject a person or a service, by whatever name the issuer has for it
 /// @param fleets names of fleets, or [#ALL_FLEETS]
-public record Caller(String subject, Set<Role> roles, Set<String> fleets) {
+/// @param share whose reports it writes, and whose commands it reads
+/// @param boundTo the thumbprint of the key that has to sign each request; nothing for a bearer token
+public record Caller(String subject, Set<Role> roles, Set<String> fleets, Share share, Optional<String> boundTo) {
     /// In place of names: every fleet, those that are yet to come included.
     public static final String ALL_FLEETS = "*";
 
     public Caller {
         roles = Set.copyOf(roles);
         fleets = Set.copyOf(fleets);
+    }
+
+    /// The bearer of a token for whole fleets.
+    public Caller(String subject, Set<Role> roles, Set<String> fleets) {
+        this(subject, roles, fleets, Share.WHOLE, Optional.empty());
+    }
+
+    /// One machine, which holds the key of this thumbprint.
+    public static Caller node(String fleet, String machine, String thumbprint) {
+        return new Caller(
+                fleet + "/" + machine,
+                Set.of(Role.NODE),
+                Set.of(fleet),
+                new Share(Set.of(machine)),
+                Optional.of(thumbprint));
+    }
+
+    /// A service that calls another.
+    public static Caller service(String name) {
+        return new Caller(name, Set.of(Role.OPERATOR, Role.NODE), Set.of(ALL_FLEETS));
     }
 
     public boolean has(Role needed) {

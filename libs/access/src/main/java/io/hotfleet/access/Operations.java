@@ -10,18 +10,21 @@ import java.util.stream.Stream;
 /// A row names the least of the roles that suffice; `everybody` needs no token. `all-fleets` is for callers who see
 /// every fleet. Of two rows that fit a path the first counts.
 public record Operations(List<Operation> rows) {
-    /// What every service has beside its API.
+    /// What every service has.
     private static final String ALL = """
             GET    /q/health/** everybody
             GET    /q/openapi everybody
             GET    /q/swagger-ui/** everybody
             GET    /q/dev-ui/** everybody
             GET    /q/metrics viewer all-fleets
+            GET    /api/v1/audit admin all-fleets
+            GET    /api/v1/audit/head admin all-fleets
             """;
 
     private static final String LICENSING = """
             GET    /.well-known/jwks.json everybody
             POST   /api/v1/connect everybody
+            POST   /api/v1/node-tokens everybody
             POST   /api/v1/eligibility viewer
             GET    /api/v1/fleets viewer
             GET    /api/v1/fleets/{fleet} viewer
@@ -40,6 +43,7 @@ public record Operations(List<Operation> rows) {
             PATCH  /api/v1/fleets/{fleet}/machines operator
             GET    /api/v1/fleets/{fleet}/machines/{machine} viewer
             GET    /api/v1/fleets/{fleet}/machines/{machine}/enrolment viewer
+            DELETE /api/v1/fleets/{fleet}/machines/{machine}/key operator
             PUT    /api/v1/fleets/{fleet}/machines/{machine}/licence operator
             PUT    /api/v1/fleets/{fleet}/machines/{machine}/opt-in operator
             POST   /api/v1/fleets/{fleet}/onboarding-scripts operator

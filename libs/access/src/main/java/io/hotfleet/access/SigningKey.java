@@ -21,16 +21,23 @@ public final class SigningKey {
     static final String ISSUER = "hotfleet";
 
     private final EllipticCurveJsonWebKey key;
+    private final String issuer;
 
-    private SigningKey(EllipticCurveJsonWebKey key) {
+    private SigningKey(EllipticCurveJsonWebKey key, String issuer) {
         this.key = key;
+        this.issuer = issuer;
+    }
+
+    /// The key of licensing-service, for the tokens of single machines.
+    public static SigningKey ofOnboarding(EllipticCurveJsonWebKey key) {
+        return new SigningKey(key, TokenIssuer.ONBOARDING);
     }
 
     public static SigningKey generate() {
         try {
             EllipticCurveJsonWebKey key = EcJwkGenerator.generateJwk(EllipticCurves.P256);
             key.setKeyId(UUID.randomUUID().toString());
-            return new SigningKey(key);
+            return new SigningKey(key, ISSUER);
         } catch (JoseException e) {
             throw new IllegalStateException("This Java makes no keys for ES256", e);
         }
@@ -44,10 +51,19 @@ public final class SigningKey {
             if (key.getPrivateKey() == null) {
                 throw new IllegalArgumentException("The key is a public one: it signs nothing");
             }
-            return new SigningKey(key);
+            return new SigningKey(key, ISSUER);
         } catch (JoseException e) {
             throw new IllegalArgumentException("It is no key in the form of a JWK: " + e.getMessage(), e);
         }
+    }
+
+    /// Its `kid`.
+    public String id() {
+        return key.getKeyId();
+    }
+
+    EllipticCurveJsonWebKey jwk() {
+        return key;
     }
 
     /// The whole key, as a JWK. Who has it may do everything.
@@ -86,7 +102,7 @@ public final class SigningKey {
 
     private String token(String id, Caller caller, Duration validity, String audience) {
         JwtClaims claims = new JwtClaims();
-        claims.setIssuer(ISSUER);
+        claims.setIssuer(issuer);
         claims.setAudience(audience);
         claims.setSubject(caller.subject());
         claims.setJwtId(id);
@@ -95,6 +111,11 @@ public final class SigningKey {
                 TokenIssuer.ROLES,
                 caller.roles().stream().map(Role::word).sorted().toList());
         claims.setStringListClaim(TokenIssuer.FLEETS, List.copyOf(caller.fleets()));
+        if (!caller.share().isWhole()) {
+            claims.setStringListClaim(
+                    ClaimMapping.MACHINES, List.copyOf(caller.share().names()));
+        }
+        caller.boundTo().ifPresent(thumbprint -> claims.setClaim("cnf", Map.of("jkt", thumbprint)));
         return sign(claims);
     }
 

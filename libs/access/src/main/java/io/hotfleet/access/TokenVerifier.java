@@ -1,5 +1,6 @@
 package io.hotfleet.access;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +40,7 @@ public final class TokenVerifier {
             AlgorithmIdentifiers.RSA_PSS_USING_SHA512);
 
     /// Reads who a token says it is from, and believes nothing.
-    private static final JwtConsumer UNCHECKED = new JwtConsumerBuilder()
+    static final JwtConsumer UNCHECKED = new JwtConsumerBuilder()
             .setSkipAllValidators()
             .setDisableRequireSignature()
             .setSkipSignatureVerification()
@@ -79,6 +80,7 @@ public final class TokenVerifier {
     /// May ask the issuer for its keys, and wait for them.
     ///
     /// @throws TokenRefused if it proves nothing
+    /// @throws TokenUndecided if the issuer does not answer
     public Caller verify(String token) {
         try {
             String name = UNCHECKED.processToClaims(token).getIssuer();
@@ -90,10 +92,16 @@ public final class TokenVerifier {
             if (claims.getJwtId() != null && issuers.get(name).revoked().contains(claims.getJwtId())) {
                 throw new TokenRefused("It has been taken back.");
             }
-            Caller caller = issuers.get(name).caller(claims.getSubject(), claims);
+            Caller caller = issuers.get(name).mapping().caller(claims);
             remember(token, new Known(caller, claims.getExpirationTime().getValue()));
             return caller;
         } catch (InvalidJwtException e) {
+            if (e.getCause() instanceof TokenUndecided undecided) {
+                throw undecided;
+            }
+            if (e.getCause() != null && e.getCause().getCause() instanceof IOException) {
+                throw new TokenUndecided("The keys of the token's issuer cannot be had now; try again.");
+            }
             throw new TokenRefused(reason(e));
         } catch (MalformedClaimException e) {
             throw new TokenRefused("A claim of it has another type than it should.");

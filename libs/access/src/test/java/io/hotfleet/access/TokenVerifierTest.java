@@ -2,7 +2,6 @@ package io.hotfleet.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import java.net.InetAddress;
@@ -10,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -24,6 +24,9 @@ import org.junit.jupiter.api.Test;
 class TokenVerifierTest {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Caller OPERATOR = new Caller("anna", Set.of(Role.OPERATOR), Set.of("contoso"));
+
+    private static final Caller THEIRS =
+            new Caller("https://id.contoso.example#anna", OPERATOR.roles(), OPERATOR.fleets());
 
     private final SigningKey key = SigningKey.generate();
     private final TokenVerifier verifier = new TokenVerifier(List.of(TokenIssuer.own(key.publicKeys())));
@@ -94,20 +97,46 @@ class TokenVerifierTest {
                     TokenIssuer.provider(
                             "https://id.contoso.example", "hotfleet", "realm_access/roles", "fleets", address)));
 
-            assertThat(both.verify(foreign(current.get()))).isEqualTo(OPERATOR);
-            assertThat(both.verify(foreign(current.get()))).isEqualTo(OPERATOR);
+            assertThat(both.verify(foreign(current.get()))).isEqualTo(THEIRS);
+            assertThat(both.verify(foreign(current.get()))).isEqualTo(THEIRS);
             assertThat(asked).hasValue(1);
             assertThat(both.verify(key.token(OPERATOR, HOUR))).isEqualTo(OPERATOR);
 
             String signedBefore = foreign(current.get());
             current.set(rsa("second"));
             String signedAfter = foreign(current.get());
-            await().ignoreExceptionsInstanceOf(TokenRefused.class)
-                    .until(() -> both.verify(signedAfter).equals(OPERATOR));
+            assertThat(both.verify(signedAfter)).isEqualTo(THEIRS);
             assertThatThrownBy(() -> both.verify(signedBefore)).isInstanceOf(TokenRefused.class);
         } finally {
             provider.stop(0);
         }
+    }
+
+    @Test
+    void whileAnIssuerIsAwayItsTokensAreNeitherTakenNorRefused() {
+        TokenVerifier alone = new TokenVerifier(List.of(TokenIssuer.onboarding("http://127.0.0.1:1/keys")));
+        String token = SigningKey.ofOnboarding(key.jwk()).token(OPERATOR, HOUR);
+
+        assertThatThrownBy(() -> alone.verify(token)).isInstanceOf(TokenUndecided.class);
+    }
+
+    @Test
+    void onboardingIsBelievedForOneMachineWithAKeyAndNothingElse() {
+        TokenVerifier ofNodes = verifier(new ClaimMapping.OneNode());
+        Caller node = Caller.node("contoso", "web-1", "key");
+        Caller admin = new Caller("root", Set.of(Role.ADMIN), node.fleets(), node.share(), node.boundTo());
+        Caller unbound = new Caller("web-1", node.roles(), node.fleets(), node.share(), Optional.empty());
+
+        assertThat(ofNodes.verify(key.token(admin, HOUR))).isEqualTo(node);
+        for (Caller more :
+                List.of(OPERATOR, unbound, Caller.node("*", "web-1", "key"), Caller.node("contoso", "web-*", "key"))) {
+            assertThatThrownBy(() -> ofNodes.verify(key.token(more, HOUR))).isInstanceOf(TokenRefused.class);
+        }
+    }
+
+    private TokenVerifier verifier(ClaimMapping mapping) {
+        TokenIssuer own = TokenIssuer.own(key.publicKeys());
+        return new TokenVerifier(List.of(new TokenIssuer(own.name(), own.audience(), mapping, own.keys(), Set.of())));
     }
 
     private void refused(String token, String reason) {

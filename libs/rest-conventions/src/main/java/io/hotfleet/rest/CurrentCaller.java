@@ -1,11 +1,14 @@
 package io.hotfleet.rest;
 
 import io.hotfleet.access.Caller;
+import io.hotfleet.access.Share;
 import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /// Who sent the request that is being answered.
 @Singleton
@@ -14,6 +17,7 @@ public class CurrentCaller {
     public static final String TOKEN_PARAMETER = "access_token";
 
     private static final String KEY = "hotfleet.caller";
+    private static final Caller ANONYMOUS = new Caller("anonymous", Set.of(), Set.of(Caller.ALL_FLEETS));
 
     private final CurrentVertxRequest request;
 
@@ -27,8 +31,22 @@ public class CurrentCaller {
 
     /// The only fleets that the caller may know of; nothing where that is all of them.
     public Optional<Set<String>> onlyFleets() {
+        Caller caller = get();
+        return caller.seesAll() ? Optional.empty() : Optional.of(caller.fleets());
+    }
+
+    /// Where no token is asked for, somebody without a name from whom nothing is hidden.
+    public Caller get() {
         RoutingContext call = request.getCurrent();
         Caller caller = call == null ? null : call.get(KEY);
-        return caller == null || caller.seesAll() ? Optional.empty() : Optional.of(caller.fleets());
+        return caller == null ? ANONYMOUS : caller;
+    }
+
+    /// Refuses all items if one is of a machine that the token is not for, whether there is such a machine or not.
+    public <T> void requireMachines(List<T> items, Function<T, String> machine) {
+        Share share = get().share();
+        if (!share.isWhole() && !items.stream().allMatch(item -> item != null && share.has(machine.apply(item)))) {
+            throw new ProblemException(ProblemType.FORBIDDEN, "The request names a machine that the token is not for.");
+        }
     }
 }

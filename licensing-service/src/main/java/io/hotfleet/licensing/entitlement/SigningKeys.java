@@ -1,5 +1,6 @@
 package io.hotfleet.licensing.entitlement;
 
+import io.hotfleet.access.Caller;
 import io.quarkus.hibernate.reactive.panache.Panache;
 import io.quarkus.hibernate.reactive.panache.PanacheRepositoryBase;
 import io.quarkus.logging.Log;
@@ -9,6 +10,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.hibernate.reactive.mutiny.Mutiny;
@@ -44,6 +46,11 @@ public class SigningKeys implements PanacheRepositoryBase<SigningKey, String> {
 
     EllipticCurveJsonWebKey current() {
         return current;
+    }
+
+    /// A token that patch-service believes of one machine.
+    public String nodeToken(Caller node, Duration validity) {
+        return io.hotfleet.access.SigningKey.ofOnboarding(current).token(node, validity);
     }
 
     public boolean isReady() {

@@ -1,6 +1,7 @@
 package io.hotfleet.licensing.fleet;
 
 import io.hotfleet.postgres.FleetClock;
+import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.JsonBody;
 import io.hotfleet.rest.Versioned;
@@ -61,6 +62,7 @@ class ClockResource {
     }
 
     @PUT
+    @Audited("fleet")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
             summary = "Change the pace of a live fleet's clock",

@@ -1,5 +1,6 @@
 package io.hotfleet.licensing.fleet;
 
+import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;
@@ -40,6 +41,7 @@ class FleetResource {
     }
 
     @PUT
+    @Audited("fleet")
     @Path("{fleet}")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
@@ -72,6 +74,7 @@ class FleetResource {
     }
 
     @DELETE
+    @Audited("fleet")
     @Path("{fleet}")
     @Operation(
             summary = "Remove a fleet and all that is known of it",

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.licensing.eligibility.FactsIn;
 import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.licensing.fleet.Minute;
+import io.hotfleet.postgres.audit.AuditedItem;
 import io.hotfleet.rest.BodyRules;
 import io.hotfleet.rest.Faults;
 import io.hotfleet.rest.JsonBody;
@@ -15,7 +16,7 @@ record ChangeBody(
         @NotNull(message = "is missing.") MachineId machine,
         Minute at,
         @NotNull(message = "is missing.") ObjectNode facts)
-        implements BodyRules {
+        implements BodyRules, AuditedItem {
     @Override
     public void check(Faults faults) {
         FactsIn.checkChanges(facts, faults.under("/facts"));
@@ -23,5 +24,10 @@ record ChangeBody(
 
     Inventory.Change change() {
         return new Inventory.Change(machine, at == null ? null : at.instant(), FactsIn.changes(facts));
+    }
+
+    @Override
+    public String auditKey() {
+        return machine.value();
     }
 }

@@ -5,6 +5,7 @@ import io.hotfleet.licensing.eligibility.Facts;
 import io.hotfleet.licensing.eligibility.FactsIn;
 import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.licensing.fleet.Name;
+import io.hotfleet.postgres.audit.AuditedItem;
 import io.hotfleet.rest.BodyRules;
 import io.hotfleet.rest.Faults;
 import io.hotfleet.rest.JsonBody;
@@ -26,7 +27,7 @@ record MachineBody(
 
         @Name String hardwareId,
         @NotNull(message = "is missing.") ObjectNode facts)
-        implements BodyRules {
+        implements BodyRules, AuditedItem {
     @Override
     public void check(Faults faults) {
         FactsIn.checkAll(facts, faults.under("/facts"));
@@ -47,5 +48,10 @@ record MachineBody(
     /// What many machines tell is no machine's own.
     private static String identifying(String told) {
         return told == null || HardwareId.identifiesNothing(told) ? null : HardwareId.spelt(told);
+    }
+
+    @Override
+    public String auditKey() {
+        return machine.value();
     }
 }

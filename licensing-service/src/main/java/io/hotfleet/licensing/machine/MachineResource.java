@@ -4,6 +4,7 @@ import io.hotfleet.licensing.fleet.Fleet;
 import io.hotfleet.licensing.fleet.FleetStore;
 import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.licensing.licence.LicenceStore;
+import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;
@@ -45,6 +46,7 @@ class MachineResource {
     }
 
     @PUT
+    @Audited("machine")
     @Consumes({MediaType.APPLICATION_JSON, NDJSON})
     @Operation(
             summary = "Tell up to 1,000 machines whole",
@@ -56,6 +58,7 @@ class MachineResource {
     }
 
     @PATCH
+    @Audited("machine")
     @Consumes({MediaType.APPLICATION_JSON, NDJSON})
     @Operation(
             summary = "Change facts of up to 1,000 machines, each at a minute",

@@ -1,16 +1,26 @@
 package io.hotfleet.licensing.onboarding;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.hotfleet.access.Proof;
 import io.hotfleet.licensing.eligibility.Verdict;
 import io.hotfleet.licensing.fleet.MachineId;
+import io.hotfleet.postgres.audit.AuditTrail;
+import io.hotfleet.postgres.audit.AuditedRequest;
 import io.hotfleet.rest.FleetId;
 import io.smallrye.mutiny.Uni;
+import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.ParameterIn;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestHeader;
@@ -22,13 +32,21 @@ import org.jboss.resteasy.reactive.RestResponse;
 class ConnectResource {
     private static final String SCHEME = "Bearer ";
     private final Connections connections;
+    private final MachineKeys keys;
+    private final AuditTrail trail;
 
-    ConnectResource(Connections connections) {
+    ConnectResource(Connections connections, MachineKeys keys, AuditTrail trail) {
+        this.keys = keys;
+        this.trail = trail;
         this.connections = connections;
     }
 
-    /// `machine` is the name under which the hardware is known here.
-    record Answer(FleetId fleet, MachineId machine, Verdict eligibility) {}
+    /// `machine` is the name under which the hardware is known here; `token` is null for one that showed no key.
+    record Answer(
+            FleetId fleet,
+            MachineId machine,
+            Verdict eligibility,
+            @JsonInclude(JsonInclude.Include.NON_NULL) NodeToken token) {}
 
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
@@ -42,18 +60,35 @@ class ConnectResource {
     @APIResponse(responseCode = "200", description = "Known, facts renewed")
     @APIResponse(responseCode = "401", description = "The token does not let it in")
     @APIResponse(responseCode = "409", description = "The hardware, or the name, is another machine's; both are named")
+    @Parameter(
+            name = Proof.DPOP,
+            in = ParameterIn.HEADER,
+            description = "A proof of the machine's key (RFC 9449)",
+            schema = @Schema(type = SchemaType.STRING))
     public Uni<RestResponse<Answer>> connect(
-            @RestHeader(HttpHeaders.AUTHORIZATION) String authorization, ConnectBody body) {
+            @RestHeader(HttpHeaders.AUTHORIZATION) String authorization,
+            @Context HttpServerRequest request,
+            ConnectBody body) {
         if (authorization == null || !authorization.startsWith(SCHEME)) {
             throw new NotAdmitted();
         }
         Secret secret = new Secret(authorization.substring(SCHEME.length()).strip());
-        return connections.connect(secret, body.connection()).map(ConnectResource::answer);
+        AuditedRequest audited = trail.request();
+        Uni<String> key = request.headers().contains(Proof.DPOP)
+                ? keys.proven(request)
+                : Uni.createFrom().nullItem();
+        return key.flatMap(thumbprint -> connect(secret, new Applicant(body.connection(), thumbprint, audited)));
     }
 
-    private static RestResponse<Answer> answer(Connections.Connected connected) {
+    private Uni<RestResponse<Answer>> connect(Secret secret, Applicant applicant) {
+        Uni<NodeToken> token =
+                applicant.thumbprint() == null ? Uni.createFrom().nullItem() : keys.token(applicant.thumbprint());
+        return connections.connect(secret, applicant).flatMap(connected -> token.map(made -> answer(connected, made)));
+    }
+
+    private static RestResponse<Answer> answer(Connections.Connected connected, NodeToken token) {
         return RestResponse.status(
                 connected.isNew() ? RestResponse.Status.CREATED : RestResponse.Status.OK,
-                new Answer(connected.fleet(), connected.machine(), connected.eligibility()));
+                new Answer(connected.fleet(), connected.machine(), connected.eligibility(), token));
     }
 }

@@ -43,24 +43,28 @@ class Connections {
     private final FleetStore fleets;
     private final MachineStore machines;
     private final LicenceStore licences;
+    private final Registration registration;
     private final Clock clock;
 
-    Connections(FleetStore fleets, MachineStore machines, LicenceStore licences, Clock clock) {
+    Connections(
+            FleetStore fleets, MachineStore machines, LicenceStore licences, Registration registration, Clock clock) {
+        this.registration = registration;
         this.fleets = fleets;
         this.machines = machines;
         this.licences = licences;
         this.clock = clock;
     }
 
-    Uni<Connected> connect(Secret secret, Connection connection) {
+    Uni<Connected> connect(Secret secret, Applicant applicant) {
         return machines.inTransaction(
-                client -> token(client, secret).flatMap(token -> admit(client, token, connection)));
+                client -> token(client, secret).flatMap(token -> admit(client, token, applicant)));
     }
 
-    private Uni<Connected> admit(SqlClient client, Admitting token, Connection connection) {
+    private Uni<Connected> admit(SqlClient client, Admitting token, Applicant applicant) {
+        Connection connection = applicant.connection();
         return fleets.require(client, token.fleet()).flatMap(fleet -> known(client, fleet.id(), connection)
                 .map(known -> Admission.of(connection, known, fleet.start(clock)))
-                .flatMap(admission -> let(client, token, fleet, admission)));
+                .flatMap(admission -> let(client, token, fleet, admission, applicant)));
     }
 
     private Uni<Admitting> token(SqlClient client, Secret secret) {
@@ -80,12 +84,14 @@ class Connections {
                         : Uni.createFrom().item(known));
     }
 
-    private Uni<Connected> let(SqlClient client, Admitting token, Fleet fleet, Admission admission) {
+    private Uni<Connected> let(
+            SqlClient client, Admitting token, Fleet fleet, Admission admission, Applicant applicant) {
         if (admission.isNew() && !token.hasUses()) {
             throw new NotAdmitted();
         }
         Machine machine = admission.machine();
-        return machines.save(client, fleet.id(), List.of(machine))
+        return registration
+                .write(client, token.id(), fleet.id(), machine, applicant)
                 .flatMap(_ -> admission.isNew()
                         ? counted(client, token, machine)
                         : Uni.createFrom().voidItem())

@@ -1,6 +1,7 @@
 package io.hotfleet.licensing.onboarding;
 
 import io.hotfleet.licensing.fleet.MachineId;
+import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;
@@ -41,6 +42,7 @@ class EnrolmentResource {
     }
 
     @PUT
+    @Audited("machine")
     @Path("machines/{machine}/licence")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
@@ -53,6 +55,7 @@ class EnrolmentResource {
     }
 
     @PUT
+    @Audited("machine")
     @Path("machines/{machine}/opt-in")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(

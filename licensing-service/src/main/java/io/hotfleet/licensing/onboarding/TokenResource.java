@@ -2,7 +2,9 @@ package io.hotfleet.licensing.onboarding;
 
 import io.hotfleet.licensing.fleet.Fleet;
 import io.hotfleet.licensing.fleet.FleetStore;
+import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.licensing.fleet.WrongKindOfFleet;
+import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;
@@ -35,9 +37,11 @@ import org.jboss.resteasy.reactive.RestResponse;
 class TokenResource {
     private final FleetStore fleets;
     private final Tokens tokens;
+    private final MachineKeys keys;
     private final OnboardingScript script;
 
-    TokenResource(FleetStore fleets, Tokens tokens, OnboardingScript script) {
+    TokenResource(FleetStore fleets, Tokens tokens, OnboardingScript script, MachineKeys keys) {
+        this.keys = keys;
         this.fleets = fleets;
         this.tokens = tokens;
         this.script = script;
@@ -47,6 +51,7 @@ class TokenResource {
     record Created(OnboardingToken.View token, String secret) {}
 
     @POST
+    @Audited("onboarding-token")
     @Path("onboarding-tokens")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
@@ -86,6 +91,7 @@ class TokenResource {
     }
 
     @DELETE
+    @Audited("onboarding-token")
     @Path("onboarding-tokens/{id}")
     @Operation(summary = "Revoke a token; machines that connected with it stay")
     public Uni<Void> revoke(
@@ -96,6 +102,7 @@ class TokenResource {
     }
 
     @POST
+    @Audited("onboarding-token")
     @Path("onboarding-scripts")
     @Consumes(MediaType.APPLICATION_JSON)
     @Produces(MediaType.TEXT_PLAIN)
@@ -107,6 +114,14 @@ class TokenResource {
         return live(fleet)
                 .flatMap(live -> tokens.create(live, request, secret))
                 .map(token -> script.text(token, secret, uri.getBaseUri()));
+    }
+
+    @DELETE
+    @Audited("machine")
+    @Path("machines/{machine}/key")
+    @Operation(summary = "Revoke a machine's key: its token is not renewed, and it may connect with another")
+    public Uni<Void> revokeKey(@PathParam("fleet") FleetId fleet, @PathParam("machine") MachineId machine) {
+        return fleets.require(fleet).flatMap(_ -> keys.revoke(fleet, machine));
     }
 
     private Uni<Fleet.Live> live(FleetId fleet) {

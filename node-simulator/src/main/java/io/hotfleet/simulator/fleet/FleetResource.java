@@ -1,5 +1,6 @@
 package io.hotfleet.simulator.fleet;
 
+import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;
@@ -45,6 +46,7 @@ class FleetResource {
     }
 
     @PUT
+    @Audited("fleet")
     @Path("{fleet}")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
@@ -80,6 +82,7 @@ class FleetResource {
     }
 
     @POST
+    @Audited("fleet")
     @Path("{fleet}/clock")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
@@ -97,6 +100,7 @@ class FleetResource {
     }
 
     @DELETE
+    @Audited("fleet")
     @Path("{fleet}")
     @Operation(summary = "Removes a live fleet with all that happened to it")
     @APIResponse(responseCode = "204", description = "It is gone, also if it was before")

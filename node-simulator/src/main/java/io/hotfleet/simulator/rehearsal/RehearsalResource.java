@@ -1,5 +1,6 @@
 package io.hotfleet.simulator.rehearsal;
 
+import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;
 import io.hotfleet.simulator.rehearsal.request.RehearsalForm;
@@ -47,6 +48,7 @@ class RehearsalResource {
     }
 
     @POST
+    @Audited("rehearsal")
     @Consumes(MediaType.MULTIPART_FORM_DATA)
     @RunOnVirtualThread
     @Operation(
@@ -68,6 +70,7 @@ class RehearsalResource {
     }
 
     @POST
+    @Audited("rehearsal")
     @Consumes(MediaType.APPLICATION_JSON)
     @RunOnVirtualThread
     @Operation(
@@ -131,6 +134,7 @@ class RehearsalResource {
     }
 
     @DELETE
+    @Audited("rehearsal")
     @Path("{id}")
     @RunOnVirtualThread
     @Operation(summary = "Cancels a rehearsal that is under way, removes one that has ended")

@@ -1,6 +1,7 @@
 package io.hotfleet.patch.agent;
 
 import io.hotfleet.rest.Batch;
+import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetId;
 import io.smallrye.common.annotation.NonBlocking;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -25,8 +26,10 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 class ReportResource {
     private final ReportWriter writer;
     private final SyncService sync;
+    private final CurrentCaller caller;
 
-    ReportResource(ReportWriter writer, SyncService sync) {
+    ReportResource(ReportWriter writer, SyncService sync, CurrentCaller caller) {
+        this.caller = caller;
         this.writer = writer;
         this.sync = sync;
     }
@@ -39,6 +42,7 @@ class ReportResource {
             summary = "Takes up to 1,000 reports of live nodes; answered after commit",
             description = "Reports of machines that have left the fleet are stale.")
     public Uni<ReportBuffer.Taken> reports(@PathParam("fleet") FleetId fleet, @NotNull List<ReportBody> reports) {
+        caller.requireMachines(reports, ReportBody::machine);
         return Uni.createFrom().completionStage(writer.take(fleet, reports));
     }
 

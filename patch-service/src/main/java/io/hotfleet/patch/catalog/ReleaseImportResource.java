@@ -1,6 +1,7 @@
 package io.hotfleet.patch.catalog;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.Batch;
 import io.hotfleet.rest.Problem.Fault;
 import io.hotfleet.rest.ProblemException;
@@ -36,6 +37,7 @@ class ReleaseImportResource {
     }
 
     @POST
+    @Audited("release")
     @Path("releases")
     @Consumes({MediaType.APPLICATION_JSON, Batch.NDJSON})
     @Operation(
@@ -50,6 +52,7 @@ class ReleaseImportResource {
     }
 
     @DELETE
+    @Audited("release")
     @Path("releases/{product}/{kb}")
     @Operation(
             summary = "Takes an import back",

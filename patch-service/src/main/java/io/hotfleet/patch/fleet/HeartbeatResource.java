@@ -1,5 +1,6 @@
 package io.hotfleet.patch.fleet;
 
+import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetId;
 import io.quarkus.virtual.threads.VirtualThreads;
 import io.smallrye.common.annotation.NonBlocking;
@@ -25,8 +26,10 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 class HeartbeatResource {
     private final LiveFleetService service;
     private final ExecutorService threads;
+    private final CurrentCaller caller;
 
-    HeartbeatResource(LiveFleetService service, @VirtualThreads ExecutorService threads) {
+    HeartbeatResource(LiveFleetService service, @VirtualThreads ExecutorService threads, CurrentCaller caller) {
+        this.caller = caller;
         this.service = service;
         this.threads = threads;
     }
@@ -45,6 +48,7 @@ class HeartbeatResource {
                             + " `rebootTimeoutSeconds` (900 unless told). Where the fleet does not have one of them, the"
                             + " others are noted, and the answer is 422 and names it.")
     public Uni<Heard> heartbeats(@PathParam("fleet") FleetId fleet, @NotNull List<@NotNull @Valid Beat> beats) {
+        caller.requireMachines(beats, Beat::machine);
         List<String> machines = beats.stream().map(Beat::machine).toList();
         return service.heardAtOnce(fleet, machines)
                 ? Uni.createFrom().item(new Heard(machines.size()))

@@ -1,5 +1,6 @@
 package io.hotfleet.patch.fleet;
 
+import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.FleetId;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.constraints.NotNull;
@@ -42,6 +43,7 @@ class LiveFleetResource {
     }
 
     @PUT
+    @Audited("fleet")
     @Path("clock")
     @Operation(
             summary = "Changes the pace of a live fleet's clock",

@@ -1,5 +1,6 @@
 package io.hotfleet.patch.packaging;
 
+import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;
 import io.hotfleet.rest.ProblemException;
@@ -67,6 +68,7 @@ class PackageResource {
     }
 
     @PUT
+    @Audited("package")
     @Path("{product}/{kb}")
     @Consumes({CMS, MediaType.APPLICATION_OCTET_STREAM})
     @Operation(

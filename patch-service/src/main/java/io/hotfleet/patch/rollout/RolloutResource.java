@@ -1,6 +1,7 @@
 package io.hotfleet.patch.rollout;
 
 import io.hotfleet.patch.rollout.RolloutTables.Filter;
+import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;
@@ -63,6 +64,7 @@ class RolloutResource {
     }
 
     @POST
+    @Audited("rollout")
     @Path("{rollout}/pause")
     @Operation(summary = "Begins nothing new for a rollout", description = "What nodes were told already, they end.")
     public RestResponse<RolloutView> pause(
@@ -73,6 +75,7 @@ class RolloutResource {
     }
 
     @POST
+    @Audited("rollout")
     @Path("{rollout}/resume")
     @Operation(
             summary = "Goes on with a paused or stopped rollout",
@@ -85,6 +88,7 @@ class RolloutResource {
     }
 
     @POST
+    @Audited("rollout")
     @Path("{rollout}/abort")
     @Operation(summary = "Ends a rollout", description = "Machines without its release wait for the following month's.")
     public RestResponse<RolloutView> abort(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.cli.process.Ports;
+import java.util.Map;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -41,19 +42,26 @@ public final class SharedStack implements BeforeAllCallback {
                 .orElseThrow(() -> new AssertionError("no " + name + " in " + status));
     }
 
+    /// Starts a stack without data.
+    public static void up(Cli cli, Map<String, String> environment) {
+        cli.beginAnew();
+        // not the services' own ports: somebody may work beside these tests
+        Cli.Result up = cli.start(
+                        environment,
+                        "up",
+                        "--licensing-port=" + Ports.free(),
+                        "--patch-port=" + Ports.free(),
+                        "--simulator-port=" + Ports.free(),
+                        "--console-port=" + Ports.free())
+                .await();
+
+        assertThat(up.exitCode()).as("up says %s", up.err()).isZero();
+    }
+
     private static final class Up implements AutoCloseable {
 
         private Up() {
-            CLI.beginAnew();
-            // not the services' own ports: somebody may work beside these tests
-            Cli.Result up = CLI.run(
-                    "up",
-                    "--licensing-port=" + Ports.free(),
-                    "--patch-port=" + Ports.free(),
-                    "--simulator-port=" + Ports.free(),
-                    "--console-port=" + Ports.free());
-
-            assertThat(up.exitCode()).as("up says %s", up.err()).isZero();
+            up(CLI, Map.of());
         }
 
         @Override

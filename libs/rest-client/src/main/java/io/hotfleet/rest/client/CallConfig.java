@@ -27,4 +27,7 @@ interface CallConfig {
 
     /// A file with the key (a JWK) that signs who calls; without it nobody is told.
     Optional<Path> signingKey();
+
+    /// A file with a token that somebody else renews, shown in place of one that is signed here.
+    Optional<Path> tokenFile();
 }

@@ -1,7 +1,6 @@
 package io.hotfleet.rest.client;
 
 import io.hotfleet.access.Caller;
-import io.hotfleet.access.Role;
 import io.hotfleet.access.SigningKey;
 import jakarta.ws.rs.client.ClientRequestContext;
 import jakarta.ws.rs.client.ClientRequestFilter;
@@ -12,44 +11,58 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 
-/// Tells the other service who calls, with a token that ends soon and is made anew well before.
+/// Tells the other service who calls: with the token of a file, or with one that is signed here, ends soon and is made
+/// anew well before. Another token or key may take the file's place at any time.
 @Provider
 public final class CallerToken implements ClientRequestFilter {
     private static final Duration VALIDITY = Duration.ofMinutes(15);
     private static final long RENEWED_AFTER_NANOS = VALIDITY.toNanos() / 3;
+    private static final long READ_AGAIN_AFTER_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final Caller self;
-    private final Optional<Path> key;
+    private final Optional<Path> file;
+    private final boolean signs;
     private volatile Made made;
 
-    private record Made(String token, long nanos) {}
+    /// @param text of the file
+    private record Made(String text, String token, long madeNanos, long readNanos) {}
 
     public CallerToken() {
-        Config config = ConfigProvider.getConfig();
-        String name = config.getOptionalValue("quarkus.application.name", String.class)
-                .orElse("service");
-        this.self = new Caller(name, Set.of(Role.OPERATOR, Role.NODE), Set.of(Caller.ALL_FLEETS));
-        this.key = config.getOptionalValue("hotfleet.call.signing-key", Path.class);
+        this(ConfigProvider.getConfig());
+    }
+
+    private CallerToken(Config config) {
+        Optional<Path> token = config.getOptionalValue("hotfleet.call.token-file", Path.class);
+        this.self = Caller.service(config.getOptionalValue("quarkus.application.name", String.class)
+                .orElse("service"));
+        this.file = token.or(() -> config.getOptionalValue("hotfleet.call.signing-key", Path.class));
+        this.signs = token.isEmpty();
+    }
+
+    static CallerToken of(Config config) {
+        return new CallerToken(config);
     }
 
     @Override
     public void filter(ClientRequestContext request) throws IOException {
-        if (key.isPresent()) {
-            request.getHeaders().putSingle(HttpHeaders.AUTHORIZATION, "Bearer " + token(key.get()));
+        if (file.isPresent()) {
+            request.getHeaders().putSingle(HttpHeaders.AUTHORIZATION, "Bearer " + token(System.nanoTime()));
         }
     }
 
-    /// The key is read each time, so that another one takes its place without a restart.
-    private String token(Path file) throws IOException {
+    String token(long nowNanos) throws IOException {
         Made last = made;
-        if (last == null || System.nanoTime() - last.nanos() > RENEWED_AFTER_NANOS) {
-            last = new Made(SigningKey.of(Files.readString(file)).token(self, VALIDITY), System.nanoTime());
+        if (last == null || nowNanos - last.readNanos >= READ_AGAIN_AFTER_NANOS) {
+            String text = Files.readString(file.orElseThrow()).strip();
+            boolean holds = last != null && text.equals(last.text) && nowNanos - last.madeNanos < RENEWED_AFTER_NANOS;
+            last = holds
+                    ? new Made(text, last.token, last.madeNanos, nowNanos)
+                    : new Made(text, signs ? SigningKey.of(text).token(self, VALIDITY) : text, nowNanos, nowNanos);
             made = last;
         }
-        return last.token();
+        return last.token;
     }
 }

@@ -2,9 +2,13 @@ package io.hotfleet.rest.filter;
 
 import io.hotfleet.access.Caller;
 import io.hotfleet.access.Operations;
+import io.hotfleet.access.Proof;
+import io.hotfleet.access.ServiceAccounts;
 import io.hotfleet.access.TokenIssuer;
 import io.hotfleet.access.TokenRefused;
+import io.hotfleet.access.TokenUndecided;
 import io.hotfleet.access.TokenVerifier;
+import io.hotfleet.access.UsedProofs;
 import io.hotfleet.access.Verdict;
 import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.ProblemException;
@@ -19,6 +23,7 @@ import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,6 +31,8 @@ import java.util.Optional;
 @Singleton
 class AccessCheck {
     private static final String SCHEME = "bearer ";
+    private static final String PROOF_SCHEME = "dpop ";
+    private static final String PROOF_CHALLENGE = "DPoP algs=\"ES256\"";
     private static final String CHALLENGE = "Bearer realm=\"hotfleet\"";
 
     /// What is revoked holds for this time at most.
@@ -33,6 +40,7 @@ class AccessCheck {
 
     private final Refusals refusals;
     private final Operations operations;
+    private final UsedProofs proofs = new UsedProofs();
     private final Optional<Believed> believed;
 
     AccessCheck(AccessConfig config, ApplicationConfig application, Refusals refusals) {
@@ -48,9 +56,14 @@ class AccessCheck {
                 .map(each ->
                         TokenIssuer.provider(each.issuer(), each.audience(), each.roles(), each.fleets(), each.keys()))
                 .toList();
-        if (config.keys().isPresent() || !providers.isEmpty()) {
+        if (config.keys().isPresent()
+                || !providers.isEmpty()
+                || config.serviceAccounts().isPresent()) {
+            List<TokenIssuer> issuers = new ArrayList<>(providers);
+            config.nodeKeys().map(TokenIssuer::onboarding).ifPresent(issuers::add);
+            config.serviceAccounts().map(AccessCheck::cluster).ifPresent(issuers::add);
             try {
-                return Optional.of(new Believed(config.keys().orElse(null), providers, SOON));
+                return Optional.of(new Believed(config.keys().orElse(null), issuers, SOON));
             } catch (IOException | IllegalArgumentException e) {
                 throw new ConfigurationException("hotfleet.access.keys, %s, cannot be read: %s"
                         .formatted(config.keys().orElseThrow(), e));
@@ -65,6 +78,14 @@ class AccessCheck {
         return Optional.empty();
     }
 
+    private static TokenIssuer cluster(List<String> accounts) {
+        try {
+            return ServiceAccounts.ofThisPod().issuer(accounts);
+        } catch (IOException e) {
+            throw new ConfigurationException("hotfleet.access.service-accounts is for pods that have a token: " + e);
+        }
+    }
+
     void admit(RoutingContext call) {
         if (believed.isEmpty() || verdict(call, null) == Verdict.ADMITTED) {
             call.next();
@@ -77,7 +98,7 @@ class AccessCheck {
         }
         TokenVerifier verifier = believed.get().verifier();
         Optional<Caller> known = verifier.known(token);
-        if (known.isPresent()) {
+        if (known.isPresent() && known.get().boundTo().isEmpty()) {
             judge(call, known.get());
         } else {
             verify(call, verifier, token);
@@ -86,15 +107,39 @@ class AccessCheck {
 
     /// On another thread, for the issuer may have to be asked for its keys; the body waits, as the server lets it.
     private void verify(RoutingContext call, TokenVerifier verifier, String token) {
-        call.vertx().executeBlocking(() -> verifier.verify(token), false).onComplete(answer -> {
-            if (answer.succeeded()) {
-                judge(call, answer.result());
-            } else if (answer.cause() instanceof TokenRefused refused) {
-                refuse(call, CHALLENGE + ", error=\"invalid_token\"", refused.getMessage());
-            } else {
-                call.fail(answer.cause());
-            }
-        });
+        call.vertx()
+                .executeBlocking(() -> caller(call.request(), verifier, token), false)
+                .onComplete(answer -> {
+                    if (answer.succeeded()) {
+                        judge(call, answer.result());
+                    } else if (answer.cause() instanceof TokenRefused refused) {
+                        String challenge = isProven(call.request()) ? PROOF_CHALLENGE : CHALLENGE;
+                        refuse(call, challenge + ", error=\"invalid_token\"", refused.getMessage());
+                    } else if (answer.cause() instanceof TokenUndecided undecided) {
+                        call.response().putHeader(HttpHeaders.RETRY_AFTER, Long.toString(SOON.toSeconds()));
+                        refusals.answer(
+                                call, new ProblemException(ProblemType.SERVICE_UNAVAILABLE, undecided.getMessage()));
+                    } else {
+                        call.fail(answer.cause());
+                    }
+                });
+    }
+
+    /// A token that is bound to a key is worth nothing without a new proof of that key.
+    private Caller caller(HttpServerRequest request, TokenVerifier verifier, String token) {
+        Caller caller = verifier.known(token).orElseGet(() -> verifier.verify(token));
+        if (caller.boundTo().isPresent()) {
+            List<String> headers = isProven(request) ? request.headers().getAll(Proof.DPOP) : List.of();
+            Proof proof = Proof.verify(headers, request.method().name(), request.absoluteURI());
+            proof.requireFor(token, caller);
+            proofs.use(proof, System.nanoTime());
+        }
+        return caller;
+    }
+
+    private static boolean isProven(HttpServerRequest request) {
+        String header = request.getHeader(HttpHeaders.AUTHORIZATION);
+        return header != null && header.regionMatches(true, 0, PROOF_SCHEME, 0, PROOF_SCHEME.length());
     }
 
     private void judge(RoutingContext call, Caller caller) {
@@ -133,6 +178,9 @@ class AccessCheck {
         String header = request.getHeader(HttpHeaders.AUTHORIZATION);
         if (header != null && header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
             return header.substring(SCHEME.length()).strip();
+        }
+        if (isProven(request)) {
+            return header.substring(PROOF_SCHEME.length()).strip();
         }
         return request.method().equals(HttpMethod.GET) ? request.getParam(CurrentCaller.TOKEN_PARAMETER) : null;
     }

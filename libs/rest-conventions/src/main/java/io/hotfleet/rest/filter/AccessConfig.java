@@ -4,6 +4,7 @@ import io.hotfleet.access.TokenIssuer;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,6 +17,12 @@ interface AccessConfig {
     /// Whether everybody is let in where nobody's tokens are believed.
     @WithDefault("false")
     boolean open();
+
+    /// Where licensing-service publishes the keys of nodes' tokens; without it none of them is taken.
+    Optional<String> nodeKeys();
+
+    /// Service accounts of this pod's namespace whose projected tokens are taken as those of services.
+    Optional<List<String>> serviceAccounts();
 
     /// Identity providers, under any name.
     Map<String, Provider> providers();

@@ -3,6 +3,7 @@ package io.hotfleet.simulator.fleet.node;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.hotfleet.node.workflow.Fault;
 import io.hotfleet.node.workflow.Vbs;
+import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.simulator.fleet.Spelling;
@@ -46,6 +47,7 @@ class InputResource {
     }
 
     @POST
+    @Audited("node")
     @Path("updates")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
@@ -74,6 +76,7 @@ class InputResource {
     }
 
     @POST
+    @Audited("node")
     @Path("faults")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
@@ -101,6 +104,7 @@ class InputResource {
     }
 
     @POST
+    @Audited("node")
     @Path("restart")
     @Operation(summary = "Restarts the node")
     @APIResponse(responseCode = "202", description = "In the node's log")
@@ -110,6 +114,7 @@ class InputResource {
     }
 
     @POST
+    @Audited("node")
     @Path("withdrawal")
     @Operation(
             summary = "Withdraws the node's hotpatch, which was found faulty",
@@ -121,6 +126,7 @@ class InputResource {
     }
 
     @POST
+    @Audited("node")
     @Path("vbs")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(summary = "Switches one of the things that ask for VBS; takes effect at the next restart")
@@ -140,6 +146,7 @@ class InputResource {
     }
 
     @POST
+    @Audited("node")
     @Path("entitlement")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(summary = "Entitles the node to hotpatches until a time; without a time takes the entitlement away")

@@ -2,6 +2,7 @@ package io.hotfleet.simulator.fleet.sharding;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.simulator.fleet.sharding.Simulators.Size;
 import io.hotfleet.simulator.upload.Uploads;
@@ -45,6 +46,7 @@ class SimulatorResource {
     }
 
     @PUT
+    @Audited("simulators")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
             summary = "Scales the StatefulSet of the simulators",

@@ -1,5 +1,7 @@
 package io.hotfleet.patch.agent.changes;
 
+import io.hotfleet.access.Share;
+import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;
@@ -20,6 +22,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.sse.OutboundSseEvent;
 import jakarta.ws.rs.sse.Sse;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -34,10 +37,14 @@ import org.jboss.resteasy.reactive.RestResponse.ResponseBuilder;
 class ChangeResource {
     /// A stream says so often that it lives.
     private static final Duration QUIET_MAX = Duration.ofSeconds(15);
+    /// A node's stream ends after 15 minutes at most, so that it has to show a token again.
+    private static final int NODE_ROUNDS_MAX = 60;
 
     private final ChangeFeeds feeds;
+    private final CurrentCaller caller;
 
-    ChangeResource(ChangeFeeds feeds) {
+    ChangeResource(ChangeFeeds feeds, CurrentCaller caller) {
+        this.caller = caller;
         this.feeds = feeds;
     }
 
@@ -58,10 +65,11 @@ class ChangeResource {
         if (headers.getAcceptableMediaTypes().stream().noneMatch(MediaType.APPLICATION_JSON_TYPE::isCompatible)) {
             throw new NotAcceptableException();
         }
+        Share share = share(machine);
         Duration wait = feeds.hasRoom() ? Preference.wait(prefer) : Duration.ZERO;
         ChangeQuery query = new ChangeQuery(fleet, machine, cursor(page.after()), page.limit(), wait);
         return feeds.ask(query).map(commands -> {
-            ResponseBuilder<Page<CommandView>> answer = ResponseBuilder.ok(commands);
+            ResponseBuilder<Page<CommandView>> answer = ResponseBuilder.ok(within(share, commands));
             return query.waits()
                     ? answer.header("Preference-Applied", "wait=" + wait.toSeconds())
                             .build()
@@ -81,6 +89,7 @@ class ChangeResource {
             @BeanParam PageRequest page,
             @HeaderParam(HttpHeaders.LAST_EVENT_ID_HEADER) String last,
             @Context Sse sse) {
+        Share share = share(machine);
         feeds.requireRoom();
         ChangeQuery query =
                 new ChangeQuery(fleet, machine, cursor(last == null ? page.after() : last), page.limit(), QUIET_MAX);
@@ -89,9 +98,28 @@ class ChangeResource {
                 .repeating()
                 .uni(() ->
                         feeds.ask(query.from(cursor.get())).invoke(found -> cursor.set(Long.parseLong(found.next()))))
-                .indefinitely()
+                .atMost(share.isWhole() ? Long.MAX_VALUE : NODE_ROUNDS_MAX)
                 .onItem()
-                .transformToMultiAndConcatenate(found -> events(found, sse));
+                .transformToMultiAndConcatenate(found -> events(within(share, found), sse));
+    }
+
+    /// @param machine null where none is asked for
+    private Share share(String machine) {
+        if (machine != null) {
+            caller.requireMachines(List.of(machine), name -> name);
+        }
+        return caller.get().share();
+    }
+
+    /// The cursor passes over the commands of others.
+    private static Page<CommandView> within(Share share, Page<CommandView> found) {
+        return share.isWhole()
+                ? found
+                : new Page<>(
+                        found.items().stream()
+                                .filter(command -> share.has(command.machine()))
+                                .toList(),
+                        found.next());
     }
 
     private static Multi<OutboundSseEvent> events(Page<CommandView> found, Sse sse) {

@@ -1,6 +1,7 @@
 package io.hotfleet.patch.fleet.registry;
 
 import io.hotfleet.patch.planner.Quorum;
+import io.hotfleet.postgres.audit.AuditedItem;
 import io.hotfleet.rest.BodyRules;
 import io.hotfleet.rest.Faults;
 import io.hotfleet.rest.JsonBody;
@@ -20,7 +21,7 @@ record ClusterBody(
         WindowBody window,
         List<String> nodes,
         List<String> withoutVote)
-        implements BodyRules {
+        implements BodyRules, AuditedItem {
     private static final List<String> WITNESSES = List.of("none", "disk", "file-share", "cloud");
     private static final int ROLES_MAX = 10_000;
     private static final String GENERIC = "generic";
@@ -84,5 +85,10 @@ record ClusterBody(
         return clusteredRoles == null
                 ? List.of(new RoleBody(GENERIC, nodes == null ? 0 : nodes.size()))
                 : clusteredRoles;
+    }
+
+    @Override
+    public String auditKey() {
+        return cluster;
     }
 }

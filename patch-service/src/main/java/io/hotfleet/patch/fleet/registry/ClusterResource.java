@@ -1,5 +1,6 @@
 package io.hotfleet.patch.fleet.registry;
 
+import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.Batch;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;
@@ -39,6 +40,7 @@ class ClusterResource {
     }
 
     @PUT
+    @Audited("cluster")
     @Consumes({MediaType.APPLICATION_JSON, Batch.NDJSON})
     @Operation(summary = "Enters up to 1,000 clusters, before their nodes")
     public ImportResult enter(@PathParam("fleet") FleetId fleet, @NotNull List<ClusterBody> clusters) {
@@ -59,6 +61,7 @@ class ClusterResource {
     }
 
     @PUT
+    @Audited("cluster")
     @Path("{cluster}/window")
     @Operation(
             summary = "Changes the maintenance window of a live fleet's cluster",
@@ -72,6 +75,7 @@ class ClusterResource {
     }
 
     @DELETE
+    @Audited("cluster")
     @Path("{cluster}/window")
     @Operation(summary = "Lets a live fleet's cluster be updated at any time")
     public void anyTime(

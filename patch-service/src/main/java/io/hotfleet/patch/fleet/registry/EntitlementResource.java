@@ -1,6 +1,7 @@
 package io.hotfleet.patch.fleet.registry;
 
 import io.hotfleet.patch.entitlement.EntitlementVerifier;
+import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;
@@ -44,6 +45,7 @@ class EntitlementResource {
     }
 
     @PUT
+    @Audited("entitlements")
     @Operation(
             summary = "Takes a list that licensing-service has signed for this fleet",
             description =

@@ -1,6 +1,7 @@
 package io.hotfleet.patch.fleet.registry;
 
 import io.hotfleet.patch.policy.Policy;
+import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.Batch;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;
@@ -44,6 +45,7 @@ class FleetResource {
     record Defined(FleetId fleet, boolean created) {}
 
     @PUT
+    @Audited("fleet")
     @Operation(
             summary = "Makes a fleet",
             description =
@@ -68,6 +70,7 @@ class FleetResource {
     }
 
     @PUT
+    @Audited("fleet")
     @Path("policy")
     @Operation(
             summary = "Changes a live fleet's policy",
@@ -81,12 +84,14 @@ class FleetResource {
     }
 
     @DELETE
+    @Audited("fleet")
     @Operation(summary = "Removes a fleet with all its rows; also when it is gone")
     public void delete(@PathParam("fleet") FleetId fleet) {
         service.delete(fleet);
     }
 
     @PUT
+    @Audited("machine")
     @Path("machines")
     @Consumes({MediaType.APPLICATION_JSON, Batch.NDJSON})
     @Operation(
@@ -98,6 +103,7 @@ class FleetResource {
     }
 
     @PUT
+    @Audited("machine")
     @Path("fixes")
     @Consumes({MediaType.APPLICATION_JSON, Batch.NDJSON})
     @Operation(summary = "Names machines that are to restart once for their fixes, before anything else")

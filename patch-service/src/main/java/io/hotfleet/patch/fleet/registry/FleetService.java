@@ -17,6 +17,7 @@ import io.hotfleet.postgres.Database;
 import io.hotfleet.postgres.FleetClock;
 import io.hotfleet.postgres.Minutes;
 import io.hotfleet.postgres.Transaction;
+import io.hotfleet.postgres.audit.AuditedItem;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.JsonBody;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -53,7 +54,12 @@ class FleetService {
     }
 
     @JsonBody
-    record FixBody(@NotNull(message = "is missing.") String machine) {}
+    record FixBody(@NotNull(message = "is missing.") String machine) implements AuditedItem {
+        @Override
+        public String auditKey() {
+            return machine;
+        }
+    }
 
     /// True if the fleet is new; a known one with the same body is left as it is.
     boolean define(FleetId id, FleetBody body) {

@@ -2,6 +2,7 @@ package io.hotfleet.patch.fleet.registry;
 
 import io.hotfleet.patch.catalog.UpdateSource;
 import io.hotfleet.patch.track.Standing.Told;
+import io.hotfleet.postgres.audit.AuditedItem;
 import io.hotfleet.rest.BodyRules;
 import io.hotfleet.rest.Faults;
 import io.hotfleet.rest.JsonBody;
@@ -29,7 +30,7 @@ record MachineBody(
         List<String> installed,
         UpdateSource updateSource,
         String build)
-        implements BodyRules {
+        implements BodyRules, AuditedItem {
     private static final int INSTALLED_MAX = 1_000;
     private static final Pattern BUILD = Pattern.compile("[0-9]{5}([.][0-9]{1,5})?");
     private static final List<String> NOT_TOLD = List.of(", build=null]", ", updateSource=null]", ", installed=null]");
@@ -68,5 +69,10 @@ record MachineBody(
         return roles == null
                 ? List.of()
                 : roles.stream().map(MachineRole::named).distinct().toList();
+    }
+
+    @Override
+    public String auditKey() {
+        return machine;
     }
 }

@@ -2,6 +2,7 @@ package io.hotfleet.patch.fleet.registry;
 
 import io.hotfleet.patch.fleet.membership.MembershipService;
 import io.hotfleet.patch.track.WhatIfView;
+import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.FleetId;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.constraints.NotBlank;
@@ -49,6 +50,7 @@ class MachineResource {
     }
 
     @DELETE
+    @Audited("machine")
     @Operation(
             summary = "Takes a machine out of a live fleet for good; also when it is gone",
             description =

@@ -27,7 +27,7 @@ public record IssuedTokens(KeyStore store) {
     public String issue(Caller caller, Duration validity) {
         SigningKey key = key(store.read());
         String id = UUID.randomUUID().toString().substring(ID_BEGIN);
-        IssuedToken token = IssuedToken.of(id, caller, Instant.now().plus(validity));
+        IssuedToken token = IssuedToken.of(id, caller, Instant.now().plus(validity), key.id());
         change(tokens -> {
             if (tokens.size() >= IN_FORCE_MAX) {
                 throw Failure.of("%,d tokens have not ended yet, and more are not kept: use one again, or an identity"
@@ -64,6 +64,17 @@ public record IssuedTokens(KeyStore store) {
         store.change(files -> published(files, change.apply(inForce(files))));
     }
 
+    /// The tokens of those keys are listed as revoked.
+    static Map<KeyFile, String> withoutFormerKeys(Map<KeyFile, String> files) {
+        String present = key(files).id();
+        files.remove(KeyFile.PUBLIC);
+        return published(
+                files,
+                inForce(files).stream()
+                        .map(token -> present.equals(token.key()) ? token : token.takenBack())
+                        .toList());
+    }
+
     /// What services go by follows from the key and the tokens.
     static Map<KeyFile, String> published(Map<KeyFile, String> files) {
         return published(files, inForce(files));
@@ -75,7 +86,7 @@ public record IssuedTokens(KeyStore store) {
                 .map(IssuedToken::id)
                 .toList();
         Map<KeyFile, String> changed = new EnumMap<>(files);
-        changed.put(KeyFile.PUBLIC, key(files).publicKeys(revoked));
+        changed.put(KeyFile.PUBLIC, PublicKeys.of(files).with(key(files)).text(revoked));
         try {
             changed.put(KeyFile.TOKENS, JSON.writeValueAsString(tokens));
         } catch (JsonProcessingException e) {

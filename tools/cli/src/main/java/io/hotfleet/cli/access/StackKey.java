@@ -29,8 +29,8 @@ public record StackKey(Home home) implements KeyStore {
     public Map<String, String> settings(Service service) {
         Map<String, String> settings = new HashMap<>();
         settings.put("HOTFLEET_ACCESS_KEYS", path(KeyFile.PUBLIC).toString());
-        if (service != Service.LICENSING) {
-            // it calls nobody
+        if (service == Service.SIMULATOR) {
+            // the others ask for nothing that needs a token
             settings.put("HOTFLEET_CALL_SIGNING_KEY", path(KeyFile.SIGNING).toString());
         }
         return settings;
@@ -43,6 +43,7 @@ public record StackKey(Home home) implements KeyStore {
                 files.put(KeyFile.SIGNING, SigningKey.generate().secret());
                 // what another key has signed holds no longer
                 files.remove(KeyFile.TOKENS);
+                files.remove(KeyFile.PUBLIC);
             }
             return IssuedTokens.published(files);
         });

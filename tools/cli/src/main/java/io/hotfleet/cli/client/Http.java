@@ -2,6 +2,7 @@ package io.hotfleet.cli.client;
 
 import io.hotfleet.cli.Failure;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -31,5 +32,21 @@ public final class Http {
 
     static <T> CompletableFuture<HttpResponse<T>> sendAsync(HttpRequest request, BodyHandler<T> body) {
         return CLIENT.sendAsync(request, body);
+    }
+
+    /// Refuses a `--server` that is no address.
+    public static void requireServer(String server) {
+        if (!isAddress(server)) {
+            throw Failure.badInput("--server '%s' is not an address like http://127.0.0.1:8083".formatted(server));
+        }
+    }
+
+    private static boolean isAddress(String text) {
+        try {
+            URI uri = URI.create(text);
+            return uri.getHost() != null && ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()));
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
     }
 }

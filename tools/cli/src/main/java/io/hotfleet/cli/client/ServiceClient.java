@@ -171,7 +171,7 @@ public final class ServiceClient {
         }
     }
 
-    static JsonNode json(HttpResponse<InputStream> response) {
+    public static JsonNode json(HttpResponse<InputStream> response) {
         try (InputStream body = response.body()) {
             return JSON.readTree(body);
         } catch (IOException e) {

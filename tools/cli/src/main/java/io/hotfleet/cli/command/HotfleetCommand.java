@@ -1,5 +1,6 @@
 package io.hotfleet.cli.command;
 
+import io.hotfleet.cli.audit.AuditCommand;
 import io.hotfleet.cli.bench.BenchCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -37,6 +38,7 @@ import picocli.CommandLine.Spec;
             DownCommand.class,
             StatusCommand.class,
             TokenCommand.class,
+            AuditCommand.class,
             ImportCommand.class,
             BenchCommand.class,
             DevCommand.class,

@@ -1,12 +1,11 @@
 package io.hotfleet.cli.command;
 
-import io.hotfleet.cli.Failure;
 import io.hotfleet.cli.Service;
+import io.hotfleet.cli.client.Http;
 import io.hotfleet.cli.client.ServiceClient;
 import io.hotfleet.cli.client.Simulator;
 import io.hotfleet.cli.output.Messages;
 import io.hotfleet.cli.supervisor.RunningStack;
-import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -44,8 +43,8 @@ final class ServerOption {
 
     /// Refuses an address that is none, before anything else is done.
     void check() {
-        if (server != null && !isAddress(server)) {
-            throw Failure.badInput("--server '%s' is not an address like http://127.0.0.1:8083".formatted(server));
+        if (server != null) {
+            Http.requireServer(server);
         }
     }
 
@@ -60,14 +59,5 @@ final class ServerOption {
                 ServiceClient.deployed(Service.SIMULATOR.module(), server.replaceAll("/+$", ""), PATIENCE);
         work.accept(new Session(new Simulator(client), parting::set));
         parting.set(() -> {});
-    }
-
-    private static boolean isAddress(String text) {
-        try {
-            URI uri = URI.create(text);
-            return uri.getHost() != null && ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()));
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
     }
 }

@@ -2,17 +2,22 @@ package io.hotfleet.cli.command;
 
 import io.hotfleet.access.Caller;
 import io.hotfleet.access.Role;
+import io.hotfleet.access.Share;
 import io.hotfleet.cli.Failure;
 import io.hotfleet.cli.Home;
 import io.hotfleet.cli.access.ClusterKey;
 import io.hotfleet.cli.access.IssuedToken;
 import io.hotfleet.cli.access.IssuedTokens;
+import io.hotfleet.cli.access.KeyRotation;
+import io.hotfleet.cli.access.KeyStore;
 import io.hotfleet.cli.access.StackKey;
+import io.hotfleet.cli.output.Messages;
 import io.hotfleet.cli.process.Kubectl;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -31,6 +36,11 @@ import picocli.CommandLine.Option;
         })
 final class TokenCommand implements Callable<Integer> {
     private static final int DAYS_MAX = 366;
+    /// Services read their files again after a second, and calls may be on their way.
+    private static final Duration FILE_SPREAD = Duration.ofSeconds(5);
+    /// The kubelet takes its time to bring a Secret to the pods.
+    private static final Duration SECRET_SPREAD = Duration.ofMinutes(2);
+
     private static final String ROW = "%-14s %-18s %-16s %-16s %s%n";
     private static final DateTimeFormatter MINUTE =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneOffset.UTC);
@@ -67,6 +77,19 @@ final class TokenCommand implements Callable<Integer> {
     private boolean list;
 
     @Option(
+            names = "--machine",
+            paramLabel = "NAME",
+            description =
+                    "with --role node: a machine that it speaks for, or all that begin alike, as in 'web-*'; may be repeated (all)")
+    private Set<String> machines;
+
+    @Option(names = "--rotate-key", description = "signs with a new key from now on; tokens of former keys still hold")
+    private boolean rotate;
+
+    @Option(names = "--retire-keys", description = "ends all tokens of former keys")
+    private boolean retire;
+
+    @Option(
             names = "--revoke",
             paramLabel = "ID",
             description = "takes back the token that --list shows under this id; may be repeated")
@@ -81,12 +104,23 @@ final class TokenCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        IssuedTokens tokens =
-                new IssuedTokens(kubectl == null ? new StackKey(Home.current()) : new ClusterKey(Kubectl.of(kubectl)));
+        KeyStore store = kubectl == null ? new StackKey(Home.current()) : new ClusterKey(Kubectl.of(kubectl));
+        KeyRotation keys = new KeyRotation(store, kubectl == null ? FILE_SPREAD : SECRET_SPREAD);
+        if (rotate) {
+            Messages.print("publishing a new key, which signs in %d s"
+                    .formatted(keys.spread().toSeconds()));
+            keys.rotate();
+        }
+        if (retire) {
+            Messages.print(
+                    "retiring former keys in %d s".formatted(keys.spread().toSeconds()));
+            keys.retire();
+        }
+        IssuedTokens tokens = new IssuedTokens(store);
         revoked.forEach(tokens::revoke);
         if (list) {
             print(tokens.list());
-        } else if (revoked.isEmpty()) {
+        } else if (revoked.isEmpty() && !rotate && !retire) {
             System.out.println(make(tokens));
         }
         return 0;
@@ -99,7 +133,11 @@ final class TokenCommand implements Callable<Integer> {
         if (fleets.stream().anyMatch(String::isBlank)) {
             throw Failure.badInput("--fleet: the name of a fleet is accepted, or * for all");
         }
-        return tokens.issue(new Caller(name, roles, fleets), Duration.ofDays(days));
+        if (machines != null && !roles.equals(Set.of(Role.NODE))) {
+            throw Failure.badInput("--machine is for --role node alone: other roles are for whole fleets");
+        }
+        Share share = machines == null ? Share.WHOLE : new Share(machines);
+        return tokens.issue(new Caller(name, roles, fleets, share, Optional.empty()), Duration.ofDays(days));
     }
 
     private static void print(List<IssuedToken> tokens) {

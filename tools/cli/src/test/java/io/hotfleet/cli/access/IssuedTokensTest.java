@@ -38,6 +38,27 @@ class IssuedTokensTest {
     }
 
     @Test
+    void aRevokedTokenStaysSoUnderANewKeyAndFormerKeysEndWhenRetired() {
+        stack.prepare();
+        String revoked = tokens.issue(ANNA, DAY);
+        tokens.revoke(tokens.list().getFirst().id());
+        String former = tokens.issue(BEN, DAY);
+        KeyRotation keys = new KeyRotation(stack, Duration.ZERO);
+
+        keys.rotate();
+        stack.prepare();
+        tokens.issue(ANNA, DAY);
+        TokenVerifier both =
+                new TokenVerifier(List.of(TokenIssuer.own(stack.read().get(KeyFile.PUBLIC))));
+        keys.retire();
+
+        assertThat(both.verify(former)).isEqualTo(BEN);
+        assertThatThrownBy(() -> both.verify(revoked)).hasMessageContaining("taken back");
+        assertThat(tokens.list()).extracting(IssuedToken::revoked).containsExactly(true, true, false);
+        assertThat(PublicKeys.of(stack.read()).byId()).hasSize(1);
+    }
+
+    @Test
     void withoutAKeyThereAreNoTokens() {
         assertThatThrownBy(() -> tokens.issue(ANNA, DAY)).isInstanceOf(Failure.class);
     }

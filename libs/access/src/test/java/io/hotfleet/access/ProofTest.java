@@ -1,0 +1,82 @@
+package io.hotfleet.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ProofTest {
+    private static final String ADDRESS = "http://patch.example/reports";
+
+    private final MachineKey key = new MachineKey(SigningKey.generate());
+    private final Caller node = Caller.node("contoso", "web-1", key.thumbprint());
+
+    @Test
+    void aProofHoldsBehindAProxyAndCarriesNoPrivateKey() {
+        String proof = key.proof("POST", "https://PATCH.example:443/reports", "token", Instant.now());
+
+        assertThat(Proof.verify(List.of(proof), "POST", ADDRESS + "?a=b").thumbprint())
+                .isEqualTo(key.thumbprint());
+        assertThat(Base64.getUrlDecoder().decode(proof.split("\\.")[0]))
+                .asString()
+                .contains("\"x\"")
+                .doesNotContain("\"d\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GET,  http://patch.example/reports, token, 0,    another method",
+        "POST, http://other.example/reports, token, 0,    or address",
+        "POST, http://patch.example/changes, token, 0,    or address",
+        "POST, http://patch.example/reports, other, 0,    another token",
+        "POST, http://patch.example/reports,      , 0,    another token",
+        "POST, http://patch.example/reports, token, -62,  within 60 s",
+        "POST, http://patch.example/reports, token, 600,  within 60 s"
+    })
+    void aProofOfAnythingElseIsRefused(String method, String address, String token, int seconds, String reason) {
+        String proof = key.proof(method, address, token, Instant.now().plusSeconds(seconds));
+
+        assertThatThrownBy(() -> Proof.verify(List.of(proof), "POST", ADDRESS).requireFor("token", node))
+                .isInstanceOf(TokenRefused.class)
+                .hasMessageContaining(reason);
+    }
+
+    @Test
+    void whatTheNamedKeyHasNotSignedIsRefused() {
+        String[] own = key.proof("POST", ADDRESS, null, Instant.now()).split("\\.");
+        String[] other = new MachineKey(SigningKey.generate())
+                .proof("POST", ADDRESS, null, Instant.now())
+                .split("\\.");
+        String token = SigningKey.generate().token(node, Duration.ofHours(1));
+
+        for (String forged : List.of(
+                own[0] + "." + other[1] + "." + other[2],
+                "eyJhbGciOiJub25lIn0." + own[1] + ".",
+                token,
+                "",
+                "a.b.c.d.e")) {
+            assertThatThrownBy(() -> Proof.verify(List.of(forged), "POST", ADDRESS))
+                    .isInstanceOf(TokenRefused.class);
+        }
+    }
+
+    @Test
+    void usedProofsMakeRoomByAgeAlone() {
+        UsedProofs used = new UsedProofs(2);
+        long lastChance = Duration.ofSeconds(120).toNanos();
+        used.use(new Proof("key", "a", null), 0);
+
+        assertThatThrownBy(() -> used.use(new Proof("key", "a", null), lastChance))
+                .isInstanceOf(TokenRefused.class);
+        used.use(new Proof("other key", "a", null), lastChance);
+        assertThatThrownBy(() -> used.use(new Proof("key", "b", null), lastChance))
+                .isInstanceOf(TokenUndecided.class);
+        used.use(new Proof("key", "b", null), 2 * lastChance);
+    }
+}

@@ -1,0 +1,133 @@
+package io.hotfleet.postgres.audit;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotfleet.postgres.Sql;
+import io.hotfleet.postgres.audit.AuditedRequest.Stage;
+import io.hotfleet.rest.CurrentCaller;
+import io.hotfleet.rest.ProblemException;
+import io.quarkus.logging.Log;
+import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
+import io.smallrye.mutiny.Uni;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.mutiny.sqlclient.Pool;
+import io.vertx.mutiny.sqlclient.SqlClient;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/// Appends to the trail. An entry's hash is the SHA-256 of the hash before it and of its own event.
+@Singleton
+public class AuditTrail {
+    private static final String APPEND = """
+            with head as (
+                update audit_head set number = number + 1, hash = encode(sha256(convert_to(hash || $1, 'UTF8')), 'hex')
+                where is_audited($2, $3) returning number, hash)
+            insert into audit_entry (number, hash, event) select number, hash, $1 from head""";
+    private static final String STATE = "select key, shown::text from audited_state($1, $2, $3, $4)";
+
+    private final Pool pool;
+    private final Clock clock;
+    private final CurrentVertxRequest current;
+    private final CurrentCaller caller;
+
+    AuditTrail(Pool pool, Clock clock, CurrentVertxRequest current, CurrentCaller caller) {
+        this.pool = pool;
+        this.clock = clock;
+        this.current = current;
+        this.caller = caller;
+    }
+
+    /// The one that is being answered.
+    public AuditedRequest request() {
+        RoutingContext call = current.getCurrent();
+        return new AuditedRequest(
+                UUID.randomUUID(),
+                clock.instant().truncatedTo(ChronoUnit.MILLIS),
+                caller.get().subject(),
+                call.request().remoteAddress().hostAddress(),
+                call.request().method() + " " + call.normalizedPath());
+    }
+
+    /// Records a change within its own transaction, if it changes anything. For endpoints that everybody may ask:
+    /// a stranger must not be able to fill the trail.
+    public <T> Uni<T> within(
+            SqlClient transaction, AuditedRequest request, AuditTarget target, Supplier<Uni<T>> change) {
+        Recording recording = new Recording(transaction, request, target);
+        return recording.state().flatMap(before -> change.get().call(() -> recording.doneIfChanged(before)));
+    }
+
+    Recording recording(AuditTarget target) {
+        return new Recording(pool, request(), target);
+    }
+
+    /// The entries of one request.
+    final class Recording {
+        private final SqlClient client;
+        private final AuditedRequest request;
+        private final AuditTarget target;
+
+        private Recording(SqlClient client, AuditedRequest request, AuditTarget target) {
+            this.client = client;
+            this.request = request;
+            this.target = target;
+        }
+
+        /// @return the state before; nothing where the target is not audited
+        Uni<Optional<Snapshot>> begin() {
+            return append(event(Stage.REQUESTED))
+                    .flatMap(kept ->
+                            kept ? state().map(Optional::of) : Uni.createFrom().item(Optional.empty()));
+        }
+
+        /// Never fails: what has happened is answered, and the trail has the request.
+        ///
+        /// @param failure null where there was none
+        Uni<Boolean> end(Optional<Snapshot> before, Throwable failure) {
+            if (before.isEmpty()) {
+                return Uni.createFrom().item(false);
+            }
+            ObjectNode event = event(failure == null ? Stage.DONE : Stage.FAILED);
+            if (failure instanceof ProblemException refused) {
+                event.put("status", refused.type().status());
+            }
+            return state().flatMap(
+                            after -> append(event.set("changes", before.get().changesTo(after))))
+                    .onFailure()
+                    .recoverWithItem(this::lost);
+        }
+
+        private boolean lost(Throwable why) {
+            Log.warnf("the audit trail lacks the outcome of request %s: %s", request.id(), why.getMessage());
+            return false;
+        }
+
+        private Uni<Boolean> doneIfChanged(Snapshot before) {
+            return state().map(before::changesTo).flatMap(this::doneIfAny);
+        }
+
+        private Uni<Boolean> doneIfAny(ArrayNode changes) {
+            return changes.isEmpty()
+                    ? Uni.createFrom().item(false)
+                    : append(event(Stage.DONE).set("changes", changes));
+        }
+
+        private ObjectNode event(Stage stage) {
+            return request.event(clock.instant(), stage, target);
+        }
+
+        private Uni<Boolean> append(ObjectNode event) {
+            return Sql.run(client, APPEND, event.toString(), target.kind(), target.fleet())
+                    .map(rows -> rows.rowCount() > 0);
+        }
+
+        private Uni<Snapshot> state() {
+            String[] keys = target.keys().toArray(String[]::new);
+            return Sql.run(client, STATE, target.kind(), target.fleet(), keys, Sql.time(request.began()))
+                    .map(Snapshot::of);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.hotfleet.licensing.onboarding;
+
+import io.hotfleet.access.Caller;
+import io.hotfleet.access.Proof;
+import io.hotfleet.access.TokenRefused;
+import io.hotfleet.licensing.entitlement.SigningKeys;
+import io.hotfleet.licensing.fleet.MachineId;
+import io.hotfleet.postgres.Sql;
+import io.hotfleet.rest.FleetId;
+import io.hotfleet.rest.ProblemException;
+import io.hotfleet.rest.ProblemType;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.mutiny.core.Vertx;
+import io.vertx.mutiny.sqlclient.Pool;
+import io.vertx.mutiny.sqlclient.SqlClient;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.List;
+
+/// Which key is which machine's, and tokens for whoever proves to hold one.
+@ApplicationScoped
+class MachineKeys {
+    private static final String BIND = """
+            insert into machine_key (fleet, machine, thumbprint) select $1, $2, $3::text where $3 is not null
+            on conflict do nothing""";
+    private static final String BOUND = "select thumbprint from machine_key where fleet = $1 and machine = $2";
+    private static final String HOLDER = "select fleet, machine from machine_key where thumbprint = $1";
+    private static final String REVOKE = "delete from machine_key where fleet = $1 and machine = $2";
+
+    private final Pool pool;
+    private final Vertx vertx;
+    private final SigningKeys signing;
+    private final Duration validity;
+
+    MachineKeys(Pool pool, Vertx vertx, SigningKeys signing, OnboardingConfig config) {
+        this.pool = pool;
+        this.vertx = vertx;
+        this.signing = signing;
+        this.validity = config.nodeTokenValidity();
+    }
+
+    /// The thumbprint of the key that signed the request. Proofs are not remembered here: whoever repeats one gets a
+    /// token that is useless without the key.
+    Uni<String> proven(HttpServerRequest request) {
+        List<String> headers = request.headers().getAll(Proof.DPOP);
+        String address = request.absoluteURI();
+        return vertx.executeBlocking(
+                        () -> Proof.verify(headers, request.method().name(), address), false)
+                .map(Proof::thumbprint)
+                .onFailure(TokenRefused.class)
+                .transform(refused -> new ProblemException(ProblemType.NOT_ADMITTED, refused.getMessage()));
+    }
+
+    /// The first key stays: many machines share an onboarding token, and none may take another's place with it.
+    ///
+    /// @param thumbprint null for a machine that shows no key
+    Uni<Void> bind(SqlClient client, FleetId fleet, MachineId machine, String thumbprint) {
+        return Sql.run(client, BIND, fleet.value(), machine.value(), thumbprint)
+                .flatMap(_ -> Sql.list(client, row -> row.getString(0), BOUND, fleet.value(), machine.value()))
+                .invoke(bound -> requireSame(machine, bound, thumbprint))
+                .replaceWithVoid();
+    }
+
+    Uni<NodeToken> token(String thumbprint) {
+        return Sql.list(pool, row -> Caller.node(row.getString(0), row.getString(1), thumbprint), HOLDER, thumbprint)
+                .map(holders -> holders.stream().findFirst().orElseThrow(MachineKeys::unknown))
+                .flatMap(node -> vertx.executeBlocking(() -> signing.nodeToken(node, validity), false))
+                .map(token -> new NodeToken(token, Proof.DPOP, validity.toSeconds()));
+    }
+
+    Uni<Void> revoke(FleetId fleet, MachineId machine) {
+        return Sql.run(pool, REVOKE, fleet.value(), machine.value()).replaceWithVoid();
+    }
+
+    private static void requireSame(MachineId machine, List<String> bound, String thumbprint) {
+        if (bound.isEmpty() && thumbprint != null) {
+            throw new ProblemException(ProblemType.CONFLICT, "The key is another machine's: each needs its own.");
+        }
+        if (!bound.isEmpty() && !bound.getFirst().equals(thumbprint)) {
+            throw new ProblemException(
+                    ProblemType.CONFLICT,
+                    "'%s' has a key: connect with a proof of it, or have an operator revoke it.".formatted(machine));
+        }
+    }
+
+    private static ProblemException unknown() {
+        return new ProblemException(
+                ProblemType.NOT_ADMITTED, "No machine has this key: connect with an onboarding token.");
+    }
+}

@@ -1,0 +1,27 @@
+-- What the audit trail shows of each kind that @Audited names. Columns are named one by one, so that no secret slips in.
+-- $1 the kind, $2 the fleet, $3 the keys that the request names, $4 when it began.
+create or replace function audited_state(text, text, text[], timestamptz) returns table (key text, shown json)
+language plpgsql stable set enable_seqscan = off set plan_cache_mode = force_generic_plan set jit = off as $$
+begin
+    case $1
+    when 'fleet' then return query
+        select $2, to_json(s) from (select at, until, real_ms, fleet_ms, factor from fleet where id = $2) s;
+    when 'machine' then return query
+        select k, to_json(s) from unnest($3) k cross join lateral (
+            select m.cluster, m.hardware_id, m.timeline,
+                (select facts from fact_set where fleet = $2 and id = (
+                    select t.facts[cardinality(t.facts)] from timeline t where t.fleet = $2 and t.id = m.timeline)),
+                (select state from licence where fleet = $2 and machine = m.name) as licence,
+                (select thumbprint from machine_key where fleet = $2 and machine = m.name)
+            from machine m where m.fleet = $2 and m.name = k offset 0) s;
+    when 'onboarding-token' then return query
+        select s.id::text, to_json(s) from (
+            select id, label, expires_at, revoked_at, uses_max from onboarding_token
+            where fleet = $2 and (id::text = lower($3[1]) or $3 = '{}' and created_at >= $4)) s;
+    end case;
+end $$;
+
+-- What happens within the fleet of a rehearsal changes no machine. $1 the kind, $2 the fleet.
+create or replace function is_audited(text, text) returns boolean language sql stable as $$
+    select $1 = 'fleet' or not exists (select from fleet where id = $2 and at is not null)
+$$;

@@ -1,0 +1,41 @@
+-- What the audit trail shows of each kind that @Audited names. Columns are named one by one, so that no secret slips in.
+-- $1 the kind, $2 the fleet, $3 the keys that the request names, $4 when it began.
+create or replace function audited_state(text, text, text[], timestamptz) returns table (key text, shown json)
+language plpgsql stable set enable_seqscan = off set plan_cache_mode = force_generic_plan set jit = off as $$
+begin
+    case $1
+    when 'fleet' then return query
+        select $2, to_json(s) from (
+            select coalesce(edited, definition)::json as definition, real_ms, fleet_ms, factor
+            from fleet left join live_fleet using (fleet) where id = $2) s;
+    when 'entitlements' then return query
+        select $2, to_json(s) from (select entitlements as revision from fleet where id = $2) s;
+    when 'cluster' then return query
+        select k, to_json(s) from fleet f, unnest($3) k, lateral (
+            select witness, roles, nodes, window_text from cluster where fleet = f.fleet and name = k offset 0) s
+        where f.id = $2;
+    when 'machine' then return query
+        select k, to_json(s) from fleet f, unnest($3) k, lateral (
+            select product, roles, window_text, baseline, update_source,
+                (select fix from node n where n.fleet = m.fleet and n.machine = m.machine)
+            from machine m where fleet = f.fleet and name = k offset 0) s
+        where f.id = $2;
+    when 'rollout' then return query
+        select $3[1], to_json(s) from (
+            select r.state, r.reason from fleet f join rollout r using (fleet) where f.id = $2 and r.rollout = $3[1]) s;
+    when 'release' then return query
+        select s.product || '/' || s.kb, to_json(s) from (
+            select product, kb, month, release_date, kind, build, revision, planned, restart, track, baseline, channels,
+                confidence, source, note
+            from release) s;
+    when 'package' then return query
+        select s.sha256, to_json(s) from (
+            select sha256, product, kb, signer, replaced from package where lower(product || '/' || kb) = lower($3[1])) s;
+    end case;
+end $$;
+
+-- What happens within the fleet of a rehearsal changes no machine. $1 the kind, $2 the fleet.
+create or replace function is_audited(text, text) returns boolean language sql stable as $$
+    select $1 = 'fleet' or not exists (
+        select from fleet f where id = $2 and not exists (select from live_fleet l where l.fleet = f.fleet))
+$$;

@@ -1,0 +1,72 @@
+package io.hotfleet.system.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hotfleet.access.Caller;
+import io.hotfleet.access.Role;
+import io.hotfleet.cli.Home;
+import io.hotfleet.cli.Service;
+import io.hotfleet.cli.access.StackKey;
+import io.hotfleet.system.stack.Cli;
+import io.hotfleet.system.stack.Json;
+import io.hotfleet.system.stack.OwnStack;
+import io.hotfleet.system.stack.SharedStack;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+
+/// A stack whose keys may be replaced and whose trails may be forged, for the tests of this package.
+final class AccessStack implements BeforeAllCallback {
+    static final Cli CLI = Cli.inTarget("access home");
+    static final OwnStack STACK = new OwnStack(CLI);
+
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        context.getRoot()
+                .getStore(Namespace.create(AccessStack.class))
+                .computeIfAbsent("stack", _ -> new Up(), Up.class);
+    }
+
+    /// As anna, an admin.
+    static Api api(Service service) {
+        Caller anna = new Caller("anna", Set.of(Role.ADMIN), Set.of(Caller.ALL_FLEETS));
+        String token = new StackKey(new Home(CLI.home(), Cli.ROOT)).token(anna, Duration.ofHours(1));
+        return new Api(STACK.status().url(service), token, null);
+    }
+
+    /// As the owner of its tables.
+    static Connection database(Service service) throws IOException, SQLException {
+        String port = Files.readAllLines(CLI.home().resolve("database/postmaster.pid"))
+                .get(3)
+                .strip();
+        String name = service.database();
+        return DriverManager.getConnection(
+                "jdbc:postgresql://127.0.0.1:" + port + "/" + name,
+                name,
+                file("secrets.json").path(name).asText());
+    }
+
+    static JsonNode file(String name) throws IOException {
+        return Json.parse(Files.readString(CLI.home().resolve(name)));
+    }
+
+    private static final class Up implements AutoCloseable {
+        private Up() {
+            SharedStack.up(CLI, Map.of("HOTFLEET_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1 " + Keycloak.SETTINGS));
+        }
+
+        @Override
+        public void close() {
+            assertThat(CLI.run("down").exitCode()).isZero();
+        }
+    }
+}

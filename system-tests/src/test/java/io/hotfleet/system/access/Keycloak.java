@@ -1,0 +1,88 @@
+package io.hotfleet.system.access;
+
+import io.hotfleet.access.MachineKey;
+import io.hotfleet.cli.process.Ports;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+
+/// A real Keycloak on loopback, with the realm of `keycloak-realm.json`. The profile `keycloak` unpacks it.
+final class Keycloak implements AutoCloseable {
+    static final String FOLDER = "HOTFLEET_TEST_KEYCLOAK";
+
+    private static final int PORT = portToKeep();
+    private static final Api SERVER = new Api("http://127.0.0.1:" + PORT, null, null);
+    static final String ISSUER = SERVER.url() + "/realms/servers";
+    static final String SETTINGS = Stream.of(
+                    "issuer=" + ISSUER, "keys=" + ISSUER + "/protocol/openid-connect/certs", "roles=realm_access/roles")
+            .map("-Dhotfleet.access.providers.keycloak."::concat)
+            .collect(Collectors.joining(" "));
+
+    private final String password = UUID.randomUUID().toString();
+    private final Process process;
+
+    Keycloak() throws IOException {
+        Path home = Path.of(System.getenv(FOLDER));
+        Files.writeString(
+                Files.createDirectories(home.resolve("data/import")).resolve("servers-realm.json"),
+                Files.readString(Path.of("src/test/resources/keycloak-realm.json")));
+        ProcessBuilder builder = new ProcessBuilder(
+                "bash",
+                home.resolve("bin/kc.sh").toString(),
+                "start-dev",
+                "--db=dev-mem",
+                "--http-host=127.0.0.1",
+                "--http-port=" + PORT,
+                "--import-realm");
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("JAVA_OPTS_APPEND", "-XX:TieredStopAtLevel=1");
+        builder.environment().put("REALM_PASSWORD", password);
+        process = builder.redirectErrorStream(true)
+                .redirectOutput(Path.of("target/keycloak.log").toFile())
+                .start();
+    }
+
+    /// Services are told it long before Keycloak starts: it lies below those that the kernel hands out meanwhile.
+    private static int portToKeep() {
+        return IntStream.range(18_180, 18_280).filter(Ports::isFree).findFirst().orElseThrow();
+    }
+
+    void awaitReady() {
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(10))
+                .failFast("Keycloak has ended: see target/keycloak.log", () -> !process.isAlive())
+                .ignoreExceptionsInstanceOf(UncheckedIOException.class)
+                .until(() -> SERVER.ask("GET", "/realms/servers", null).status() == 200);
+    }
+
+    /// @param key to which Keycloak binds the token; null for none
+    String token(String client, String user, MachineKey key) {
+        String form = "grant_type=password&client_id=%s&username=%s&password=%s".formatted(client, user, password);
+        return Api.send(SERVER.as(null, key)
+                        .request("POST", "/realms/servers/protocol/openid-connect/token", form)
+                        .setHeader("Content-Type", "application/x-www-form-urlencoded"))
+                .json()
+                .path("access_token")
+                .asText();
+    }
+
+    /// The key with the highest priority signs.
+    void rotateKey() {
+        SERVER.as(token("other", "keeper", null), null).change("POST", "/admin/realms/servers/components", """
+                {"name": "next", "providerId": "rsa-generated", "providerType": "org.keycloak.keys.KeyProvider",
+                 "config": {"priority": ["200"]}}""");
+    }
+
+    @Override
+    public void close() {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.destroyForcibly().onExit().join();
+    }
+}

@@ -1,0 +1,110 @@
+package io.hotfleet.system.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hotfleet.access.Caller;
+import io.hotfleet.access.MachineKey;
+import io.hotfleet.access.Operation;
+import io.hotfleet.access.Operations;
+import io.hotfleet.access.Role;
+import io.hotfleet.cli.Service;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// A viewer, an operator and a node of one fleet try every operation with tokens of a real identity provider, before
+/// and after it changes its key. The node's token is bound to its key by Keycloak.
+@EnabledIfEnvironmentVariable(
+        named = Keycloak.FOLDER,
+        matches = ".+",
+        disabledReason = "no Keycloak: build with -Dkeycloak")
+@ExtendWith(AccessStack.class)
+class KeycloakTest {
+    private static final List<Role> ROLES = List.of(Role.VIEWER, Role.OPERATOR, Role.NODE);
+    private static final String LET_IN = "let in";
+
+    private final MachineKey nodeKey = Tenant.newKey();
+    private final List<String> surprises = new ArrayList<>();
+    private int calls;
+
+    @Test
+    void everyRoleGetsWhatTheTableSaysWhileTheKeyChanges() throws IOException {
+        try (Keycloak keycloak = new Keycloak()) {
+            Tenant fleet = Tenant.enter("contoso");
+            keycloak.awaitReady();
+            Map<Role, String> former = tokens(keycloak);
+            Map<Role, String> unseen = tokens(keycloak);
+            former.forEach(this::walk);
+
+            keycloak.rotateKey();
+            Map<Role, String> present = tokens(keycloak);
+            assertThat(present.get(Role.VIEWER).split("\\.")[0])
+                    .isNotEqualTo(former.get(Role.VIEWER).split("\\.")[0]);
+            present.forEach(this::walk);
+            unseen.forEach(this::walk);
+
+            System.out.printf("Keycloak: %d calls, %d surprises%n", calls, surprises.size());
+            assertThat(surprises).isEmpty();
+            work(fleet, present);
+            Api otherAudience = fleet.patch().as(keycloak.token("other", "operator", null), null);
+            assertThat(otherAudience.ask("GET", "fleets", null).body()).contains("another audience");
+        }
+    }
+
+    private void work(Tenant fleet, Map<Role, String> tokens) {
+        Api patch = fleet.patch();
+        patch.as(tokens.get(Role.OPERATOR), null).change("PUT", fleet.path() + "/clock", "{\"factor\": 2}");
+
+        assertThat(patch.get("audit?fleet=contoso").findValuesAsText("caller").getLast())
+                .startsWith(Keycloak.ISSUER + "#");
+        assertThat(patch.as(tokens.get(Role.VIEWER), null).get("fleets").findValuesAsText("fleet"))
+                .containsExactly("contoso");
+        assertThat(fleet.report(patch.as(tokens.get(Role.NODE), nodeKey), "web-1"))
+                .isEqualTo(200);
+        assertThat(fleet.report(patch.as(tokens.get(Role.NODE), null), "web-1")).isEqualTo(401);
+    }
+
+    private Map<Role, String> tokens(Keycloak keycloak) {
+        Map<Role, String> tokens = new EnumMap<>(Role.class);
+        ROLES.forEach(role -> tokens.put(role, keycloak.token("hotfleet", role.word(), key(role))));
+        return tokens;
+    }
+
+    private MachineKey key(Role role) {
+        return role == Role.NODE ? nodeKey : null;
+    }
+
+    private void walk(Role role, String token) {
+        Caller caller = new Caller(role.word(), Set.of(role), Set.of("contoso"));
+        for (Service service : Service.keepingData()) {
+            Api api = AccessStack.api(service).as(token, key(role));
+            for (Operation row : Operations.of(service.module()).rows()) {
+                if (!row.roles().isEmpty()) {
+                    expect(api, row, "contoso", row.allows(caller) ? LET_IN : "forbidden");
+                }
+                if (row.steps().contains("{fleet}")) {
+                    expect(api, row, "fabrikam", "fleet-not-found");
+                }
+            }
+        }
+    }
+
+    /// Without a body, in a type that nothing is served in: who is let in is told that, and changes nothing.
+    private void expect(Api api, Operation row, String fleet, String expected) {
+        String path = row.path().replace("{fleet}", fleet).replaceAll("\\{[^}]+}", "x");
+        Api.Answer answer = Api.send(api.request(row.method(), path, null).header("Accept", "image/x-unknown"));
+        calls++;
+        boolean fits = expected.equals(LET_IN)
+                ? Set.of(400, 406, 415).contains(answer.status())
+                : answer.body().contains("problem:" + expected);
+        if (!fits) {
+            surprises.add("%s %s: %s expected, %s".formatted(row.method(), path, expected, answer));
+        }
+    }
+}

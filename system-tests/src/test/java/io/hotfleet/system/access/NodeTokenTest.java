@@ -1,0 +1,107 @@
+package io.hotfleet.system.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hotfleet.cli.client.Http;
+import io.hotfleet.system.stack.OwnStack;
+import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// From the onboarding token at licensing-service to the report at patch-service.
+@ExtendWith(AccessStack.class)
+class NodeTokenTest {
+    @Test
+    void aNodeWritesForItselfAlone() {
+        Tenant fleet = Tenant.enter("writes");
+        Api node = fleet.node("web-1");
+        String beats = fleet.path() + "/heartbeats";
+
+        assertThat(fleet.report(node, "web-1")).isEqualTo(200);
+        assertThat(fleet.report(node, "web-1", "web-2")).isEqualTo(403);
+        assertThat(fleet.report(node, "nobody")).isEqualTo(403);
+        assertThat(node.ask("POST", beats, "[{\"machine\": \"web-1\"}]").status())
+                .isEqualTo(200);
+        assertThat(node.ask("POST", beats, "[{\"machine\": \"web-2\"}]").status())
+                .isEqualTo(403);
+        assertThat(node.ask("GET", fleet.path() + "/machines", null).status()).isEqualTo(403);
+        assertThat(Tenant.enter("neighbour").report(node, "web-1")).isEqualTo(404);
+    }
+
+    @Test
+    void aNodeReadsItsOwnCommandsAndAShareThoseOfItsMachines() throws IOException {
+        Tenant fleet = Tenant.enter("reads");
+        String changes = fleet.path() + "/changes";
+        Api node = fleet.node("web-2");
+        String token = AccessStack.CLI
+                .run("token", "--role=node", "--fleet=reads", "--machine=web-*")
+                .out();
+        Api share = node.as(token.strip(), null);
+        OwnStack.await(() -> fleet.patch().get(changes).path("items").size() == 3);
+
+        assertThat(node.get(changes).findValuesAsText("machine")).containsExactly("web-2");
+        assertThat(node.ask("GET", changes + "?machine=web-1", null).status()).isEqualTo(403);
+        assertThat(share.get(changes).findValuesAsText("machine")).containsExactlyInAnyOrder("web-1", "web-2");
+        assertThat(fleet.report(share, "sql-1")).isEqualTo(403);
+        assertThat(firstEvent(node, changes)).contains("web-2");
+        assertThat(firstEvent(fleet.node("sql-1"), changes)).contains("sql-1");
+    }
+
+    @Test
+    void aStolenTokenIsWorthNothingAndNeitherIsAWholeRequest() {
+        Tenant fleet = Tenant.enter("stolen");
+        Api node = fleet.node("web-1");
+        String changes = fleet.path() + "/changes";
+        HttpRequest.Builder overheard = node.request("GET", changes, null);
+
+        assertThat(Api.send(overheard).status()).isEqualTo(200);
+        assertThat(Api.send(overheard).body()).contains("used before");
+        assertThat(fleet.report(node.as(node.token(), null), "web-1")).isEqualTo(401);
+        assertThat(fleet.report(node.as(node.token(), Tenant.newKey()), "web-1"))
+                .isEqualTo(401);
+        assertThat(node.as(null, null)
+                        .ask("GET", changes + "?access_token=" + node.token(), null)
+                        .status())
+                .isEqualTo(401);
+    }
+
+    @Test
+    void anOnboardingTokenDoesNotTakeOverAMachineThatHasAKey() {
+        Tenant fleet = Tenant.enter("taken");
+        Api node = fleet.node("web-1");
+
+        assertThat(fleet.connect("web-1", Tenant.newKey()).status()).isEqualTo(409);
+        assertThat(fleet.connect("web-1", null).status()).isEqualTo(409);
+        assertThat(fleet.connect("web-2", node.key()).status()).isEqualTo(409);
+        assertThat(fleet.connect("web-1", node.key()).status()).isEqualTo(200);
+    }
+
+    @Test
+    void aTokenIsRenewedUntilItsKeyIsRevoked() {
+        Tenant fleet = Tenant.enter("renewed");
+        Api node = fleet.node("web-1");
+        Api renewal = fleet.licensing().as(null, node.key());
+
+        JsonNode next = renewal.change("POST", "node-tokens", null);
+        assertThat(next.path("expiresInSeconds").asInt()).isEqualTo(900);
+        assertThat(fleet.report(node.as(next.path("accessToken").asText(), node.key()), "web-1"))
+                .isEqualTo(200);
+
+        fleet.licensing().change("DELETE", fleet.path() + "/machines/web-1/key", null);
+        assertThat(renewal.ask("POST", "node-tokens", null).status()).isEqualTo(401);
+        assertThat(fleet.report(fleet.node("web-1"), "web-1")).isEqualTo(200);
+    }
+
+    private static String firstEvent(Api node, String changes) throws IOException {
+        HttpRequest request = node.request("GET", changes, null)
+                .header("Accept", "text/event-stream")
+                .build();
+        try (Stream<String> lines = Http.send(request, BodyHandlers.ofLines()).body()) {
+            return lines.filter(line -> line.startsWith("data:")).findFirst().orElseThrow();
+        }
+    }
+}

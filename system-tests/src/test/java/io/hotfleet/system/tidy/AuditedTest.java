@@ -1,0 +1,44 @@
+package io.hotfleet.system.tidy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class AuditedTest {
+    private static final Pattern UNAUDITED =
+            Pattern.compile("(?s)\n    @(?:PUT|POST|PATCH|DELETE)\n(?!    @Audited).*?\n    public [^(]* (\\w+)\\(");
+
+    /// docs/audit.md says why these are not.
+    @Test
+    void everyEndpointThatMayChangeSomethingIsAudited() {
+        Stream<String> others = Sources.java().stream()
+                .filter(unit -> unit.isMain()
+                        && unit.typeName().endsWith("Resource")
+                        && !unit.module().equals("console"))
+                .flatMap(unit ->
+                        UNAUDITED.matcher(unit.text()).results().map(found -> unit.typeName() + "." + found.group(1)));
+
+        assertThat(others)
+                .isNotEmpty()
+                .isSubsetOf(
+                        // they store nothing
+                        "CheckResource.checkFiles",
+                        "CheckResource.checkJson",
+                        "ComplianceResource.comply",
+                        "EligibilityResource.decide",
+                        "EntitlementResource.sign",
+                        "ExplanationResource.explain",
+                        "LintResource.lint",
+                        "NodeTokenResource.renew",
+                        "TrackResource.track",
+                        // what nodes tell has a history of its own
+                        "AgentResource.exchange",
+                        "AgentResource.step",
+                        "HeartbeatResource.heartbeats",
+                        "ReportResource.reports",
+                        // recorded within its transaction
+                        "ConnectResource.connect");
+    }
+}
