@@ -13,7 +13,7 @@ spec:
       labels: {app: licensing-service, app.kubernetes.io/part-of: hotfleet}
     spec:
       serviceAccountName: licensing-service
-      automountServiceAccountToken: false
+      automountServiceAccountToken: true
       terminationGracePeriodSeconds: 45
       securityContext:
         runAsNonRoot: true
@@ -26,6 +26,7 @@ spec:
           envFrom:
             - configMapRef: {name: hotfleet}
           env:
+            - {name: HOTFLEET_ACCESS_SERVICE_ACCOUNTS, value: node-simulator}
             - {name: HOTFLEET_DB_NAME, value: licensing}
             - name: HOTFLEET_DB_USER
               valueFrom: {secretKeyRef: {name: licensing-database, key: username}}
@@ -60,7 +61,6 @@ spec:
         - name: access
           secret:
             secretName: hotfleet-access
-            # it calls nobody, so it needs no key that signs
             items: [{key: public-keys.json, path: public-keys.json}]
 ---
 apiVersion: v1

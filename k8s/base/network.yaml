@@ -30,7 +30,7 @@ metadata: {name: kubernetes-api}
 spec:
   podSelector:
     matchExpressions:
-      - {key: app, operator: In, values: [patch-service, node-simulator, bootstrap]}
+      - {key: app, operator: In, values: [licensing-service, patch-service, node-simulator, bootstrap]}
   policyTypes: [Egress]
   egress:
     - ports: [{protocol: TCP, port: 443}, {protocol: TCP, port: 6443}]

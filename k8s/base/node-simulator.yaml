@@ -29,7 +29,7 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             # pods come and go: what one leaves unfinished is played again
             - {name: HOTFLEET_OWNER_REPLAY, value: "true"}
-            - {name: HOTFLEET_CALL_SIGNING_KEY, value: /access/signing-key.json}
+            - {name: HOTFLEET_CALL_TOKEN_FILE, value: /identity/token}
             - {name: HOTFLEET_DB_NAME, value: simulator}
             - name: HOTFLEET_DB_USER
               valueFrom: {secretKeyRef: {name: simulator-database, key: username}}
@@ -58,15 +58,19 @@ spec:
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
             - {name: access, mountPath: /access, readOnly: true}
+            - {name: identity, mountPath: /identity, readOnly: true}
       volumes:
         - name: tmp
           emptyDir: {sizeLimit: 4Gi}   # two uploads of the largest size at once
         - name: access
           secret:
             secretName: hotfleet-access
-            items:
-              - {key: public-keys.json, path: public-keys.json}
-              - {key: signing-key.json, path: signing-key.json}
+            items: [{key: public-keys.json, path: public-keys.json}]
+        # shown to the other services, useless at the API server; the kubelet renews it
+        - name: identity
+          projected:
+            sources:
+              - serviceAccountToken: {path: token, audience: hotfleet, expirationSeconds: 3600}
 ---
 apiVersion: v1
 kind: Service

@@ -26,7 +26,7 @@ spec:
           envFrom:
             - configMapRef: {name: hotfleet}
           env:
-            - {name: HOTFLEET_CALL_SIGNING_KEY, value: /access/signing-key.json}
+            - {name: HOTFLEET_ACCESS_SERVICE_ACCOUNTS, value: node-simulator}
             - {name: HOTFLEET_DB_NAME, value: patch}
             - name: HOTFLEET_DB_USER
               valueFrom: {secretKeyRef: {name: patch-database, key: username}}
@@ -61,9 +61,7 @@ spec:
         - name: access
           secret:
             secretName: hotfleet-access
-            items:
-              - {key: public-keys.json, path: public-keys.json}
-              - {key: signing-key.json, path: signing-key.json}
+            items: [{key: public-keys.json, path: public-keys.json}]
 ---
 apiVersion: v1
 kind: Service

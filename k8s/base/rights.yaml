@@ -1,8 +1,8 @@
-# One account a service, each with the least that it needs. licensing-service needs nothing of the API.
+# One account a service, each with the least that it needs. licensing-service reads the cluster's public keys alone,
+# which every account may.
 apiVersion: v1
 kind: ServiceAccount
 metadata: {name: licensing-service}
-automountServiceAccountToken: false
 ---
 apiVersion: v1
 kind: ServiceAccount

@@ -4,14 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.system.stack.Cli;
+import io.hotfleet.system.stack.Json;
 import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +59,39 @@ class DeploymentTest {
             assertThat(status(tunnel, "none")).isEqualTo(401);
             assertThat(status(tunnel, token("viewer"))).isEqualTo(200);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"licensing-service", "patch-service"})
+    void aServiceAccountIsBelievedByNameAndAudience(String service) throws IOException, InterruptedException {
+        try (Tunnel tunnel = Tunnel.to(service)) {
+            assertThat(status(tunnel, accountToken("node-simulator", "hotfleet")))
+                    .isEqualTo(200);
+            assertThat(status(tunnel, accountToken("node-simulator", "others"))).isEqualTo(401);
+            assertThat(status(tunnel, accountToken("bootstrap", "hotfleet"))).isEqualTo(401);
+        }
+    }
+
+    @Test
+    void whoMayReadAllButSecretsFindsNoneAndNoPodHasTheSigningKey() {
+        String seen = Cluster.kubectl("get", "all,configmaps,events", "-n", Cluster.NAMESPACE, "-o", "json");
+        String logs = Stream.of(
+                        "deployment/licensing-service",
+                        "deployment/patch-service",
+                        "statefulset/node-simulator",
+                        "statefulset/postgres")
+                .map(workload -> Cluster.kubectl("logs", "-n", Cluster.NAMESPACE, workload))
+                .collect(Collectors.joining());
+        JsonNode secrets = Cluster.json("get", "secrets", "-n", Cluster.NAMESPACE);
+        List<String> hidden = Stream.of("password", "token", "signing-key.json")
+                .flatMap(entry -> secrets.findValuesAsText(entry).stream())
+                .map(value -> new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8))
+                .map(value ->
+                        value.startsWith("{") ? Json.parse(value).path("d").asText() : value)
+                .toList();
+
+        assertThat(hidden).hasSizeGreaterThan(4).noneMatch((seen + logs)::contains);
+        assertThat(seen).doesNotContain("signing-key.json");
     }
 
     @Test
@@ -122,5 +160,10 @@ class DeploymentTest {
         Cli.Result made = SharedStack.CLI.run("token", "--role", role, "--kubectl", kubectl);
         assertThat(made.exitCode()).as("%s", made.err()).isZero();
         return made.out().strip();
+    }
+
+    private static String accountToken(String account, String audience) {
+        return Cluster.kubectl("create", "token", account, "-n", Cluster.NAMESPACE, "--audience", audience)
+                .strip();
     }
 }

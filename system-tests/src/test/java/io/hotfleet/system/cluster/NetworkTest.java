@@ -61,7 +61,7 @@ class NetworkTest {
 
     @ParameterizedTest
     @CsvSource({
-        "licensing-service, postgres",
+        "licensing-service, kubernetes postgres",
         "patch-service, kubernetes licensing-service postgres",
         "node-simulator, kubernetes licensing-service patch-service postgres",
         "bootstrap, kubernetes postgres"
