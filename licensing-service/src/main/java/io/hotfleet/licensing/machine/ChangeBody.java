@@ -5,6 +5,7 @@ import io.hotfleet.licensing.eligibility.Facts;
 import io.hotfleet.licensing.eligibility.FactsIn;
 import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.licensing.fleet.Minute;
+import io.hotfleet.postgres.audit.AuditedItem;
 import io.hotfleet.rest.BodyRules;
 import io.hotfleet.rest.Faults;
 import io.hotfleet.rest.JsonBody;
@@ -19,7 +20,7 @@ record ChangeBody(
 
         @NotNull(message = "is missing.") @Schema(implementation = Facts.class, required = true)
         ObjectNode facts)
-        implements BodyRules {
+        implements BodyRules, AuditedItem {
     @Override
     public void check(Faults faults) {
         FactsIn.checkChanges(facts, faults.under("/facts"));
@@ -27,5 +28,10 @@ record ChangeBody(
 
     Inventory.Change change() {
         return new Inventory.Change(machine, at == null ? null : at.instant(), FactsIn.changes(facts));
+    }
+
+    @Override
+    public String auditKey() {
+        return machine.value();
     }
 }

@@ -11,7 +11,7 @@ final class Moments {
     private static final String WAITING_MAX = "10000";
     private static final int READINGS = 101;
     /// Files that both processes have open besides.
-    private static final int FILES = 500;
+    private static final int FILES = 1_000;
 
     private static final int STORM_CONNECTIONS = 128;
     private static final int STORM_FACTOR = 10;
