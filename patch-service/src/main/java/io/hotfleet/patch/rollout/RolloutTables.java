@@ -52,6 +52,19 @@ final class RolloutTables {
               join unit u on u.fleet = m.fleet and u.unit = m.unit
               %s
             """.formatted(HOLDS);
+
+    /// The same of some machines, each row by its whole key: the statistics may know nothing of a new fleet.
+    private static final String FROM_SOME = """
+            from unnest($6::int[]) k (machine)
+              cross join lateral (select * from machine where fleet = $1 and machine = k.machine offset 0) m
+              cross join lateral (select * from node where fleet = $1 and machine = k.machine offset 0) n
+              cross join lateral (select * from unit where fleet = $1 and unit = m.unit offset 0) u
+              left join lateral (select * from unit_hold where fleet = $1 and unit = m.unit offset 0) h on true
+              left join lateral (
+                select b.machine, (select name from machine where fleet = $1 and machine = b.machine) from node b
+                where u.command is not null and b.fleet = $1 and b.machine = u.command_machine and not b.online
+                offset 0) a on true""";
+
     private static final String TALLY = """
             select u.ring, count(*)::int, count(*) filter (where %1$s)::int,
               count(*) filter (where n.failed_kb = any($4))::int, count(*) filter (where %2$s)::int,
@@ -65,13 +78,13 @@ final class RolloutTables {
               count(*) filter (where n.failed_kb = any($4))::int, count(*) filter (where %2$s)::int, bool_or(%3$s),
               bool_or(%3$s and %4$s)
             %5$s
-            where m.fleet = $1 and m.product = $2 and m.machine = any($6)
-            group by m.unit, u.ring""".formatted(DONE, GIVEN_UP, OPEN, WAITING, FROM_MACHINES);
+            where m.product = $2
+            group by m.unit, u.ring""".formatted(DONE, GIVEN_UP, OPEN, WAITING, FROM_SOME);
     private static final String FIRST_HOLD = """
             select %3$s
             %4$s
-            where m.fleet = $1 and m.product = $2 and m.machine = any($6) and (%1$s) and %2$s
-            order by u.ring, m.name limit 1""".formatted(OPEN, WAITING, REASON, FROM_MACHINES);
+            where m.product = $2 and (%1$s) and %2$s
+            order by u.ring, m.name limit 1""".formatted(OPEN, WAITING, REASON, FROM_SOME);
     private static final String UNITS = """
             select coalesce(c.name, min(m.name)), c.name is not null, u.ring, count(*)::int,
               count(*) filter (where %1$s)::int, count(*) filter (where n.failed_kb = any($4))::int,

@@ -119,7 +119,6 @@ class AccessCheck {
                 String challenge = isProven(call.request()) ? PROOF_CHALLENGE : CHALLENGE;
                 refuse(call, challenge + ", error=\"invalid_token\"", refused.getMessage());
             } else if (answer.cause() instanceof TokenUndecided undecided) {
-                call.response().putHeader(HttpHeaders.RETRY_AFTER, Long.toString(SOON.toSeconds()));
                 refusals.answer(call, new ProblemException(ProblemType.SERVICE_UNAVAILABLE, undecided.getMessage()));
             } else {
                 call.fail(answer.cause());

@@ -108,7 +108,7 @@ final class FleetTables {
     private static void refreshStatistics(Transaction transaction, String table, int rows) {
         if (rows >= ROWS_THAT_COUNT
                 && transaction.rows(TAKEN_FOR_SMALL, table, ROWS_THAT_COUNT).size() > 0) {
-            transaction.write("analyze (skip_locked) " + table);
+            transaction.write("analyze (skip_locked) " + (table.equals("machine") ? "machine, node, unit" : table));
         }
     }
 }
