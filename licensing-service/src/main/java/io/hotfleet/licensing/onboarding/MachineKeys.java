@@ -5,6 +5,7 @@ import io.hotfleet.access.Proof;
 import io.hotfleet.access.TokenRefused;
 import io.hotfleet.licensing.entitlement.SigningKeys;
 import io.hotfleet.licensing.fleet.MachineId;
+import io.hotfleet.licensing.machine.MachineNotFound;
 import io.hotfleet.postgres.Sql;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
@@ -26,7 +27,9 @@ class MachineKeys {
             on conflict do nothing""";
     private static final String BOUND = "select thumbprint from machine_key where fleet = $1 and machine = $2";
     private static final String HOLDER = "select fleet, machine from machine_key where thumbprint = $1";
-    private static final String REVOKE = "delete from machine_key where fleet = $1 and machine = $2";
+    private static final String REVOKE = """
+            with revoked as (delete from machine_key where fleet = $1 and machine = $2)
+            select name from machine where fleet = $1 and name = $2""";
 
     private final Pool pool;
     private final Vertx vertx;
@@ -69,8 +72,14 @@ class MachineKeys {
                 .map(token -> new NodeToken(token, Proof.DPOP, validity.toSeconds()));
     }
 
+    /// A misspelt name must not look as if a stolen key were gone.
     Uni<Void> revoke(FleetId fleet, MachineId machine) {
-        return Sql.run(pool, REVOKE, fleet.value(), machine.value()).replaceWithVoid();
+        return Sql.run(pool, REVOKE, fleet.value(), machine.value())
+                .map(found -> found.size() == 0 ? null : found)
+                .onItem()
+                .ifNull()
+                .failWith(() -> new MachineNotFound(fleet, List.of(machine)))
+                .replaceWithVoid();
     }
 
     private static void requireSame(MachineId machine, List<String> bound, String thumbprint) {

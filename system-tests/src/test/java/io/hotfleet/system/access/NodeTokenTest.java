@@ -91,6 +91,10 @@ class NodeTokenTest {
         assertThat(fleet.report(node.as(next.path("accessToken").asText(), node.key()), "web-1"))
                 .isEqualTo(200);
 
+        assertThat(fleet.licensing()
+                        .ask("DELETE", fleet.path() + "/machines/wbe-1/key", null)
+                        .status())
+                .isEqualTo(404);
         fleet.licensing().change("DELETE", fleet.path() + "/machines/web-1/key", null);
         assertThat(renewal.ask("POST", "node-tokens", null).status()).isEqualTo(401);
         assertThat(fleet.report(fleet.node("web-1"), "web-1")).isEqualTo(200);
