@@ -13,7 +13,9 @@ final class Moments {
     /// Files that both processes have open besides.
     private static final int FILES = 1_000;
 
-    private static final int STORM_CONNECTIONS = 128;
+    /// With more bodies on their way than a caller may have, the service would close connections.
+    private static final int STORM_CONNECTIONS = 40;
+
     private static final int STORM_FACTOR = 10;
     private static final Duration STORM = Duration.ofSeconds(10);
     private static final int BATCH = 1_000;
