@@ -280,6 +280,10 @@
             <systemPropertyVariables>
               <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
               <maven.home>${maven.home}</maven.home>
+              <!-- no test waits for half an hour, the server's default; one that hangs says where -->
+              <quarkus.http.idle-timeout>2M</quarkus.http.idle-timeout>
+              <junit.jupiter.execution.timeout.default>10m</junit.jupiter.execution.timeout.default>
+              <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
             </systemPropertyVariables>
           </configuration>
         </plugin>
