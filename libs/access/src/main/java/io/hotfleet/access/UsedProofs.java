@@ -1,18 +1,26 @@
 package io.hotfleet.access;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 
 /// The proofs that this process has taken, for as long as they could be taken again. For many threads.
 public final class UsedProofs {
-    /// Some 15 MB, and 800 requests a second.
+    /// Some 25 MB, and 800 requests a second.
     private static final int KEPT_MAX = 100_000;
+
+    /// One key may fill a hundredth, so that no machine keeps the others out.
+    private static final int KEPT_OF_A_KEY_MAX = 1_000;
 
     private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(2L * Proof.AGE_SECONDS_MAX + 1);
 
-    private final SequencedMap<String, Long> usedAt = new LinkedHashMap<>();
+    private final SequencedMap<String, Use> used = new LinkedHashMap<>();
+    private final Map<String, Integer> byKey = new HashMap<>();
     private final int keptMax;
+
+    private record Use(String key, long nanos) {}
 
     public UsedProofs() {
         this(KEPT_MAX);
@@ -25,15 +33,21 @@ public final class UsedProofs {
     /// @throws TokenRefused if it was used before
     /// @throws TokenUndecided if there is no room: forgetting one would let it in again
     public synchronized void use(Proof proof, long nowNanos) {
-        while (!usedAt.isEmpty() && nowNanos - usedAt.firstEntry().getValue() > KEPT_NANOS) {
-            usedAt.pollFirstEntry();
+        while (!used.isEmpty() && nowNanos - used.firstEntry().getValue().nanos > KEPT_NANOS) {
+            byKey.compute(used.pollFirstEntry().getValue().key, (_, count) -> count == 1 ? null : count - 1);
         }
-        if (usedAt.size() >= keptMax) {
+        String key = proof.thumbprint();
+        if (byKey.getOrDefault(key, 0) >= KEPT_OF_A_KEY_MAX) {
+            throw new TokenUndecided("%,d proofs of this key came in two minutes, the most accepted; try again."
+                    .formatted(KEPT_OF_A_KEY_MAX));
+        }
+        if (used.size() >= keptMax) {
             throw new TokenUndecided(
                     "%,d proofs came in two minutes, the most accepted; try again.".formatted(keptMax));
         }
-        if (usedAt.putIfAbsent(Proof.hash(proof.thumbprint() + proof.id()), nowNanos) != null) {
+        if (used.putIfAbsent(Proof.hash(proof.thumbprint() + proof.id()), new Use(key, nowNanos)) != null) {
             throw new TokenRefused("The proof has been used before.");
         }
+        byKey.merge(key, 1, Integer::sum);
     }
 }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,5 +79,16 @@ class ProofTest {
         assertThatThrownBy(() -> used.use(new Proof("key", "b", null), lastChance))
                 .isInstanceOf(TokenUndecided.class);
         used.use(new Proof("key", "b", null), 2 * lastChance);
+    }
+
+    @Test
+    void aMachineThatFloodsKeepsNoOtherOutAndIsLetInAgain() {
+        UsedProofs used = new UsedProofs();
+        IntStream.range(0, 1_000).forEach(id -> used.use(new Proof("noisy", "id-" + id, null), 0));
+        Proof more = new Proof("noisy", "more", null);
+
+        assertThatThrownBy(() -> used.use(more, 0)).isInstanceOf(TokenUndecided.class);
+        used.use(new Proof("quiet", "first", null), 0);
+        used.use(more, Duration.ofMinutes(3).toNanos());
     }
 }
