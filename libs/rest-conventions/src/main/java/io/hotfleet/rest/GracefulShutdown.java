@@ -6,6 +6,7 @@ import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
@@ -53,7 +54,8 @@ class GracefulShutdown {
         }
         calls.computeIfPresent(connection, (open, count) -> count + 1);
         call.addEndHandler(ended -> ended(connection));
-        if (going) {
+        // HTTP/2 forbids the header
+        if (going && call.request().version() != HttpVersion.HTTP_2) {
             call.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
         }
         call.next();

@@ -48,7 +48,7 @@ public record BodyCheck(long bytesMax) implements Check {
                 "The body is larger than the %,d bytes that this service takes.".formatted(bytesMax));
     }
 
-    static boolean hasBody(HttpServerRequest request) {
+    public static boolean hasBody(HttpServerRequest request) {
         return announced(request) > 0 || isOpenEnded(request);
     }
 

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotfleet.rest.Problem;
 import io.hotfleet.rest.ProblemException;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 
@@ -19,22 +21,27 @@ public class Refusals {
     }
 
     /// Nobody reads the body of a request that is refused: its connection ends with the answer. Whoever is told to
-    /// come again keeps it, or the answer could be lost under a client that still writes.
+    /// come again keeps it, or the answer could be lost under a client that still writes; so does who speaks
+    /// HTTP/2, whose other requests share it.
     public void answer(RoutingContext call, ProblemException refused) {
         HttpServerResponse response = call.response()
                 .setStatusCode(refused.type().status())
                 .putHeader(HttpHeaders.CONTENT_TYPE, Problem.MEDIA_TYPE);
         if (refused.retryAfter() != null) {
-            response.putHeader("Retry-After", Long.toString(refused.retryAfter().toSeconds()))
-                    .end(text(refused.problem()));
-            call.request().resume();
-        } else if (BodyCheck.hasBody(call.request())) {
+            response.putHeader("Retry-After", Long.toString(refused.retryAfter().toSeconds()));
+        }
+        HttpServerRequest request = call.request();
+        boolean isStillComing = BodyCheck.hasBody(request) && !request.isEnded();
+        if (isStillComing && refused.retryAfter() == null && request.version() != HttpVersion.HTTP_2) {
             response.putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE)
                     .end(text(refused.problem()))
-                    .onComplete(_ -> call.request().connection().close());
-        } else {
-            response.end(text(refused.problem()));
+                    .onComplete(_ -> request.connection().close());
+            return;
         }
+        if (!request.isEnded()) {
+            request.resume();
+        }
+        response.end(text(refused.problem()));
     }
 
     private String text(Problem problem) {

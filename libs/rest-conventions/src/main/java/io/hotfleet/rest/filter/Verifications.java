@@ -12,13 +12,17 @@ import java.util.concurrent.Semaphore;
 /// only so many wait.
 final class Verifications {
     static final int WAITING_MAX = 1_000;
-    private static final int THREADS = 8;
+
+    /// One may be waiting for an issuer's keys.
+    private static final int THREADS_MIN = 2;
 
     private final Semaphore room = new Semaphore(WAITING_MAX);
     private final WorkerExecutor threads;
 
     Verifications(Vertx vertx) {
-        this.threads = vertx.createSharedWorkerExecutor("verification", THREADS);
+        // with more, forged tokens would take the processors from the event loops
+        int count = Math.max(THREADS_MIN, Runtime.getRuntime().availableProcessors() / 2);
+        this.threads = vertx.createSharedWorkerExecutor("verification", count);
     }
 
     /// Fails with a [ProblemException] where too many wait.

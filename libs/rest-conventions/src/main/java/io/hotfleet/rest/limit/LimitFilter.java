@@ -70,11 +70,17 @@ class LimitFilter {
     }
 
     private static void begin(RoutingContext call) {
-        Visit visit = new Visit(WatchedConnection.of(call.request()));
+        HttpServerRequest request = call.request();
+        Visit visit = new Visit(WatchedConnection.of(request));
         call.put(VISIT, visit);
         call.addEndHandler(_ -> visit.end());
         // where the framework refuses a body by itself, it puts an end handler of its own in the place of ours
-        call.addBodyEndHandler(_ -> visit.end());
+        call.addBodyEndHandler(_ -> {
+            if (!request.isEnded() && BodyCheck.hasBody(request)) {
+                visit.connection.ifPresent(open -> open.discardWhile(() -> !request.isEnded()));
+            }
+            visit.end();
+        });
         call.next();
     }
 

@@ -11,13 +11,16 @@ import io.vertx.core.net.impl.ConnectionBase;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 
 /// One connection: whether a request is in flight on it, since when none is, and how much of the next head has come.
 final class WatchedConnection extends ChannelInboundHandlerAdapter {
     private static final AttributeKey<WatchedConnection> KEY = AttributeKey.valueOf("hotfleet.connection");
 
-    /// The server keeps no longer head; what goes on is a body that is thrown away.
+    /// The server keeps no longer head.
     private static final int HEAD_BYTES_MAX = 80 * 1024;
+
+    private static final BooleanSupplier NO_BODY = () -> false;
 
     private final Channel channel;
     private final OpenConnections all;
@@ -27,6 +30,9 @@ final class WatchedConnection extends ChannelInboundHandlerAdapter {
     // only the connection's event loop writes these two
     private volatile long begun;
     private volatile int headBytes;
+
+    /// Whether the body of a request that has been answered is still coming.
+    private volatile BooleanSupplier discarding = NO_BODY;
 
     WatchedConnection(Channel channel, OpenConnections all) {
         this.channel = channel;
@@ -51,9 +57,14 @@ final class WatchedConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        int bytes = requests.get() == 0 && message instanceof ByteBuf read ? read.readableBytes() : 0;
+        int bytes = requests.get() == 0 && discarding == NO_BODY && message instanceof ByteBuf read
+                ? read.readableBytes()
+                : 0;
         long before = begun;
         context.fireChannelRead(message);
+        if (discarding != NO_BODY && !discarding.getAsBoolean()) {
+            discarding = NO_BODY;
+        }
         if (bytes > 0 && begun == before && channel.isOpen()) {
             countHead(Math.min(headBytes + bytes, HEAD_BYTES_MAX));
         }
@@ -69,6 +80,11 @@ final class WatchedConnection extends ChannelInboundHandlerAdapter {
         requests.incrementAndGet();
         begun++;
         countHead(0);
+    }
+
+    /// A body that is thrown away takes no memory: its sender is not cut off for a long head.
+    void discardWhile(BooleanSupplier isComing) {
+        discarding = isComing;
     }
 
     void end() {

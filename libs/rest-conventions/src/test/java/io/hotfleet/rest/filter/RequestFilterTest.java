@@ -8,6 +8,11 @@ import io.quarkus.test.junit.QuarkusTest;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -158,6 +163,21 @@ class RequestFilterTest {
                 + "\r\nTransfer-Encoding: chunked\r\n\r\n" + chunk);
 
         assertRefused(answer, 413, "too-large");
+    }
+
+    @Test
+    void aRefusalReachesWhoSpeaksHttp2() throws Exception {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(service.resolve("samples")).timeout(Duration.ofMillis(LONGEST_MS));
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            client.send(request.build(), BodyHandlers.discarding());
+
+            HttpResponse<String> answer =
+                    client.send(request.POST(BodyPublishers.ofString(ORDER)).build(), BodyHandlers.ofString());
+
+            assertThat(answer.version()).isEqualTo(HttpClient.Version.HTTP_2);
+            assertThat(answer.statusCode()).isEqualTo(415);
+        }
     }
 
     @Test

@@ -52,6 +52,25 @@ class LimitFilterTest {
     }
 
     @Test
+    void manyWhoAreSentAwayInTheMiddleOfLargeBodiesKeepTheirConnections() throws IOException {
+        List<Socket> callers = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            callers.add(send(head("POST /samples/order") + "Content-Length: 200002\r\n\r\n" + " ".repeat(200_000)));
+        }
+
+        for (Socket caller : callers) {
+            try (caller) {
+                caller.getOutputStream()
+                        .write(("{}" + head("GET /samples") + "Connection: close\r\n\r\n")
+                                .getBytes(StandardCharsets.US_ASCII));
+                assertThat(new String(caller.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                                .split("HTTP/1.1 "))
+                        .hasSize(3);
+            }
+        }
+    }
+
+    @Test
     void healthIsNotCounted() throws IOException {
         String probe = head("GET /q/health/live");
 
