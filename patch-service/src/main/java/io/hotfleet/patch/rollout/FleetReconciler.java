@@ -68,6 +68,7 @@ final class FleetReconciler {
     private void advance(long minute) {
         for (Rollout rollout : tables.in(RolloutState.names(state -> !state.ended()))) {
             RolloutProgress progress = counts.progress(tables, rollout.key(), rollout.appeared());
+            tables.keep(rollout.key().id(), progress);
             RolloutState state =
                     rollout.state().next(progress, plan().definition().policy().failureGate(), rollout.accepted());
             Rollout now = rollout.with(state, minute);
@@ -107,6 +108,7 @@ final class FleetReconciler {
         boolean nothing = progress.outstanding() == 0;
         Rollout begun = Rollout.begun(key, offer.appears(), nothing ? new Finished(null) : new Running(), minute);
         tables.write(begun);
+        tables.keep(key.id(), progress);
         if (!nothing) {
             events.add(RolloutEvent.started(fleet.id(), begun));
         }

@@ -3,16 +3,36 @@ package io.hotfleet.patch.rollout;
 import io.hotfleet.patch.policy.FailureGate;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /// How far a rollout is.
 ///
 /// @param rings in order
 /// @param hold why the first unit that must wait does so; null if none does
 record RolloutProgress(List<Ring> rings, String hold) {
+    private static final int FIGURES_A_RING = 7;
+
     /// @param done machines that have the release, or a newer one
     /// @param failed machines whose last attempt failed, `givenUp` those of them that get no further one
     /// @param openUnits units with a machine that is neither done nor given up, `heldUnits` those that must wait
     record Ring(int ring, int machines, int done, int failed, int givenUp, int openUnits, int heldUnits) {}
+
+    /// Back from [#figures].
+    static RolloutProgress of(Integer[] figures) {
+        return new RolloutProgress(
+                Stream.of(figures)
+                        .gather(Gatherers.windowFixed(FIGURES_A_RING))
+                        .map(f -> new Ring(f.get(0), f.get(1), f.get(2), f.get(3), f.get(4), f.get(5), f.get(6)))
+                        .toList(),
+                null);
+    }
+
+    Integer[] figures() {
+        return rings.stream()
+                .flatMap(r -> Stream.of(r.ring, r.machines, r.done, r.failed, r.givenUp, r.openUnits, r.heldUnits))
+                .toArray(Integer[]::new);
+    }
 
     int machines() {
         return rings.stream().mapToInt(Ring::machines).sum();

@@ -4,7 +4,6 @@ import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.Fleets;
 import io.hotfleet.patch.fleet.LiveFleet;
 import io.hotfleet.patch.fleet.LiveFleetTables;
-import io.hotfleet.patch.policy.FleetPlan;
 import io.hotfleet.patch.rollout.RolloutTables.Filter;
 import io.hotfleet.postgres.Database;
 import io.hotfleet.postgres.EntityTransaction;
@@ -20,11 +19,15 @@ import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /// Rollouts as people see and steer them; any instance may, under the fleet's lock.
 @ApplicationScoped
 class RolloutService {
+    /// A larger fleet's rollouts are told as the leader counted them last: a round ago, or when they ended.
+    private static final int COUNTED_MACHINES_MAX = 2_000;
+
     private final Database database;
     private final Fleets fleets;
     private final Clock clock;
@@ -48,9 +51,9 @@ class RolloutService {
         return database.snapshot(transaction -> {
             FleetRow row = live(transaction, fleets.read(transaction, fleet));
             RolloutTables tables = new RolloutTables(transaction, row.number());
-            FleetPlan plan = fleets.plan(transaction, row);
+
             List<RolloutView> views = tables.page(filter, limit + 1).stream()
-                    .map(rollout -> view(tables, plan, rollout))
+                    .map(rollout -> view(transaction, row, rollout))
                     .toList();
             return Page.of(views, limit, view -> view.id().value());
         });
@@ -61,7 +64,7 @@ class RolloutService {
             FleetRow row = live(transaction, fleets.read(transaction, fleet));
             RolloutTables tables = new RolloutTables(transaction, row.number());
             Rollout rollout = require(tables, fleet, id);
-            return new Versioned<>(view(tables, fleets.plan(transaction, row), rollout), rollout.version());
+            return new Versioned<>(view(transaction, row, rollout), rollout.version());
         });
     }
 
@@ -111,8 +114,7 @@ class RolloutService {
             LiveFleet live = LiveFleetTables.require(transaction, row.number(), fleet);
             RolloutTables tables = new RolloutTables(transaction, row.number());
             Rollout rollout = require(tables, fleet, id);
-            RolloutProgress progress =
-                    tables.progress(fleets.plan(transaction, row), rollout.key(), rollout.appeared());
+            RolloutProgress progress = progress(transaction, row, rollout);
             return new Standing(row.number(), progress, live.clock().minute(clock.instant()));
         });
     }
@@ -139,8 +141,17 @@ class RolloutService {
         return before.state().halted() && !now.state().halted();
     }
 
-    private static RolloutView view(RolloutTables tables, FleetPlan plan, Rollout rollout) {
-        return RolloutView.of(rollout, tables.progress(plan, rollout.key(), rollout.appeared()));
+    private RolloutView view(Transaction transaction, FleetRow fleet, Rollout rollout) {
+        return RolloutView.of(rollout, progress(transaction, fleet, rollout));
+    }
+
+    private RolloutProgress progress(Transaction transaction, FleetRow fleet, Rollout rollout) {
+        RolloutTables tables = new RolloutTables(transaction, fleet.number());
+        Optional<RolloutProgress> kept = fleet.machines() > COUNTED_MACHINES_MAX
+                ? tables.kept(rollout.key().id())
+                : Optional.empty();
+        return kept.orElseGet(
+                () -> tables.progress(fleets.plan(transaction, fleet), rollout.key(), rollout.appeared()));
     }
 
     private static FleetRow live(Transaction transaction, FleetRow row) {

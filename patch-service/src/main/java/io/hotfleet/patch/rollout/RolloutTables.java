@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// Rollouts of one fleet, and what the fleet's nodes say about them.
@@ -35,6 +36,10 @@ final class RolloutTables {
             values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)
             on conflict (fleet, rollout) do update set state = excluded.state, reason = excluded.reason,
               changed = excluded.changed, version = excluded.version, accepted = excluded.accepted""";
+    private static final String KEEP =
+            "update rollout set rings = $3 where fleet = $1 and rollout = $2 and rings is distinct from $3";
+    private static final String KEPT = "select rings from rollout where fleet = $1 and rollout = $2";
+
     private static final String DONE = "coalesce(n.kb = any($3), false)";
     private static final String GIVEN_UP = "coalesce(n.failed_kb = any($4) and n.failures >= $5, false)";
     private static final String OPEN = "not " + DONE + " and not " + GIVEN_UP;
@@ -149,6 +154,16 @@ final class RolloutTables {
                 (int) rollout.changed(),
                 rollout.version(),
                 Arrays.stream(rollout.accepted()).boxed().toArray(Integer[]::new));
+    }
+
+    void keep(RolloutId id, RolloutProgress progress) {
+        transaction.write(KEEP, fleet, id.value(), progress.figures());
+    }
+
+    /// Empty until a leader has counted it.
+    Optional<RolloutProgress> kept(RolloutId id) {
+        Row row = transaction.rows(KEPT, fleet, id.value()).iterator().next();
+        return Optional.ofNullable(row.getArrayOfIntegers(0)).map(RolloutProgress::of);
     }
 
     RolloutProgress progress(FleetPlan plan, Rollout.Key key, long appeared) {

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +53,31 @@ class FleetStatusTest extends LiveTest {
 
         assertThat(failed.get("failed").asInt()).isOne();
         assertThat(Api.get(fleet.path("/status")).get("failed").asInt()).isZero();
+    }
+
+    @Test
+    void aLargeFleetsRolloutIsToldAsItsLeaderCountedIt() {
+        fleet = new LiveFleetDriver("""
+                {"strategy": "CUMULATIVE", "clock": {"at": "2025-01-15T00:00:00Z", "factor": 60}}""");
+        for (String group : List.of("a", "b", "c")) {
+            fleet.machines(
+                    null, IntStream.range(0, 700).mapToObj(i -> group + i).toList());
+        }
+        clock.move(Duration.ofSeconds(2));
+        controller.reconcile(term);
+        JsonNode commands = Api.get(fleet.path("/changes")).get("items");
+        fleet.done(commands.get(0));
+        fleet.done(commands.get(1));
+        fleet.failed(commands.get(2));
+        JsonNode before = Api.get(fleet.path("/rollouts")).at("/items/0");
+
+        controller.reconcile(term);
+
+        JsonNode after = Api.get(fleet.path("/rollouts")).at("/items/0");
+        assertThat(before.get("done").asInt()).isZero();
+        assertThat(Stream.of("machines", "done", "failed")
+                        .map(name -> after.get(name).asInt()))
+                .containsExactly(2_100, 2, 1);
     }
 
     private void answer(JsonNode command, Random random) {
