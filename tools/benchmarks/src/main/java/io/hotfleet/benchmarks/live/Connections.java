@@ -26,6 +26,11 @@ final class Connections implements AutoCloseable {
     private Connections() {}
 
     static Connections open(URI service, int count) {
+        return open(List.of(service), count);
+    }
+
+    /// Spread evenly.
+    static Connections open(List<URI> replicas, int count) {
         Connections connections = new Connections();
         Bootstrap bootstrap = new Bootstrap()
                 .group(connections.threads)
@@ -40,6 +45,7 @@ final class Connections implements AutoCloseable {
                     }
                 });
         for (int i = 0; i < count; i++) {
+            URI service = replicas.get(i % replicas.size());
             connections.channels.add(bootstrap
                     .connect(service.getHost(), service.getPort())
                     .syncUninterruptibly()

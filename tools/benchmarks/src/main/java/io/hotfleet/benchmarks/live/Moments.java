@@ -13,8 +13,7 @@ final class Moments {
     /// Files that both processes have open besides.
     private static final int FILES = 1_000;
 
-    /// With more bodies on their way than a caller may have, the service would close connections.
-    private static final int STORM_CONNECTIONS = 40;
+    private static final int STORM_CONNECTIONS = 128;
 
     private static final int STORM_FACTOR = 10;
     private static final Duration STORM = Duration.ofSeconds(10);
@@ -106,8 +105,8 @@ final class Moments {
         double status = medianMs("status");
         int counted = fleet.ask("status").path("machines").asInt();
         out.printf(
-                "its status: %.1f ms, %,d machines counted; a page from its middle: %.1f ms%n",
-                status, counted, medianMs(page));
+                "its status: %.1f ms, %,d machines counted; its rollouts: %.1f ms; a page from its middle: %.1f ms%n",
+                status, counted, medianMs("rollouts"), medianMs(page));
         return counted == fleet.machines();
     }
 

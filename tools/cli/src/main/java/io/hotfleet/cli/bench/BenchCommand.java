@@ -5,6 +5,7 @@ import io.hotfleet.cli.Home;
 import io.hotfleet.cli.Service;
 import io.hotfleet.cli.bench.GeneratedFleet.Shape;
 import io.hotfleet.cli.supervisor.RunningStack;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -80,6 +81,13 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(names = "--kills", defaultValue = "1000", description = "of crashes (${DEFAULT-VALUE})")
     private int kills;
 
+    @Option(
+            names = "--replicas",
+            split = ",",
+            paramLabel = "URL",
+            description = "reports go to these replicas of a deployed patch-service, with an admin's HOTFLEET_TOKEN")
+    private List<URI> replicas;
+
     @Override
     public Integer call() {
         check("--kills", kills);
@@ -93,9 +101,7 @@ public final class BenchCommand implements Callable<Integer> {
             case "jmh" -> new BenchmarkProcess(Home.current()).jmh();
             case "start" -> start();
             case "failover" -> new BenchmarkProcess(Home.current()).failover();
-            case "reports" ->
-                new BenchmarkProcess(Home.current())
-                        .reports(Sizes.REPORTS.read(sizes == null ? REPORT_SIZES : sizes), seconds);
+            case "reports" -> reports(new BenchmarkProcess(Home.current()));
             case "crashes" -> new BenchmarkProcess(Home.current()).crashes(seed, kills);
             case "floods" -> new BenchmarkProcess(Home.current()).floods();
             default ->
@@ -109,6 +115,12 @@ public final class BenchCommand implements Callable<Integer> {
         if (number < 1) {
             throw Failure.badInput("%s: %d is not a number from 1".formatted(option, number));
         }
+    }
+
+    private int reports(BenchmarkProcess process) {
+        return replicas == null
+                ? process.reports(Sizes.REPORTS.read(sizes == null ? REPORT_SIZES : sizes), seconds)
+                : process.replicas(replicas, seconds);
     }
 
     private int kernel(List<Integer> machines) {

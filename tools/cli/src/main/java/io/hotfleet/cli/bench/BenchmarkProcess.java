@@ -6,11 +6,13 @@ import io.hotfleet.cli.Setting;
 import io.hotfleet.cli.postgres.Folders;
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// The benchmarks' own process, which writes to this one's terminal: it needs a large heap and the optimising compiler.
 final class BenchmarkProcess {
@@ -18,8 +20,14 @@ final class BenchmarkProcess {
     private static final String JMH = "org.openjdk.jmh.Main";
     private static final String FAILOVER = "io.hotfleet.benchmarks.live.FailoverBench";
     private static final String REPORTS = "io.hotfleet.benchmarks.live.ReportBench";
+    private static final String REPLICAS = "io.hotfleet.benchmarks.live.ReplicaBench";
     private static final String CRASHES = "io.hotfleet.benchmarks.live.CrashBench";
     private static final String FLOODS = "io.hotfleet.benchmarks.flood.FloodBench";
+    private static final List<String> LOAD_OPTIONS = List.of(
+            "-Xmx512m",
+            "-XX:+UseSerialGC",
+            "--sun-misc-unsafe-memory-access=allow",
+            "-Dslf4j.internal.verbosity=ERROR");
     private static final int HEAP_MIB_MIN = 512;
     private static final int BYTES_A_MACHINE = 1_024;
 
@@ -53,7 +61,19 @@ final class BenchmarkProcess {
         return onOwnStack(REPORTS, arguments);
     }
 
-    /// The same while patch-service and its database are killed.
+    /// Reports at the replicas of a deployment.
+    int replicas(List<URI> replicas, int seconds) {
+        List<String> arguments = new ArrayList<>(List.of(Integer.toString(seconds)));
+        for (URI replica : replicas) {
+            if (!"http".equals(replica.getScheme()) || replica.getPort() < 0) {
+                throw Failure.badInput("--replicas: '%s' is not http://HOST:PORT".formatted(replica));
+            }
+            arguments.add("http://" + replica.getAuthority());
+        }
+        return run(LOAD_OPTIONS, REPLICAS, arguments);
+    }
+
+    /// Live nodes while patch-service and its database are killed.
     int crashes(long seed, int kills) {
         return onOwnStack(CRASHES, List.of(Long.toString(seed), Integer.toString(kills)));
     }
@@ -73,12 +93,8 @@ final class BenchmarkProcess {
                 .folder()
                 .resolve("bench-" + ProcessHandle.current().pid());
         Launch launch = new Launch(
-                List.of(
-                        "-Xmx512m",
-                        "-XX:+UseSerialGC",
-                        "--sun-misc-unsafe-memory-access=allow",
-                        "-Dslf4j.internal.verbosity=ERROR",
-                        "-Dhotfleet.checkout=" + home.checkout()),
+                Stream.concat(LOAD_OPTIONS.stream(), Stream.of("-Dhotfleet.checkout=" + home.checkout()))
+                        .toList(),
                 Map.of(Setting.HOTFLEET_HOME.name(), own.toString(), Setting.HOTFLEET_DATABASE_URL.name(), ""),
                 main,
                 arguments);
