@@ -1,14 +1,11 @@
 package io.hotfleet.rest;
 
 import io.hotfleet.access.Caller;
-import io.hotfleet.access.Share;
 import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /// Who sent the request that is being answered.
 @Singleton
@@ -17,7 +14,7 @@ public class CurrentCaller {
     public static final String TOKEN_PARAMETER = "access_token";
 
     private static final String KEY = "hotfleet.caller";
-    private static final Caller ANONYMOUS = new Caller("anonymous", Set.of(), Set.of(Caller.ALL_FLEETS));
+    static final Caller ANONYMOUS = new Caller("anonymous", Set.of(), Set.of(Caller.ALL_FLEETS));
 
     private final CurrentVertxRequest request;
 
@@ -45,13 +42,5 @@ public class CurrentCaller {
         RoutingContext call = request.getCurrent();
         Caller caller = call == null ? null : call.get(KEY);
         return caller == null ? ANONYMOUS : caller;
-    }
-
-    /// Refuses all items if one is of a machine that the token is not for, whether there is such a machine or not.
-    public <T> void requireMachines(List<T> items, Function<T, String> machine) {
-        Share share = get().share();
-        if (!share.isWhole() && !items.stream().allMatch(item -> item != null && share.has(machine.apply(item)))) {
-            throw new ProblemException(ProblemType.FORBIDDEN, "The request names a machine that the token is not for.");
-        }
     }
 }

@@ -94,7 +94,9 @@ public class JsonBodyReader implements ServerMessageBodyReader<Object> {
                 faults.throwIfAny();
                 return read;
             }
-            return isBatch ? plain(type, new Items(parser, isLines)) : valid(StrictJson.single(parser, type));
+            return isBatch
+                    ? StrictJson.items(StrictJson.MAPPER.readerFor(type), new Items(parser, isLines))
+                    : valid(StrictJson.single(parser, type));
         } catch (JsonProcessingException e) {
             throw JsonFaults.of(e);
         } catch (CharConversionException e) {
@@ -108,19 +110,6 @@ public class JsonBodyReader implements ServerMessageBodyReader<Object> {
         check(body, faults);
         faults.throwIfAny();
         return body;
-    }
-
-    private static List<Object> plain(Class<?> type, Items items) throws IOException {
-        ObjectReader reader = StrictJson.MAPPER.readerFor(type);
-        List<Object> read = new ArrayList<>();
-        while (items.next()) {
-            try {
-                read.add(reader.readValue(items.parser()));
-            } catch (JsonMappingException e) {
-                throw JsonFaults.inItem(read.size(), e);
-            }
-        }
-        return read;
     }
 
     private Object single(Class<?> type, JsonParser parser, Faults faults) throws IOException {

@@ -97,11 +97,17 @@ public class ProblemMappers {
             Log.debug("a client hung up", e);
             return Response.status(CLIENT_CLOSED).build();
         }
+        return problem(translated(e));
+    }
+
+    ProblemException translated(Throwable e) {
+        if (e instanceof ProblemException known) {
+            return known;
+        }
         return translators.stream()
                 .map(translator -> translator.translate(e))
                 .flatMap(Optional::stream)
                 .findFirst()
-                .map(this::problem)
                 .orElseGet(() -> internal(e));
     }
 
@@ -113,10 +119,9 @@ public class ProblemMappers {
     }
 
     /// A person must look into the log; the caller learns nothing of our inside.
-    private static Response internal(Throwable e) {
+    private static ProblemException internal(Throwable e) {
         Log.error("a request failed for a reason of ours", e);
-        return answer(Problem.of(ProblemType.INTERNAL, "The service failed; its log tells why."))
-                .build();
+        return new ProblemException(ProblemType.INTERNAL, "The service failed; its log tells why.");
     }
 
     private static Response.ResponseBuilder answer(Problem problem) {

@@ -6,16 +6,22 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import java.io.ByteArrayInputStream;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
 
 /// JSON as callers send it: nothing is taken for something else, nothing is passed over, and nothing can fill the
 /// memory.
@@ -31,7 +37,10 @@ public final class StrictJson {
 
     static final int DEPTH_MAX = 32;
     /// A signed list of 1,000 entitlements is one text.
-    static final int TEXT_CHARACTERS_MAX = 2 * 1024 * 1024;
+    public static final int TEXT_CHARACTERS_MAX = 2 * 1024 * 1024;
+
+    /// Of a text whose field names no limit of its own.
+    public static final int USUAL_CHARACTERS_MAX = 4_096;
     static final int FIELD_CHARACTERS_MAX = 500;
     static final int DIGITS_MAX = 40;
 
@@ -46,6 +55,7 @@ public final class StrictJson {
                     .build())
             .addModule(new JavaTimeModule())
             .addModule(Times.module())
+            .addModule(new SimpleModule("texts").addDeserializer(String.class, new TextReader()))
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
@@ -63,8 +73,33 @@ public final class StrictJson {
     ///
     /// @param type a record with one component a field
     public static <T> T read(InputStream body, Class<T> type) {
+        return parsed(body, parser -> single(parser, type));
+    }
+
+    /// The body as a JSON array.
+    static <T> List<T> batch(byte[] body, ObjectReader item) {
+        return parsed(new ByteArrayInputStream(body), parser -> items(item, new Items(parser, false)));
+    }
+
+    static <T> List<T> items(ObjectReader item, Items items) throws IOException {
+        List<T> read = new ArrayList<>();
+        while (items.next()) {
+            try {
+                read.add(item.readValue(items.parser()));
+            } catch (JsonMappingException e) {
+                throw JsonFaults.inItem(read.size(), e);
+            }
+        }
+        return read;
+    }
+
+    private interface Reading<T> {
+        T from(JsonParser parser) throws IOException;
+    }
+
+    private static <T> T parsed(InputStream body, Reading<T> reading) {
         try (JsonParser parser = parser(body)) {
-            return single(parser, type);
+            return reading.from(parser);
         } catch (JsonProcessingException e) {
             throw JsonFaults.of(e);
         } catch (CharConversionException e) {

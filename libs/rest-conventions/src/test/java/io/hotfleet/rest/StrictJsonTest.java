@@ -1,13 +1,16 @@
 package io.hotfleet.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import jakarta.validation.constraints.Size;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -88,5 +91,23 @@ class StrictJsonTest {
 
     private static InputStream bytes(String text) {
         return new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    record Texts(
+            String usual,
+            List<String> many,
+            @Size(max = 5_000) String own) {}
+
+    @Test
+    void everyTextHasALimit() {
+        assertThat(texts("{'usual': '%s'}", 4_096).usual()).hasSize(4_096);
+        assertThat(texts("{'own': '%s'}", 4_097).own()).hasSize(4_097);
+        assertThatThrownBy(() -> texts("{'usual': '%s'}", 4_097)).hasMessageStartingWith("/usual: has more than 4");
+        assertThatThrownBy(() -> texts("{'many': ['%s']}", 4_097)).hasMessageStartingWith("/many/0: has more than 4");
+    }
+
+    private static Texts texts(String body, int characters) {
+        String json = body.replace('\'', '"').formatted("a".repeat(characters));
+        return StrictJson.read(new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8)), Texts.class);
     }
 }

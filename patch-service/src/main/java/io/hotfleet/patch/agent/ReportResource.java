@@ -1,11 +1,15 @@
 package io.hotfleet.patch.agent;
 
 import io.hotfleet.rest.Batch;
-import io.hotfleet.rest.CurrentCaller;
+import io.hotfleet.rest.FastPath;
+import io.hotfleet.rest.FleetCall;
 import io.hotfleet.rest.FleetId;
+import io.quarkus.runtime.StartupEvent;
 import io.smallrye.common.annotation.NonBlocking;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.smallrye.mutiny.Uni;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.enterprise.event.Observes;
 import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -13,8 +17,10 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -26,12 +32,14 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 class ReportResource {
     private final ReportWriter writer;
     private final SyncService sync;
-    private final CurrentCaller caller;
 
-    ReportResource(ReportWriter writer, SyncService sync, CurrentCaller caller) {
-        this.caller = caller;
+    ReportResource(ReportWriter writer, SyncService sync) {
         this.writer = writer;
         this.sync = sync;
+    }
+
+    void register(@Observes StartupEvent start, FastPath fast) {
+        fast.post("reports", ReportBody.class, this::take);
     }
 
     @POST
@@ -41,9 +49,9 @@ class ReportResource {
     @Operation(
             summary = "Takes up to 1,000 reports of live nodes; answered after commit",
             description = "Reports of machines that have left the fleet are stale.")
-    public Uni<ReportBuffer.Taken> reports(@PathParam("fleet") FleetId fleet, @NotNull List<ReportBody> reports) {
-        caller.requireMachines(reports, ReportBody::machine);
-        return Uni.createFrom().completionStage(writer.take(fleet, reports));
+    public Uni<ReportBuffer.Taken> reports(
+            @PathParam("fleet") FleetId fleet, @NotNull List<ReportBody> reports, @Context RoutingContext http) {
+        return Uni.createFrom().completionStage(take(new FleetCall(fleet, http), reports));
     }
 
     @GET
@@ -56,5 +64,10 @@ class ReportResource {
     @RunOnVirtualThread
     public ReportCount count(@PathParam("fleet") FleetId fleet) {
         return sync.count(fleet);
+    }
+
+    private CompletionStage<ReportBuffer.Taken> take(FleetCall call, List<ReportBody> reports) {
+        call.requireMachines(reports, ReportBody::machine);
+        return writer.take(call.fleet(), reports);
     }
 }

@@ -1,19 +1,28 @@
 package io.hotfleet.patch.fleet;
 
-import io.hotfleet.rest.CurrentCaller;
+import io.hotfleet.rest.FastPath;
+import io.hotfleet.rest.Faults;
+import io.hotfleet.rest.FleetCall;
 import io.hotfleet.rest.FleetId;
+import io.quarkus.runtime.StartupEvent;
 import io.quarkus.virtual.threads.VirtualThreads;
 import io.smallrye.common.annotation.NonBlocking;
 import io.smallrye.mutiny.Uni;
-import jakarta.validation.Valid;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.enterprise.event.Observes;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -24,20 +33,24 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Live fleets", description = "Clocks and heartbeats")
 @NonBlocking
 class HeartbeatResource {
+    private static final int NAME_CHARACTERS_MAX = 255;
+
     private final LiveFleetService service;
     private final ExecutorService threads;
-    private final CurrentCaller caller;
 
-    HeartbeatResource(LiveFleetService service, @VirtualThreads ExecutorService threads, CurrentCaller caller) {
-        this.caller = caller;
+    HeartbeatResource(LiveFleetService service, @VirtualThreads ExecutorService threads) {
         this.service = service;
         this.threads = threads;
     }
 
     /// A machine that lives.
-    record Beat(@NotNull String machine) {}
+    record Beat(@NotNull @Size(max = NAME_CHARACTERS_MAX) String machine) {}
 
     record Heard(int received) {}
+
+    void register(@Observes StartupEvent start, FastPath fast) {
+        fast.post("heartbeats", Beat.class, this::note);
+    }
 
     @POST
     @Operation(
@@ -47,13 +60,34 @@ class HeartbeatResource {
                             + " for so many real seconds is down; one that has a command to answer, after"
                             + " `rebootTimeoutSeconds` (900 unless told). Where the fleet does not have one of them, the"
                             + " others are noted, and the answer is 422 and names it.")
-    public Uni<Heard> heartbeats(@PathParam("fleet") FleetId fleet, @NotNull List<@NotNull @Valid Beat> beats) {
-        caller.requireMachines(beats, Beat::machine);
-        List<String> machines = beats.stream().map(Beat::machine).toList();
-        return service.heardAtOnce(fleet, machines)
-                ? Uni.createFrom().item(new Heard(machines.size()))
-                : Uni.createFrom()
-                        .item(() -> new Heard(service.heard(fleet, machines)))
-                        .runSubscriptionOn(threads);
+    public Uni<Heard> heartbeats(
+            @PathParam("fleet") FleetId fleet, @NotNull List<Beat> beats, @Context RoutingContext http) {
+        return Uni.createFrom().completionStage(note(new FleetCall(fleet, http), beats));
+    }
+
+    private CompletionStage<Heard> note(FleetCall call, List<Beat> beats) {
+        List<String> machines = machines(beats);
+        call.requireMachines(beats, Beat::machine);
+        return service.heardAtOnce(call.fleet(), machines)
+                ? CompletableFuture.completedFuture(new Heard(machines.size()))
+                : CompletableFuture.supplyAsync(() -> new Heard(service.heard(call.fleet(), machines)), threads);
+    }
+
+    /// Checked by hand: looking the constraints up would take longer than all the rest.
+    private static List<String> machines(List<Beat> beats) {
+        Faults faults = new Faults();
+        List<String> machines = new ArrayList<>(beats.size());
+        for (int i = 0; i < beats.size(); i++) {
+            Beat beat = beats.get(i);
+            if (beat == null) {
+                faults.add("/" + i, "must be an object");
+            } else if (beat.machine == null || beat.machine.length() > NAME_CHARACTERS_MAX) {
+                faults.add("/" + i + "/machine", "a name of at most " + NAME_CHARACTERS_MAX + " characters is needed");
+            } else {
+                machines.add(beat.machine);
+            }
+        }
+        faults.throwIfAny();
+        return machines;
     }
 }

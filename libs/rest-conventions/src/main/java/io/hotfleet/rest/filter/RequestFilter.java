@@ -16,6 +16,7 @@ import jakarta.enterprise.event.Observes;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /// Lets a request in, or answers it with a [Problem] at once.
 @ApplicationScoped
@@ -26,11 +27,16 @@ class RequestFilter {
     private static final int OURS = 500;
 
     /// Answers are what they say, are shown in no page of others, and tell no other site where one came from.
-    private static final Map<String, String> HEADERS = Map.of(
-            "X-Content-Type-Options", "nosniff",
-            "X-Frame-Options", "DENY",
-            "Cross-Origin-Resource-Policy", "same-origin",
-            "Referrer-Policy", "no-referrer");
+    private static final Map<CharSequence, CharSequence> HEADERS = Map.of(
+                    "X-Content-Type-Options", "nosniff",
+                    "X-Frame-Options", "DENY",
+                    "Cross-Origin-Resource-Policy", "same-origin",
+                    "Referrer-Policy", "no-referrer")
+            .entrySet()
+            .stream()
+            .collect(Collectors.toMap(
+                    header -> HttpHeaders.createOptimized(header.getKey()),
+                    header -> HttpHeaders.createOptimized(header.getValue())));
 
     private static final int LOOK_AGAIN_MS = 100;
 

@@ -1,6 +1,7 @@
 package io.hotfleet.rest.openapi;
 
 import io.hotfleet.rest.Batch;
+import io.hotfleet.rest.StrictJson;
 import io.quarkus.smallrye.openapi.OpenApiFilter;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.eclipse.microprofile.openapi.models.media.Schema.SchemaType;
 import org.eclipse.microprofile.openapi.models.parameters.Parameter;
 
 /// Makes the schemas say what holds for all bodies: what is not required may be null, a request has no unknown fields,
-/// a batch has a limit, and a pattern is for the whole text.
+/// batches and texts have limits, and a pattern is for the whole text.
 @OpenApiFilter(stages = OpenApiFilter.RunStage.BUILD, priority = 2)
 public final class BodyConventions implements OASFilter {
     /// What the framework writes for a text that is not blank: the one pattern that is searched for.
@@ -70,12 +71,23 @@ public final class BodyConventions implements OASFilter {
 
     private static void close(Schema part, Map<String, Schema> named) {
         Schema schema = resolved(part, named);
-        if (schema.getItems() != null) {
+        if (isOpenText(schema)) {
+            schema.setMaxLength(StrictJson.USUAL_CHARACTERS_MAX);
+        } else if (schema.getItems() != null) {
             close(schema.getItems(), named);
         } else if (schema.getProperties() != null && schema.getAdditionalPropertiesSchema() == null) {
             schema.setAdditionalPropertiesSchema(OASFactory.createSchema().booleanSchema(false));
             fields(schema).values().forEach(field -> close(field, named));
         }
+    }
+
+    private static boolean isOpenText(Schema schema) {
+        return schema.getType() != null
+                && schema.getType().contains(SchemaType.STRING)
+                && schema.getMaxLength() == null
+                && schema.getEnumeration() == null
+                && schema.getFormat() == null
+                && (schema.getPattern() == null || schema.getPattern().equals(NOT_BLANK));
     }
 
     private static void allowNull(Schema object) {

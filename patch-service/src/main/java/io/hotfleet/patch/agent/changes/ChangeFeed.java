@@ -53,14 +53,11 @@ final class ChangeFeed {
                         && recent.getOrDefault(query.machine(), 0L) <= query.after();
     }
 
-    /// Waits for a command after the query's; empty if there may be one already.
-    synchronized Optional<Waiting> await(ChangeQuery query) {
-        if (!knowsAll(query)) {
-            return Optional.empty();
-        }
-        Waiting one = new Waiting(query, new CompletableFuture<>());
-        waiting.computeIfAbsent(query.machine(), _ -> new LinkedHashSet<>(2)).add(one);
-        return Optional.of(one);
+    /// Waits for a command after the query's; false if there may be one already.
+    synchronized boolean await(Waiting one) {
+        return knowsAll(one.query)
+                && waiting.computeIfAbsent(one.query.machine(), _ -> new LinkedHashSet<>(2))
+                        .add(one);
     }
 
     /// It waits no longer: the answer, should none have come.
@@ -69,10 +66,8 @@ final class ChangeFeed {
         if (all != null && all.remove(one) && all.isEmpty()) {
             waiting.remove(one.query().machine());
         }
-        // what it waited for would have reached it, so it knows as much as we do
-        return new Page<>(
-                List.of(),
-                learned == told ? next(one.query()) : Long.toString(one.query().after()));
+        // a command for it may be on its way to it in this moment: its cursor must not pass that one
+        return learned == told && knowsAll(one.query) ? new Page<>(List.of(), next(one.query)) : one.query.nothing();
     }
 
     /// There may be commands that it has not learned of. Returns whether somebody has to look.

@@ -12,16 +12,19 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.logging.Log;
 import io.quarkus.virtual.threads.VirtualThreads;
-import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Answers who asks for commands: from memory where there is nothing to learn, which most calls find; else from the
@@ -79,10 +82,11 @@ public final class ChangeFeeds {
         return waiting.get();
     }
 
-    Uni<Page<CommandView>> ask(ChangeQuery query) {
-        return Uni.createFrom()
-                .deferred(() -> nothing(query).map(Uni.createFrom()::item).orElseGet(() -> read(query)))
-                .chain(page -> page.items().isEmpty() && query.waits() ? await(query, page) : item(page));
+    /// Whoever completes the answer himself waits no longer.
+    CompletableFuture<Page<CommandView>> ask(ChangeQuery query) {
+        CompletableFuture<Page<CommandView>> answer = new CompletableFuture<>();
+        nothing(query).ifPresentOrElse(page -> answer(query, page, answer), () -> read(query, answer));
+        return answer;
     }
 
     /// Who names a machine for the first time finds out whether it is there.
@@ -94,17 +98,21 @@ public final class ChangeFeeds {
         return feed != null && listening && named ? feed.nothing(query) : Optional.empty();
     }
 
-    private Uni<Page<CommandView>> read(ChangeQuery query) {
+    private void read(ChangeQuery query, CompletableFuture<Page<CommandView>> answer) {
         if (!reading.tryAcquire()) {
             throw new ProblemException(
                     ProblemType.OVERLOADED,
                     "%,d calls ask the database for commands, the most accepted; try again.".formatted(READING_MAX));
         }
-        return Uni.createFrom()
-                .item(() -> found(query))
-                .runSubscriptionOn(threads)
-                .onTermination()
-                .invoke(() -> reading.release());
+        threads.execute(() -> {
+            try {
+                answer(query, found(query), answer);
+            } catch (RuntimeException e) {
+                answer.completeExceptionally(e);
+            } finally {
+                reading.release();
+            }
+        });
     }
 
     private Page<CommandView> found(ChangeQuery query) {
@@ -129,32 +137,24 @@ public final class ChangeFeeds {
         }
     }
 
-    private Uni<Page<CommandView>> await(ChangeQuery query, Page<CommandView> nothing) {
-        ChangeQuery from = query.from(Long.parseLong(nothing.next()));
-        ChangeFeed feed = feeds.get(query.fleet());
-        Optional<Waiting> joined = feed == null ? Optional.empty() : feed.await(from);
-        if (joined.isEmpty()) {
-            // something came in this moment: who asks again gets it
-            return item(nothing);
+    /// With what was found, or after waiting for more.
+    private void answer(ChangeQuery query, Page<CommandView> found, CompletableFuture<Page<CommandView>> answer) {
+        ChangeFeed feed = found.items().isEmpty() && query.waits() ? feeds.get(query.fleet()) : null;
+        Waiting one = new Waiting(query.from(Long.parseLong(found.next())), answer);
+        // where something came in this moment, who asks again gets it
+        if (feed == null || !feed.await(one)) {
+            answer.complete(found);
+            return;
         }
-        Waiting one = joined.get();
         waiting.incrementAndGet();
-        return Uni.createFrom()
-                .completionStage(one.answer())
-                .ifNoItem()
-                .after(query.patience())
-                .recoverWithItem(() -> feed.leave(one))
-                .onTermination()
-                .invoke(() -> ended(feed, one));
-    }
-
-    private void ended(ChangeFeed feed, Waiting one) {
-        feed.leave(one);
-        waiting.decrementAndGet();
-    }
-
-    private static Uni<Page<CommandView>> item(Page<CommandView> page) {
-        return Uni.createFrom().item(page);
+        ScheduledFuture<?> timer = ForkJoinPool.commonPool()
+                .schedule(
+                        () -> answer.complete(feed.leave(one)), query.patience().toMillis(), TimeUnit.MILLISECONDS);
+        answer.whenComplete((_, _) -> {
+            timer.cancel(false);
+            feed.leave(one);
+            waiting.decrementAndGet();
+        });
     }
 
     /// A fleet has new commands: from now on nobody is answered without them.

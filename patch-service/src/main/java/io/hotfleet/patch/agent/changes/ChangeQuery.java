@@ -1,7 +1,9 @@
 package io.hotfleet.patch.agent.changes;
 
 import io.hotfleet.rest.FleetId;
+import io.hotfleet.rest.Page;
 import java.time.Duration;
+import java.util.List;
 
 /// Commands of one fleet that somebody wants to know.
 ///
@@ -15,5 +17,10 @@ record ChangeQuery(FleetId fleet, String machine, long after, int limit, Duratio
 
     boolean waits() {
         return patience.isPositive();
+    }
+
+    /// An answer that leaves the cursor where it is.
+    Page<CommandView> nothing() {
+        return new Page<>(List.of(), Long.toString(after));
     }
 }

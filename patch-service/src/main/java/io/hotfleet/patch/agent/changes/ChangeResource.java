@@ -1,14 +1,20 @@
 package io.hotfleet.patch.agent.changes;
 
 import io.hotfleet.access.Share;
-import io.hotfleet.rest.CurrentCaller;
+import io.hotfleet.rest.FastPath;
+import io.hotfleet.rest.FleetCall;
 import io.hotfleet.rest.FleetId;
+import io.hotfleet.rest.Limit;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;
 import io.hotfleet.rest.ProblemException;
+import io.quarkus.runtime.StartupEvent;
+import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
 import io.smallrye.common.annotation.NonBlocking;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
+import io.vertx.core.http.HttpServerRequest;
+import jakarta.enterprise.event.Observes;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
@@ -23,13 +29,14 @@ import jakarta.ws.rs.sse.OutboundSseEvent;
 import jakarta.ws.rs.sse.Sse;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestQuery;
-import org.jboss.resteasy.reactive.RestResponse;
-import org.jboss.resteasy.reactive.RestResponse.ResponseBuilder;
 
 @Path("/api/v1/fleets/{fleet}/changes")
 @Tag(name = "Exchange", description = "Reports for commands")
@@ -41,11 +48,21 @@ class ChangeResource {
     private static final int NODE_ROUNDS_MAX = 60;
 
     private final ChangeFeeds feeds;
-    private final CurrentCaller caller;
+    private final CurrentVertxRequest current;
 
-    ChangeResource(ChangeFeeds feeds, CurrentCaller caller) {
-        this.caller = caller;
+    ChangeResource(ChangeFeeds feeds, CurrentVertxRequest current) {
+        this.current = current;
         this.feeds = feeds;
+    }
+
+    void register(@Observes StartupEvent start, FastPath fast) {
+        fast.get("changes", Set.of("machine", "after", "limit"), call -> {
+            HttpServerRequest request = call.http().request();
+            String limit = request.getParam("limit");
+            PageRequest page = PageRequest.of(
+                    request.getParam("after"), (limit == null ? Limit.DEFAULT : Limit.fromString(limit)).items());
+            return poll(call, request.getParam("machine"), page, request.getHeader("Prefer"));
+        });
     }
 
     @GET
@@ -55,7 +72,7 @@ class ChangeResource {
             description = "List once, then watch: `next` is the cursor to ask from; it counts within the fleet. With"
                     + " `Prefer: wait=30` the answer waits up to so many seconds (60 at most) for a command, and says so with"
                     + " `Preference-Applied`; a service that has no room for another one that waits answers at once.")
-    public Uni<RestResponse<Page<CommandView>>> changes(
+    public Uni<Page<CommandView>> changes(
             @PathParam("fleet") FleetId fleet,
             @Parameter(description = "Only commands for this machine") @RestQuery String machine,
             @BeanParam PageRequest page,
@@ -65,16 +82,8 @@ class ChangeResource {
         if (headers.getAcceptableMediaTypes().stream().noneMatch(MediaType.APPLICATION_JSON_TYPE::isCompatible)) {
             throw new NotAcceptableException();
         }
-        Share share = share(machine);
-        Duration wait = feeds.hasRoom() ? Preference.wait(prefer) : Duration.ZERO;
-        ChangeQuery query = new ChangeQuery(fleet, machine, cursor(page.after()), page.limit(), wait);
-        return feeds.ask(query).map(commands -> {
-            ResponseBuilder<Page<CommandView>> answer = ResponseBuilder.ok(within(share, commands));
-            return query.waits()
-                    ? answer.header("Preference-Applied", "wait=" + wait.toSeconds())
-                            .build()
-                    : answer.build();
-        });
+        return Uni.createFrom()
+                .completionStage(poll(new FleetCall(fleet, current.getCurrent()), machine, page, prefer));
     }
 
     @GET
@@ -89,26 +98,43 @@ class ChangeResource {
             @BeanParam PageRequest page,
             @HeaderParam(HttpHeaders.LAST_EVENT_ID_HEADER) String last,
             @Context Sse sse) {
-        Share share = share(machine);
+        Share share = share(new FleetCall(fleet, current.getCurrent()), machine);
         feeds.requireRoom();
         ChangeQuery query =
                 new ChangeQuery(fleet, machine, cursor(last == null ? page.after() : last), page.limit(), QUIET_MAX);
         AtomicLong cursor = new AtomicLong(query.after());
         return Multi.createBy()
                 .repeating()
-                .uni(() ->
-                        feeds.ask(query.from(cursor.get())).invoke(found -> cursor.set(Long.parseLong(found.next()))))
+                .uni(() -> next(query.from(cursor.get())).invoke(found -> cursor.set(Long.parseLong(found.next()))))
                 .atMost(share.isWhole() ? Long.MAX_VALUE : NODE_ROUNDS_MAX)
                 .onItem()
                 .transformToMultiAndConcatenate(found -> events(within(share, found), sse));
     }
 
-    /// @param machine null where none is asked for
-    private Share share(String machine) {
-        if (machine != null) {
-            caller.requireMachines(List.of(machine), name -> name);
+    private CompletionStage<Page<CommandView>> poll(FleetCall call, String machine, PageRequest page, String prefer) {
+        Share share = share(call, machine);
+        Duration wait = prefer != null && feeds.hasRoom() ? Preference.wait(prefer) : Duration.ZERO;
+        ChangeQuery query = new ChangeQuery(call.fleet(), machine, cursor(page.after()), page.limit(), wait);
+        CompletableFuture<Page<CommandView>> answer = feeds.ask(query);
+        if (query.waits()) {
+            call.http().response().putHeader("Preference-Applied", "wait=" + wait.toSeconds());
+            // who hangs up waits no longer
+            call.http().addEndHandler(_ -> answer.complete(query.nothing()));
         }
-        return caller.get().share();
+        return answer.thenApply(found -> within(share, found));
+    }
+
+    private Uni<Page<CommandView>> next(ChangeQuery query) {
+        CompletableFuture<Page<CommandView>> answer = feeds.ask(query);
+        return Uni.createFrom().completionStage(answer).onCancellation().invoke(() -> answer.complete(query.nothing()));
+    }
+
+    /// @param machine null where none is asked for
+    private static Share share(FleetCall call, String machine) {
+        if (machine != null) {
+            call.requireMachines(List.of(machine), name -> name);
+        }
+        return call.share();
     }
 
     /// The cursor passes over the commands of others.

@@ -1,5 +1,7 @@
 package io.hotfleet.patch.fleet.registry;
 
+import jakarta.validation.constraints.Size;
+import io.hotfleet.rest.StrictJson;
 import io.hotfleet.patch.entitlement.EntitlementVerifier;
 import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.FleetId;
@@ -36,7 +38,7 @@ class EntitlementResource {
         this.queries = queries;
     }
 
-    record Signed(@NotBlank String jws) {}
+    record Signed(@NotBlank @Size(max = StrictJson.TEXT_CHARACTERS_MAX) String jws) {}
 
     @GET
     @Operation(summary = "Lists what machines are entitled to, in order of name")

@@ -11,6 +11,7 @@ import io.hotfleet.rest.FleetId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class ChangeFeedTest {
@@ -37,12 +38,22 @@ class ChangeFeedTest {
     @Test
     void whoBeganToWaitDuringALookGetsWhatItBrings() {
         feed.tell();
-        Waiting waiting = feed.await(query(Duration.ofSeconds(30))).orElseThrow();
+        Waiting waiting = new Waiting(query(Duration.ofSeconds(30)), new CompletableFuture<>());
+        assertThat(feed.await(waiting)).isTrue();
 
         feed.learn(new Found(1, List.of(command()), 8), feed.told());
 
         assertThat(waiting.answer().join().items()).extracting(CommandView::id).containsExactly(8L);
         assertThat(feed.nothing(query(Duration.ofSeconds(30)))).isEmpty();
+    }
+
+    @Test
+    void whoseTimeIsUpWhileItsCommandIsOnItsWayKeepsItsCursor() {
+        Waiting waiting = new Waiting(query(Duration.ofSeconds(30)), new CompletableFuture<>());
+        feed.await(waiting);
+        feed.learn(new Found(1, List.of(command()), 8), feed.told());
+
+        assertThat(feed.leave(waiting).next()).isEqualTo("7");
     }
 
     private static CommandView command() {

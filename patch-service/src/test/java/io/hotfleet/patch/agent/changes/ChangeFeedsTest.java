@@ -142,7 +142,7 @@ class ChangeFeedsTest {
             ChangeQuery query = new ChangeQuery(new FleetId(fleet), "a", 0, 10, LONG);
             await().until(other::isListening);
             database.inTransaction(transaction -> transaction.rows(CUT_OFF).size());
-            CompletableFuture<Page<CommandView>> waiting = other.ask(query).subscribeAsCompletionStage();
+            CompletableFuture<Page<CommandView>> waiting = other.ask(query);
             await().until(() -> other.waiting() == 1);
 
             controller.reconcile(terms.begin("test"));
