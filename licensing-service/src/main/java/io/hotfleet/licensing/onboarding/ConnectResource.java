@@ -54,7 +54,7 @@ class ConnectResource {
             summary = "Connect a machine with an onboarding token",
             description =
                     "Idempotent by hardware id, or by name where that id identifies nothing: whoever is known tells its facts"
-                            + " anew and costs no use. Known hardware under another name is a conflict. `licence` and"
+                            + " anew and costs no use, unless it brings a new key. Known hardware under another name is a conflict. `licence` and"
                             + " `optIn` are switches of the fleet's owner and no facts that a machine tells.")
     @APIResponse(responseCode = "201", description = "New in the fleet")
     @APIResponse(responseCode = "200", description = "Known, facts renewed")

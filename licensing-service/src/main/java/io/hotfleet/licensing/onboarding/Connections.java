@@ -92,7 +92,7 @@ class Connections {
         Machine machine = admission.machine();
         return registration
                 .write(client, token.id(), fleet.id(), machine, applicant)
-                .flatMap(_ -> admission.isNew()
+                .flatMap(hasNewKey -> admission.isNew() || hasNewKey
                         ? counted(client, token, machine)
                         : Uni.createFrom().voidItem())
                 .flatMap(_ -> licences.find(client, fleet.id(), List.of(machine.id())))
@@ -101,7 +101,11 @@ class Connections {
                 .map(enrolment -> new Connected(fleet.id(), machine.id(), enrolment.verdict(), admission.isNew()));
     }
 
+    /// A new key costs a use as a new machine does: it is the right to speak for one.
     private static Uni<Void> counted(SqlClient client, Admitting token, Machine machine) {
+        if (!token.hasUses()) {
+            throw new NotAdmitted();
+        }
         Log.infof("Machine %s joined fleet %s", machine.id(), token.fleet());
         return Sql.run(client, COUNT, token.id()).replaceWithVoid();
     }

@@ -58,11 +58,13 @@ class MachineKeys {
     /// The first key stays: many machines share an onboarding token, and none may take another's place with it.
     ///
     /// @param thumbprint null for a machine that shows no key
-    Uni<Void> bind(SqlClient client, FleetId fleet, MachineId machine, String thumbprint) {
+    /// @return whether the machine has got its key just now
+    Uni<Boolean> bind(SqlClient client, FleetId fleet, MachineId machine, String thumbprint) {
+        Uni<List<String>> known = Uni.createFrom()
+                .deferred(() -> Sql.list(client, row -> row.getString(0), BOUND, fleet.value(), machine.value()));
         return Sql.run(client, BIND, fleet.value(), machine.value(), thumbprint)
-                .flatMap(_ -> Sql.list(client, row -> row.getString(0), BOUND, fleet.value(), machine.value()))
-                .invoke(bound -> requireSame(machine, bound, thumbprint))
-                .replaceWithVoid();
+                .call(() -> known.invoke(bound -> requireSame(machine, bound, thumbprint)))
+                .map(inserted -> inserted.rowCount() > 0);
     }
 
     Uni<NodeToken> token(String thumbprint) {

@@ -26,14 +26,15 @@ class Registration {
     }
 
     /// @param token the id of the onboarding token that let it in
-    Uni<Void> write(SqlClient client, UUID token, FleetId fleet, Machine machine, Applicant applicant) {
+    /// @return whether the machine has got its key just now
+    Uni<Boolean> write(SqlClient client, UUID token, FleetId fleet, Machine machine, Applicant applicant) {
         AuditedRequest request = applicant.request().by("onboarding-token:" + token);
         AuditTarget target =
                 new AuditTarget("machine", fleet.value(), List.of(machine.id().value()));
         return trail.within(client, request, target, () -> save(client, fleet, machine, applicant.thumbprint()));
     }
 
-    private Uni<Void> save(SqlClient client, FleetId fleet, Machine machine, String thumbprint) {
+    private Uni<Boolean> save(SqlClient client, FleetId fleet, Machine machine, String thumbprint) {
         return machines.save(client, fleet, List.of(machine))
                 .flatMap(_ -> keys.bind(client, fleet, machine.id(), thumbprint));
     }
