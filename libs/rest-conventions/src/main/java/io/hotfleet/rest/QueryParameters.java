@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.jboss.resteasy.reactive.server.SimpleResourceInfo;
 
@@ -57,8 +58,15 @@ public class QueryParameters {
         if (byOperation == null) {
             byOperation = read();
         }
-        String id = operation.getResourceClass().getSimpleName() + "_" + operation.getMethodName();
-        return byOperation.getOrDefault(id, Set.of());
+        String resource = operation.getResourceClass().getSimpleName() + "_";
+        Set<String> own = byOperation.get(resource + operation.getMethodName());
+        // methods that differ in their media types alone are described as one, under the id of either
+        return own != null
+                ? own
+                : byOperation.entrySet().stream()
+                        .filter(other -> other.getKey().startsWith(resource))
+                        .flatMap(other -> other.getValue().stream())
+                        .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private Map<String, Set<String>> read() {

@@ -13,6 +13,7 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// One report as a machine sends it; absent numbers are 0. Its constraints are told to callers, and checked by hand: so
 /// many come that looking them up would take longer than the rest.
@@ -23,8 +24,11 @@ record ReportBody(
         @NotNull @Size(min = 1, max = ReportBody.TEXT_CHARACTERS_MAX)
         String machine,
 
-        @Min(1) int seq,
-        @NotNull Instant at,
+        @Schema(required = true) @Min(1) int seq,
+
+        @Schema(description = "Needed in a step; a live report without it, or from the future, is of now")
+        Instant at,
+
         @Min(1) Long command,
         @Size(max = ReportBody.TEXT_CHARACTERS_MAX) String kb,
         @NotNull Outcome outcome,
@@ -76,6 +80,11 @@ record ReportBody(
                 outcome != Outcome.DEFERRED || command != null,
                 "/command",
                 "whoever gives a command back says which");
+        need(
+                faults,
+                command == null || outcome != Outcome.ONLINE && outcome != Outcome.OFFLINE,
+                "/command",
+                "ONLINE and OFFLINE answer no command");
         text(faults, "/machine", machine);
         text(faults, "/kb", kb);
         text(faults, "/state", state);

@@ -8,8 +8,11 @@ import io.hotfleet.patch.testing.Api.Answer;
 import io.quarkus.test.junit.QuarkusTest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A command that a node cannot carry out, or does not answer.
 @QuarkusTest
@@ -25,6 +28,15 @@ class DeferredCommandTest extends LiveTest {
     void enter() {
         fleet = new LiveFleetDriver(FLEET).cluster("sql-c", 2, "null");
         pass(Duration.ofHours(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ONLINE", "OFFLINE"})
+    void comingAndGoingAnswerNoCommand(String outcome) {
+        fleet = new LiveFleetDriver("{\"strategy\": \"CUMULATIVE\"}").machines(null, List.of("m"));
+        Map<String, Object> report = Map.of("machine", "m", "seq", 1, "outcome", outcome, "command", 1);
+
+        assertThat(Api.post(fleet.path("/reports"), List.of(report)).status()).isEqualTo(400);
     }
 
     @Test

@@ -4,10 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.cli.client.Http;
+import io.hotfleet.system.stack.Json;
 import io.hotfleet.system.stack.OwnStack;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -98,6 +104,49 @@ class NodeTokenTest {
         fleet.licensing().change("DELETE", fleet.path() + "/machines/web-1/key", null);
         assertThat(renewal.ask("POST", "node-tokens", null).status()).isEqualTo(401);
         assertThat(fleet.report(fleet.node("web-1"), "web-1")).isEqualTo(200);
+    }
+
+    @Test
+    void aUsedUpOnboardingTokenGivesNoKnownMachineANewKey() {
+        Tenant entered = Tenant.enter("used-up");
+        JsonNode token = entered.licensing().change("POST", entered.path() + "/onboarding-tokens", "{\"usesMax\": 1}");
+        Tenant fleet = new Tenant(entered.path(), token.path("secret").asText(), entered.licensing(), entered.patch());
+        Api node = fleet.node("web-1");
+        assertThat(fleet.connect("web-1", node.key()).status()).isEqualTo(200);
+
+        fleet.licensing().change("DELETE", fleet.path() + "/machines/web-1/key", null);
+
+        assertThat(fleet.connect("web-1", node.key()).status()).isEqualTo(401);
+        assertThat(fleet.licensing()
+                        .as(null, node.key())
+                        .ask("POST", "node-tokens", null)
+                        .status())
+                .isEqualTo(401);
+    }
+
+    @Test
+    void aStreamEndsWithItsToken() throws IOException {
+        Tenant fleet = Tenant.enter("streamed");
+        String token = AccessStack.CLI
+                .run("token", "--role=node", "--fleet=streamed")
+                .out()
+                .strip();
+        String claims = new String(Base64.getUrlDecoder().decode(token.split("\\.")[1]), StandardCharsets.UTF_8);
+        HttpRequest request = fleet.patch()
+                .as(token, null)
+                .request("GET", fleet.path() + "/changes?machine=web-1&after=0", null)
+                .header("Accept", "text/event-stream")
+                .build();
+        List<String> lines = new CopyOnWriteArrayList<>();
+        Stream<String> body = Http.send(request, BodyHandlers.ofLines()).body();
+        CompletableFuture<Void> stream =
+                CompletableFuture.runAsync(() -> body.forEach(lines::add), Thread::startVirtualThread);
+        OwnStack.await(() -> lines.stream().anyMatch(line -> line.startsWith("data:")));
+        assertThat(stream).isNotDone();
+
+        AccessStack.CLI.run("token", "--revoke", Json.parse(claims).path("jti").asText());
+
+        OwnStack.await(stream::isDone);
     }
 
     private static String firstEvent(Api node, String changes) throws IOException {

@@ -16,12 +16,14 @@ import io.hotfleet.rest.ProblemType;
 import io.quarkus.logging.Log;
 import io.quarkus.runtime.ApplicationConfig;
 import io.quarkus.runtime.configuration.ConfigurationException;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
+import jakarta.ws.rs.core.MediaType;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -147,6 +149,7 @@ class AccessCheck {
         switch (verdict(call, caller)) {
             case ADMITTED -> {
                 CurrentCaller.set(call, caller);
+                watchStream(call);
                 call.next();
             }
             case NO_SUCH_FLEET ->
@@ -163,6 +166,37 @@ class AccessCheck {
                                 "The token's roles (%s) do not suffice, or it is for some fleets alone."
                                         .formatted(caller.roles())));
         }
+    }
+
+    /// A stream of events may go on for days, but not beyond its token.
+    private void watchStream(RoutingContext call) {
+        if (call.request().method().equals(HttpMethod.GET)) {
+            call.addHeadersEndHandler(_ -> {
+                String type = call.response().headers().get(HttpHeaders.CONTENT_TYPE);
+                if (type != null && type.startsWith(MediaType.SERVER_SENT_EVENTS)) {
+                    lookAgain(call, token(call.request()));
+                }
+            });
+        }
+    }
+
+    private void lookAgain(RoutingContext call, String token) {
+        call.vertx().setTimer(SOON.toMillis(), _ -> {
+            if (call.response().ended() || call.response().closed()) {
+                return;
+            }
+            TokenVerifier verifier = believed.orElseThrow().verifier();
+            Future<Caller> holder = verifier.known(token)
+                    .map(Future::succeededFuture)
+                    .orElseGet(() -> verifications.run(() -> verifier.verify(token)));
+            holder.onComplete(answer -> {
+                if (answer.cause() instanceof TokenRefused) {
+                    call.response().reset();
+                } else {
+                    lookAgain(call, token);
+                }
+            });
+        });
     }
 
     private Verdict verdict(RoutingContext call, Caller caller) {

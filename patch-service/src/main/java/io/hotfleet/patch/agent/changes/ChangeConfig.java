@@ -6,7 +6,7 @@ import io.smallrye.config.WithDefault;
 /// How many wait for commands, and how this instance hears of them.
 @ConfigMapping(prefix = "hotfleet.changes")
 interface ChangeConfig {
-    /// Calls that wait for commands, some 10 KiB each; one more is answered at once.
+    /// Calls that wait for commands, some 8 KiB each; one more is answered at once.
     @WithDefault("10000")
     int waitingMax();
 

@@ -1,16 +1,16 @@
 package io.hotfleet.patch.fleet.registry;
 
-import jakarta.validation.constraints.Size;
-import io.hotfleet.rest.StrictJson;
 import io.hotfleet.patch.entitlement.EntitlementVerifier;
 import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;
+import io.hotfleet.rest.StrictJson;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -38,7 +38,9 @@ class EntitlementResource {
         this.queries = queries;
     }
 
-    record Signed(@NotBlank @Size(max = StrictJson.TEXT_CHARACTERS_MAX) String jws) {}
+    record Signed(
+            @NotBlank @Size(max = StrictJson.TEXT_CHARACTERS_MAX)
+            String jws) {}
 
     @GET
     @Operation(summary = "Lists what machines are entitled to, in order of name")

@@ -179,7 +179,7 @@ class ChangeFeedsTest {
             implements ChangeConfig {}
 
     private List<String> events(int last, int count) throws IOException {
-        HttpRequest request = request("")
+        HttpRequest request = request("?limit=100")
                 .header("Accept", "text/event-stream")
                 .header("Last-Event-ID", Integer.toString(last))
                 .build();
