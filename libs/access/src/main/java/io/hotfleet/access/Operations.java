@@ -38,6 +38,7 @@ public record Operations(List<Operation> rows) {
             GET    /api/v1/fleets/{fleet}/enrolments viewer
             POST   /api/v1/fleets/{fleet}/entitlements operator
             GET    /api/v1/fleets/{fleet}/fixes viewer
+            GET    /api/v1/fleets/{fleet}/fixes/summary viewer
             GET    /api/v1/fleets/{fleet}/machines viewer
             PUT    /api/v1/fleets/{fleet}/machines operator
             PATCH  /api/v1/fleets/{fleet}/machines operator
@@ -86,6 +87,7 @@ public record Operations(List<Operation> rows) {
             POST   /api/v1/fleets/{fleet}/rollouts/{rollout}/pause operator
             POST   /api/v1/fleets/{fleet}/rollouts/{rollout}/resume operator
             GET    /api/v1/fleets/{fleet}/rollouts/{rollout}/units viewer
+            GET    /api/v1/fleets/{fleet}/rollouts/{rollout}/decisions viewer
             GET    /api/v1/fleets/{fleet}/status viewer
             POST   /api/v1/fleets/{fleet}/steps operator
             GET    /api/v1/fleets/{fleet}/summary viewer

@@ -5,7 +5,7 @@ package io.hotfleet.licensing.eligibility;
 /// A remedy `BY_HAND` is what a person would have to do first; it does not make a gate fixable. What is not known is
 /// `READ`: a change is offered for a value that is known to fail, and for no other.
 /// Words in angle brackets stand for what only the caller knows.
-enum Remedy {
+public enum Remedy {
     ENABLE_VBS(Effort.RESTART, Commands.ENABLE_VBS),
     ENABLE_SECURE_BOOT(
             Effort.RESTART, Commands.ENABLE_SECURE_BOOT, Route.AZURE_IMAGE, Commands.ENABLE_SECURE_BOOT_ON_AZURE),

@@ -43,9 +43,22 @@ class FixResource {
         return machines.snapshot(client -> fleets.require(client, id).flatMap(fleet -> page(client, fleet, paging)));
     }
 
+    @GET
+    @Path("summary")
+    @Operation(
+            summary = "The work list: how many machines each remedy concerns, with its command",
+            description = "The remedy for most machines comes first. `GET …/machines?remedy=` names them.")
+    public Uni<WorkList> summary(@PathParam("fleet") FleetId id) {
+        return machines.snapshot(client -> fleets.require(client, id).flatMap(fleet -> workList(client, fleet)));
+    }
+
+    private Uni<WorkList> workList(SqlClient client, Fleet fleet) {
+        return machines.counts(client, fleet.id()).map(counts -> WorkList.of(counts, fleet.present(clock)));
+    }
+
     private Uni<Page<Fix>> page(SqlClient client, Fleet fleet, PageRequest paging) {
         Instant present = fleet.present(clock);
-        return machines.page(client, fleet.id(), paging, null, timeline -> verdict(timeline, present)
+        return machines.page(client, fleet.id(), paging, MachineStore.Rows.ALL, timeline -> verdict(timeline, present)
                         .fixable())
                 .map(found ->
                         Page.of(found, paging.limit(), machine -> machine.id().value()))

@@ -4,9 +4,13 @@ import io.hotfleet.licensing.eligibility.Eligibility;
 import io.hotfleet.licensing.eligibility.Fact;
 import io.hotfleet.licensing.eligibility.Facts;
 import io.hotfleet.licensing.eligibility.Gate;
+import io.hotfleet.licensing.eligibility.Remedy;
 import io.hotfleet.licensing.eligibility.Status;
 import io.hotfleet.licensing.eligibility.Verdict;
 import jakarta.ws.rs.QueryParam;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /// Which machines of a fleet a list shows. A gate is that which does not pass, first or not.
 final class MachineFilter {
@@ -22,20 +26,40 @@ final class MachineFilter {
     @QueryParam("cluster")
     String cluster;
 
-    String cluster() {
-        return cluster;
+    @QueryParam("remedy")
+    Remedy remedy;
+
+    @QueryParam("role")
+    String role;
+
+    @QueryParam("prefix")
+    String prefix;
+
+    @QueryParam("order")
+    NameOrder order;
+
+    enum NameOrder {
+        ASCENDING,
+        DESCENDING
+    }
+
+    MachineStore.Rows rows() {
+        return new MachineStore.Rows(cluster, prefix == null ? "" : prefix, order == NameOrder.DESCENDING);
     }
 
     boolean isEmpty() {
-        return status == null && gate == null && product == null && cluster == null;
+        return Stream.of(status, gate, product, cluster, remedy, role, prefix, order)
+                .allMatch(Objects::isNull);
     }
 
     boolean accepts(Facts facts) {
-        if (product != null && !facts.is(Fact.PRODUCT, product)) {
+        if (product != null && !facts.is(Fact.PRODUCT, product)
+                || role != null && !List.of(facts.value(Fact.ROLES).split(",")).contains(role)) {
             return false;
         }
         Verdict verdict = Eligibility.decide(facts);
         return (status == null || verdict.status() == status)
+                && (remedy == null || verdict.gates().stream().anyMatch(finding -> finding.remedy() == remedy))
                 && (gate == null || verdict.gates().stream().anyMatch(finding -> finding.gate() == gate));
     }
 }

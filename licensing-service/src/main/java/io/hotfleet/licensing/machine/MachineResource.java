@@ -70,7 +70,8 @@ class MachineResource {
     @GET
     @Operation(
             summary = "The machines of a fleet with their present facts and gates",
-            description = "`status` ELIGIBLE, BLOCKED or UNKNOWN; `gate` one that does not pass; `product`; `cluster`.")
+            description = "`status` ELIGIBLE, BLOCKED or UNKNOWN; `gate` one that does not pass; `product`; `cluster`;"
+                    + " `remedy`; `role`; `prefix` of the name; `order` of the names.")
     public Uni<Page<MachineView>> list(
             @PathParam("fleet") FleetId id, @BeanParam PageRequest paging, @BeanParam MachineFilter filter) {
         return store.snapshot(
@@ -101,7 +102,7 @@ class MachineResource {
                         client,
                         fleet.id(),
                         paging,
-                        filter.cluster(),
+                        filter.rows(),
                         timeline -> filter.accepts(timeline.at(present).facts()));
         return found.flatMap(machines -> views(client, fleet, machines))
                 .map(views ->

@@ -34,8 +34,12 @@ public class MachineStore {
             + ") = left(lower(split_part($2::text collate \"C\", '.', 1)), " + HostName.NETBIOS_CHARS
             + ") order by name for update";
     private static final String PAGE = COLUMNS + " and name > $2 order by name limit $3";
-    private static final String SOME = COLUMNS
-            + " and name > $2 and timeline = any($4) and ($5::text is null or cluster = $5) order by name limit $3";
+    /// The last code point sorts after every name, so that a prefix is a range of the index.
+    private static final String WANTED = COLUMNS
+            + " and timeline = any($4) and ($5::text is null or cluster = $5) and name >= $6 and name < $6 || chr(1114111)";
+    private static final String SOME = WANTED + " and name > $2 order by name limit $3";
+    private static final String SOME_DESCENDING =
+            WANTED + " and name < coalesce(nullif($2, ''), chr(1114111)) order by name desc limit $3";
     private static final String TIMELINES = """
             select t.id, t.since, (select array_agg(f.facts::text order by part.place)
                                    from unnest(t.facts) with ordinality part(id, place)
@@ -119,12 +123,27 @@ public class MachineStore {
         return machines(client, fleet, PAGE, fleet.value(), paging.after(), paging.fetch());
     }
 
+    /// What is asked of a machine's own row.
+    ///
+    /// @param cluster null for any
+    record Rows(String cluster, String prefix, boolean descending) {
+        static final Rows ALL = new Rows(null, "", false);
+    }
+
     /// The machines whose timeline is wanted: gates are decided once a timeline, not once a machine.
-    public Uni<List<Machine>> page(
-            SqlClient client, FleetId fleet, PageRequest paging, String cluster, Predicate<Timeline> wanted) {
+    Uni<List<Machine>> page(
+            SqlClient client, FleetId fleet, PageRequest paging, Rows rows, Predicate<Timeline> wanted) {
         return timelines(client, TIMELINES, fleet.value())
                 .flatMap(all -> machines(
-                        client, fleet, SOME, fleet.value(), paging.after(), paging.fetch(), ids(all, wanted), cluster));
+                        client,
+                        fleet,
+                        rows.descending() ? SOME_DESCENDING : SOME,
+                        fleet.value(),
+                        paging.after(),
+                        paging.fetch(),
+                        ids(all, wanted),
+                        rows.cluster(),
+                        rows.prefix()));
     }
 
     /// How many machines of the fleet live on each timeline.

@@ -122,6 +122,25 @@ class MachineResourceTest {
         assertThat(names("?product=windows-11-24h2")).isEmpty();
         assertThat(names("?gate=VBS_NOT_RUNNING&limit=2")).containsExactly("b", "c");
         assertThat(names("?gate=VBS_NOT_RUNNING&after=c")).containsExactly("sql-ag-01-1");
+        assertThat(names("?remedy=ENABLE_VBS")).containsExactly("b");
+        assertThat(names("?prefix=sql")).containsExactly("sql-ag-01-1");
+        assertThat(names("?order=DESCENDING&limit=2")).containsExactly("web-001", "sql-ag-01-1");
+        assertThat(names("?order=DESCENDING&after=c")).containsExactly("b", "a");
+    }
+
+    @Test
+    void theWorkListCountsAMachineOnceForARemedyThatOpensTwoGates() {
+        String bios = machine("c", "off").replace("uefi-secure-boot", "bios");
+        json("[" + machine("a", "off") + "," + machine("b", "configured") + "," + bios + "]")
+                .put(MACHINES)
+                .then()
+                .statusCode(200);
+
+        JsonPath work = Rest.get(FLEET + "/fixes/summary");
+
+        assertThat(work.getInt("blocked")).isEqualTo(3);
+        assertThat(work.getList("remedies.remedy")).containsExactly("ENABLE_VBS", "CONVERT_TO_UEFI");
+        assertThat(work.getList("remedies.machines")).containsExactly(2, 1);
     }
 
     @Test

@@ -63,6 +63,13 @@ class RolloutResource {
         return rollouts.units(fleet, rollout, page);
     }
 
+    @GET
+    @Path("{rollout}/decisions")
+    @Operation(summary = "Tells the last 200 states of a rollout with their reasons, the newest first")
+    public DecisionLog decisions(@PathParam("fleet") FleetId fleet, @PathParam("rollout") RolloutId rollout) {
+        return rollouts.decisions(fleet, rollout);
+    }
+
     @POST
     @Audited("rollout")
     @Path("{rollout}/pause")

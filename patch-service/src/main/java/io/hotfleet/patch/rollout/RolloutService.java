@@ -78,6 +78,14 @@ class RolloutService {
         });
     }
 
+    DecisionLog decisions(FleetId fleet, RolloutId id) {
+        return database.snapshot(transaction -> {
+            FleetRow row = live(transaction, fleets.read(transaction, fleet));
+            require(new RolloutTables(transaction, row.number()), fleet, id);
+            return DecisionLog.read(transaction, row.number(), id);
+        });
+    }
+
     /// @param ifMatch the version that somebody wants to change; null for any
     Versioned<RolloutView> pause(FleetId fleet, RolloutId id, String ifMatch) {
         return move(fleet, id, ifMatch, RolloutState::pause);

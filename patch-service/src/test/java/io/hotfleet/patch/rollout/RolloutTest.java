@@ -139,6 +139,8 @@ class RolloutTest extends LiveTest {
         controller.reconcile(term);
 
         assertThat(List.of(paused, again, resumed)).containsExactly("PAUSED", "PAUSED", "RUNNING");
+        assertThat(Api.get(fleet.path("/rollouts/" + JANUARY + "/decisions")).findValuesAsText("state"))
+                .containsExactly("RUNNING", "PAUSED", "RUNNING");
         assertThat(meanwhile).isEmpty();
         assertThat(fleet.commands()).hasSize(1);
     }

@@ -50,11 +50,16 @@ class FleetQueries {
             select name, witness, roles, window_text, nodes, unit, version from cluster
             where fleet = $1 and ($2::text is null or name > $2) and ($4::text is null or name = $4)
             order by name limit $3""";
-    private static final String MACHINES = """
+    private static final String ANY_MACHINES = """
             select m.name, m.machine, m.product, n.kb, n.baseline, n.on_track, n.online, n.seq, n.restarts, n.hotpatches,
               n.down_seconds, n.vbs, n.hooks, n.patch_kib, n.retained_kib
             from machine m join node n using (fleet, machine)
             where m.fleet = $1 and ($2::text is null or m.name > $2) and ($4::text is null or m.name = $4)
+            """;
+    private static final String MACHINES = ANY_MACHINES + "order by m.name limit $3";
+    private static final String SOME_MACHINES = ANY_MACHINES + """
+            and ($5::text is null or n.kb = $5)
+            and ($6::text is null or case n.on_track when true then 'on' when false then 'off' else 'unknown' end = $6)
             order by m.name limit $3""";
     private static final String NAMES = """
             select name, machine from machine where fleet = $1 and ($2::text is null or name > $2)
@@ -117,14 +122,17 @@ class FleetQueries {
                         ProblemType.CLUSTER_NOT_FOUND, "Fleet '%s' has no cluster '%s'.".formatted(id, name)));
     }
 
-    /// @param name of the only one that is asked for; null for all
-    Page<MachineView> machines(FleetId id, String name, PageRequest page) {
+    /// @param name of the only one that is asked for; null for all, as `kb` and `track`
+    Page<MachineView> machines(FleetId id, String name, String kb, String track, PageRequest page) {
         return database.snapshot(transaction -> {
             FleetRow fleet = fleets.read(transaction, id);
             KnownFleet known = fleets.known(transaction, fleet);
             List<MachineView> views = new ArrayList<>();
             Map<String, Catalogue> catalogues = new HashMap<>();
-            for (Row row : transaction.rows(MACHINES, fleet.number(), page.after(), page.fetch(), name)) {
+            Iterable<Row> rows = kb == null && track == null
+                    ? transaction.rows(MACHINES, fleet.number(), page.after(), page.fetch(), name)
+                    : transaction.rows(SOME_MACHINES, fleet.number(), page.after(), page.fetch(), name, kb, track);
+            for (Row row : rows) {
                 views.add(machine(row, known, fleet.clock(), catalogues));
             }
             return Page.of(views, page.limit(), MachineView::machine);
@@ -132,7 +140,7 @@ class FleetQueries {
     }
 
     MachineView machine(FleetId id, String name) {
-        return machines(id, name, PageRequest.of("", 1)).items().stream()
+        return machines(id, name, null, null, PageRequest.of("", 1)).items().stream()
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(
                         ProblemType.MACHINE_NOT_FOUND, "Fleet '%s' has no machine '%s'.".formatted(id, name)));

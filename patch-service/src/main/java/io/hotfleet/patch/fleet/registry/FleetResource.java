@@ -6,6 +6,7 @@ import io.hotfleet.rest.Batch;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;
+import io.hotfleet.rest.Parameters;
 import io.hotfleet.rest.Versioned;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.constraints.NotNull;
@@ -22,6 +23,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jboss.resteasy.reactive.RestResponse;
@@ -117,7 +119,12 @@ class FleetResource {
             summary = "Lists machines with what their reports tell, in order of name",
             description = "With `name` that machine alone; an empty page where the fleet does not have it.")
     public Page<MachineView> list(
-            @PathParam("fleet") FleetId fleet, @RestQuery String name, @BeanParam PageRequest page) {
-        return queries.machines(fleet, name, page);
+            @PathParam("fleet") FleetId fleet,
+            @RestQuery String name,
+            @RestQuery String kb,
+            @RestQuery @Schema(enumeration = {"on", "off", "unknown"}) String track,
+            @BeanParam PageRequest page) {
+        Parameters.oneOf("track", track, List.of("on", "off", "unknown"));
+        return queries.machines(fleet, name, kb, track, page);
     }
 }

@@ -35,6 +35,7 @@ final class FleetTables {
             "departed_machine",
             "unit_hold",
             "rollout",
+            "rollout_decision",
             "fleet");
 
     private static final int ATTEMPTS_MAX = 5;
