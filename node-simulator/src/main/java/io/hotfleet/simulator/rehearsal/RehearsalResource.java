@@ -3,10 +3,12 @@ package io.hotfleet.simulator.rehearsal;
 import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;
+import io.hotfleet.rest.Parameters;
 import io.hotfleet.simulator.rehearsal.request.RehearsalForm;
 import io.hotfleet.simulator.rehearsal.request.RehearsalJson;
 import io.hotfleet.simulator.rehearsal.request.RehearsalParameters;
 import io.hotfleet.simulator.rehearsal.request.RehearsalRequest;
+import io.hotfleet.simulator.report.Language;
 import io.hotfleet.simulator.report.Report;
 import io.hotfleet.simulator.upload.IdempotencyKey;
 import io.hotfleet.simulator.upload.Uploads;
@@ -33,6 +35,7 @@ import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestHeader;
+import org.jboss.resteasy.reactive.RestQuery;
 
 @Path("/api/v1/rehearsals")
 @Produces(MediaType.APPLICATION_JSON)
@@ -135,7 +138,7 @@ class RehearsalResource {
     @Operation(
             summary = "Shows the report of a rehearsal that is done",
             description = "By Accept: application/json (the same bytes for the same rehearsal), text/csv, text/html,"
-                    + " text/plain.")
+                    + " text/plain; the last two in the language `lang`.")
     @APIResponse(
             responseCode = "200",
             description = "The report",
@@ -145,8 +148,13 @@ class RehearsalResource {
                 @Content(mediaType = MediaType.TEXT_HTML),
                 @Content(mediaType = MediaType.TEXT_PLAIN)
             })
-    public Response report(@PathParam("id") String id, @Context Request request) {
-        return ReportFormat.negotiate(request).answer(rehearsals.report(id));
+    public Response report(
+            @PathParam("id") String id,
+            @RestQuery @Schema(enumeration = {"en", "de"}) String lang,
+            @Context Request request) {
+        Parameters.oneOf("lang", lang, List.of("en", "de"));
+        return ReportFormat.negotiate(request)
+                .answer(rehearsals.report(id), "de".equals(lang) ? Language.DE : Language.EN);
     }
 
     @DELETE

@@ -5,6 +5,7 @@ import io.hotfleet.rest.ProblemType;
 import io.hotfleet.simulator.report.CsvReport;
 import io.hotfleet.simulator.report.HtmlReport;
 import io.hotfleet.simulator.report.JsonReport;
+import io.hotfleet.simulator.report.Language;
 import io.hotfleet.simulator.report.Report;
 import io.hotfleet.simulator.report.TextReport;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -44,13 +45,13 @@ enum ReportFormat {
     }
 
     /// @param json as it was stored
-    Response answer(byte[] json) {
+    Response answer(byte[] json, Language language) {
         return Response.ok(
                         switch (this) {
                             case JSON -> json;
                             case CSV_FORM -> CsvReport.render(read(json));
-                            case HTML -> HtmlReport.render(read(json));
-                            case TEXT -> TextReport.render(read(json));
+                            case HTML -> language.render(() -> HtmlReport.render(read(json)));
+                            case TEXT -> language.render(() -> TextReport.render(read(json)));
                         })
                 .type(type)
                 .header(HttpHeaders.VARY, HttpHeaders.ACCEPT)

@@ -1,5 +1,7 @@
 package io.hotfleet.simulator.report;
 
+import static io.hotfleet.simulator.report.Language.tr;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +21,9 @@ final class CatalogueEnd {
             return Optional.empty();
         }
         boolean beyond = ends.values().stream().anyMatch(end -> end.compareTo(until) < 0);
-        String known = "The catalogue ends with " + months(ends) + ".";
-        String then = " Beyond it baselines count as planned, and unplanned ones are not known.";
-        return Optional.of(known + (beyond ? then : "") + CURE);
+        String known = tr("The catalogue ends with %s.", months(ends));
+        String then = tr(" Beyond it baselines count as planned, and unplanned ones are not known.");
+        return Optional.of(known + (beyond ? then : "") + tr(CURE));
     }
 
     /// `2026-09`, or month by month with its products.
@@ -30,7 +32,7 @@ final class CatalogueEnd {
         ends.forEach((product, month) ->
                 byMonth.computeIfAbsent(month, _ -> new ArrayList<>()).add(product));
         return String.join(
-                " and ",
+                tr(" and "),
                 byMonth.entrySet().stream()
                         .map(entry -> entry.getKey() + " (" + String.join(", ", entry.getValue()) + ")")
                         .toList());

@@ -1,5 +1,7 @@
 package io.hotfleet.simulator.report;
 
+import static io.hotfleet.simulator.report.Language.tr;
+
 import io.hotfleet.simulator.report.Section.Column;
 import io.hotfleet.simulator.report.Section.Row;
 import io.hotfleet.simulator.report.Section.Table;
@@ -51,12 +53,12 @@ record Chart(
 
     /// The same values for who cannot see the plot.
     public Table table() {
-        List<Column> columns = new ArrayList<>(List.of(Column.text("Month"), Column.text("Status")));
+        List<Column> columns = new ArrayList<>(List.of(Column.text(tr("Month")), Column.text(tr("Status"))));
         series.forEach(line -> columns.add(Column.number(line.name())));
         List<Row> rows = new ArrayList<>();
         for (int month = 0; month < months.size(); month++) {
             boolean expected = forecast.contains(months.get(month));
-            List<String> cells = new ArrayList<>(List.of(months.get(month), expected ? "forecast" : "known"));
+            List<String> cells = new ArrayList<>(List.of(months.get(month), expected ? tr("forecast") : tr("known")));
             for (Series line : series) {
                 cells.add(number(line.values().get(month)));
             }
@@ -100,9 +102,9 @@ record Chart(
         pen.rect("forecast", left, TOP, WIDTH - RIGHT - left, HEIGHT - TOP - BOTTOM);
         pen.line("border", left, TOP - 16, left, HEIGHT - BOTTOM);
         boolean narrow = WIDTH - RIGHT - left < 80;
-        pen.text(narrow ? "end" : "start", narrow ? WIDTH - RIGHT : left + 5, TOP - 5, "forecast");
+        pen.text(narrow ? "end" : "start", narrow ? WIDTH - RIGHT : left + 5, TOP - 5, tr("forecast"));
         if (first > 0) {
-            pen.text("end", left - 5, TOP - 5, "known");
+            pen.text("end", left - 5, TOP - 5, tr("known"));
         }
     }
 
@@ -113,7 +115,7 @@ record Chart(
             double middle = LEFT + (index + 0.5) * slot();
             boolean january = month.getMonthValue() == 1;
             if (every < 12 && (month.getMonthValue() - 1) % every == 0) {
-                String name = month.getMonth().getDisplayName(TextStyle.SHORT, Locale.ENGLISH);
+                String name = month.getMonth().getDisplayName(TextStyle.SHORT, Language.locale());
                 pen.text("middle", middle, HEIGHT - BOTTOM + 17, name);
             }
             if (january || index == 0) {
@@ -217,7 +219,7 @@ record Chart(
             return "none";
         }
         double tenths = Math.rint(value * 10) / 10;
-        return String.format(Locale.ENGLISH, tenths == Math.rint(tenths) ? "%,.0f" : "%,.1f", tenths);
+        return String.format(Language.locale(), tenths == Math.rint(tenths) ? "%,.0f" : "%,.1f", tenths);
     }
 
     /// Writes SVG elements; every text is escaped.
@@ -230,8 +232,8 @@ record Chart(
             svg.append("<svg viewBox=\"0 0 %d %d\" role=\"img\" aria-labelledby=\"%s-title %<s-about\">"
                     .formatted(WIDTH, HEIGHT, id));
             svg.append("<title id=\"%s-title\">%s</title>".formatted(id, escaped(title)));
-            svg.append("<desc id=\"%s-about\">%s by month; the values follow as a table.</desc>"
-                    .formatted(id, escaped(unit)));
+            svg.append("<desc id=\"%s-about\">%s</desc>"
+                    .formatted(id, escaped(tr("%s by month; the values follow as a table.", unit))));
             svg.append("<defs><pattern id=\"%s-hatch\" width=\"5\" height=\"5\" patternUnits=\"userSpaceOnUse\""
                             .formatted(id)
                     + " patternTransform=\"rotate(45)\"><rect class=\"hatch-ground\" width=\"5\" height=\"5\"/>"

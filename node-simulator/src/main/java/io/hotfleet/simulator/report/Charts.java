@@ -1,5 +1,7 @@
 package io.hotfleet.simulator.report;
 
+import static io.hotfleet.simulator.report.Language.tr;
+
 import io.hotfleet.simulator.report.Chart.Series;
 import io.hotfleet.simulator.report.Chart.Shape;
 import io.hotfleet.simulator.report.Report.Month;
@@ -50,13 +52,15 @@ final class Charts {
     }
 
     private Chart restarts() {
-        String title = "Restarts: " + Words.count(hotpatch.restarts()) + " with hotpatches, "
-                + Words.count(classic.restarts()) + " with cumulative updates";
+        String title = tr(
+                "Restarts: %s with hotpatches, %s with cumulative updates",
+                Words.count(hotpatch.restarts()), Words.count(classic.restarts()));
         String note = fixed.fixRestarts() == 0
                 ? ""
-                : Words.counted(fixed.fixRestarts(), "restart") + " for fixes in After fixes belong to no month.";
+                : tr("%s for fixes in After fixes belong to no month.", Words.counted(fixed.fixRestarts(), "restart"));
         List<Series> series = byStrategy(this::restarted);
-        Chart monthly = new Chart("restarts", title, "Restarts a month", note, Shape.BARS, months, forecast, series);
+        Chart monthly =
+                new Chart("restarts", title, tr("Restarts a month"), note, Shape.BARS, months, forecast, series);
         return months.size() > BARS_MAX ? quarterly(monthly) : monthly;
     }
 
@@ -85,7 +89,7 @@ final class Charts {
         return new Chart(
                 monthly.id(),
                 monthly.title(),
-                "Restarts a quarter, under its first month",
+                tr("Restarts a quarter, under its first month"),
                 monthly.note(),
                 monthly.shape(),
                 List.copyOf(quarters.keySet()),
@@ -104,13 +108,15 @@ final class Charts {
     private Chart downtime() {
         String hours = Words.hours(hotpatch.nodeDowntimeMinutes());
         String classicHours = Words.hours(classic.nodeDowntimeMinutes());
-        String title = "Node downtime adds up to " + hours
-                + (hours.equals(classicHours) ? " hours either way" : " hours instead of " + classicHours);
-        String note = fixed.fixRestarts() == 0 ? "" : "After fixes starts with the downtime of the fixes.";
+        String title = tr(
+                "Node downtime adds up to %s%s",
+                hours,
+                (hours.equals(classicHours) ? tr(" hours either way") : tr(" hours instead of %s", classicHours)));
+        String note = fixed.fixRestarts() == 0 ? "" : tr("After fixes starts with the downtime of the fixes.");
         return new Chart(
                 "downtime",
                 title,
-                "Hours of node downtime so far",
+                tr("Hours of node downtime so far"),
                 note,
                 Shape.LINES,
                 months,
@@ -122,15 +128,15 @@ final class Charts {
         Series asIs = new Series(Words.strategy(Words.HOTPATCH), offTrack(hotpatch));
         Series after = new Series(Words.strategy(Words.AFTER_FIXES), offTrack(fixed));
         String title = max(asIs) + max(after) == 0
-                ? "No server is off track at any month's end"
-                : "Off track at a month's end: at most " + Words.count(max(asIs)) + " of "
-                        + Words.counted(report.servers(), "server") + ", " + Words.count(max(after))
-                        + " after the fixes";
+                ? tr("No server is off track at any month's end")
+                : tr(
+                        "Off track at a month's end: at most %s of %s, %s after the fixes",
+                        Words.count(max(asIs)), Words.counted(report.servers(), "server"), Words.count(max(after)));
         return new Chart(
                 "track",
                 title,
-                "Servers that would not get a hotpatch",
-                "Under Cumulative no server is on track or off it.",
+                tr("Servers that would not get a hotpatch"),
+                tr("Under Cumulative no server is on track or off it."),
                 months.size() > BARS_MAX ? Shape.LINES : Shape.BARS,
                 months,
                 forecast,
@@ -140,25 +146,26 @@ final class Charts {
     private Chart exposure() {
         Quantiles all = hotpatch.exposureDays();
         String title = all == null
-                ? "No installation, so no exposure"
-                : "Half of the installations are done within " + days(all.median()) + ", the last after "
-                        + Words.decimal(all.max()) + " days";
+                ? tr("No installation, so no exposure")
+                : tr(
+                        "Half of the installations are done within %s, the last after %s days",
+                        days(all.median()), Words.decimal(all.max()));
         return new Chart(
                 "exposure",
                 title,
-                "Days from release to installation",
-                "Strategy Hotpatch, the slowest offer of each month.",
+                tr("Days from release to installation"),
+                tr("Strategy Hotpatch, the slowest offer of each month."),
                 Shape.LINES,
                 months,
                 forecast,
                 List.of(
-                        new Series("Median", exposure(Quantiles::median)),
-                        new Series("90% of installations", exposure(Quantiles::p90)),
-                        new Series("Last installation", exposure(Quantiles::max))));
+                        new Series(tr("Median"), exposure(Quantiles::median)),
+                        new Series(tr("90% of installations"), exposure(Quantiles::p90)),
+                        new Series(tr("Last installation"), exposure(Quantiles::max))));
     }
 
     private static String days(BigDecimal days) {
-        return days.compareTo(BigDecimal.ONE) < 0 ? "a day" : Words.decimal(days) + " days";
+        return days.compareTo(BigDecimal.ONE) < 0 ? tr("a day") : tr("%s days", Words.decimal(days));
     }
 
     private List<Series> byStrategy(Function<Strategy, List<Double>> values) {

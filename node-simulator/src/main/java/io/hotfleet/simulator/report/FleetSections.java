@@ -1,5 +1,7 @@
 package io.hotfleet.simulator.report;
 
+import static io.hotfleet.simulator.report.Language.tr;
+
 import io.hotfleet.simulator.report.Report.Eligibility;
 import io.hotfleet.simulator.report.Report.MachineLine;
 import io.hotfleet.simulator.report.Report.WorkItem;
@@ -80,10 +82,13 @@ final class FleetSections {
     private FleetSections() {}
 
     static Section gates(Eligibility eligibility, int servers) {
-        Paragraph counts = new Paragraph("All gates passed: " + Words.count(eligibility.eligible()) + " of "
-                + Words.counted(servers, "server") + ". Blocked: " + Words.count(eligibility.blocked()) + ". Unknown: "
-                + Words.count(eligibility.unknown()) + ".");
-        Section section = Section.of("gates", "Who can hotpatch", counts);
+        Paragraph counts = new Paragraph(tr(
+                "All gates passed: %s of %s. Blocked: %s. Unknown: %s.",
+                Words.count(eligibility.eligible()),
+                Words.counted(servers, "server"),
+                Words.count(eligibility.blocked()),
+                Words.count(eligibility.unknown())));
+        Section section = Section.of("gates", tr("Who can hotpatch"), counts);
         if (eligibility.byGate().isEmpty()) {
             return section;
         }
@@ -97,18 +102,23 @@ final class FleetSections {
                 rows.add(Row.of(gate, UnknownGate.words(gate), Words.count(unknown)));
             }
         });
-        List<Column> columns = List.of(Column.text("Gate"), Column.wrapped("Meaning"), Column.number("Servers"));
-        String caption = "Each server counts once, under the first gate that it does not pass"
-                + (eligibility.unknown() > 0 ? " or whose answer is unknown." : ".");
+        List<Column> columns =
+                List.of(Column.text(tr("Gate")), Column.wrapped(tr("Meaning")), Column.number(tr("Servers")));
+        String caption = tr(
+                "Each server counts once, under the first gate that it does not pass%s",
+                (eligibility.unknown() > 0 ? tr(" or whose answer is unknown.") : "."));
         return section.with(List.of(new Table(caption, columns, rows)));
     }
 
     static Section workList(List<WorkItem> items) {
         if (items.isEmpty()) {
-            return Section.of("work", "Work list", new Paragraph("Nothing to do."));
+            return Section.of("work", tr("Work list"), new Paragraph(tr("Nothing to do.")));
         }
         List<Column> columns = List.of(
-                Column.text("Remedy"), Column.text("Restart"), Column.number("Servers"), Column.wrapped("Names"));
+                Column.text(tr("Remedy")),
+                Column.text(tr("Restart")),
+                Column.number(tr("Servers")),
+                Column.wrapped(tr("Names")));
         List<Row> rows = items.stream()
                 .map(item -> Row.of(remedy(item.remedy()), restart(item), Words.count(item.machines()), names(item)))
                 .toList();
@@ -116,27 +126,27 @@ final class FleetSections {
                 .filter(item -> item.command() != null && !item.command().isBlank())
                 .map(item -> (Block) new Command(remedy(item.remedy()) + ":", item.command()))
                 .toList();
-        return Section.of("work", "Work list", new Table("", columns, rows)).with(commands);
+        return Section.of("work", tr("Work list"), new Table("", columns, rows)).with(commands);
     }
 
     /// Who waits for a baseline restarts with every update until then.
     private static String restart(WorkItem item) {
         return item.restart()
-                ? "yes"
+                ? tr("yes")
                 : item.remedy().equals(WAIT_FOR_BASELINE)
-                        ? "with each update"
-                        : BY_HAND.contains(item.remedy()) ? "by hand" : "no";
+                        ? tr("with each update")
+                        : BY_HAND.contains(item.remedy()) ? tr("by hand") : tr("no");
     }
 
     /// Machines that need attention first.
     static Section machines(List<MachineLine> machines) {
         List<Column> columns = List.of(
-                Column.wrapped("Server"),
-                Column.wrapped("Cluster"),
-                Column.text("Product"),
-                Column.text("Status"),
-                Column.wrapped("Gates not passed"),
-                Column.number("Restarts"));
+                Column.wrapped(tr("Server")),
+                Column.wrapped(tr("Cluster")),
+                Column.text(tr("Product")),
+                Column.text(tr("Status")),
+                Column.wrapped(tr("Gates not passed")),
+                Column.number(tr("Restarts")));
         List<Row> rows = machines.stream()
                 .sorted(Comparator.comparing(machine -> machine.status().equals("ELIGIBLE")))
                 .limit(MACHINES_MAX)
@@ -144,33 +154,35 @@ final class FleetSections {
                         machine.name(),
                         machine.cluster() == null ? "" : machine.cluster(),
                         machine.product(),
-                        machine.status().toLowerCase(Locale.ROOT),
+                        tr(machine.status().toLowerCase(Locale.ROOT)),
                         String.join(", ", machine.gates()),
                         StrategySections.triple(machine.restarts())))
                 .toList();
-        Section section = Section.of("servers", "Servers", new Paragraph(StrategySections.TRIPLE));
+        Section section = Section.of("servers", tr("Servers"), new Paragraph(tr(StrategySections.TRIPLE)));
         List<Block> blocks = new ArrayList<>();
         if (machines.size() > MACHINES_MAX) {
-            blocks.add(new Paragraph("The first " + MACHINES_MAX + " of " + Words.count(machines.size())
-                    + " servers, those that cannot hotpatch first; the JSON report has all."));
+            blocks.add(new Paragraph(tr(
+                    "The first %s of %s servers, those that cannot hotpatch first; the JSON report has all.",
+                    MACHINES_MAX, Words.count(machines.size()))));
         }
         blocks.add(new Table("", columns, rows));
         return section.with(blocks);
     }
 
     static Section warnings(List<String> warnings) {
-        return Section.of("warnings", "Warnings", warnings.isEmpty() ? new Paragraph("None.") : new Bullets(warnings));
+        return Section.of(
+                "warnings", tr("Warnings"), warnings.isEmpty() ? new Paragraph(tr("None.")) : new Bullets(warnings));
     }
 
     /// Every file, so that none is passed over in silence.
     static Section inputs(List<String> inputs) {
         List<String> shown = inputs.stream().limit(INPUTS_MAX).toList();
-        Section section = Section.of("inputs", "What was read", new Bullets(shown));
+        Section section = Section.of("inputs", tr("What was read"), new Bullets(shown));
         int more = inputs.size() - shown.size();
         return more == 0
                 ? section
                 : section.with(List.of(new Paragraph(
-                        "And " + Words.counted(more, "file") + " more; the JSON report has a line for each.")));
+                        tr("And %s more; the JSON report has a line for each.", Words.counted(more, "file")))));
     }
 
     static Section assumptions(Map<String, Object> assumptions) {
@@ -179,21 +191,22 @@ final class FleetSections {
                 .toList();
         return Section.of(
                 "assumptions",
-                "Assumptions",
-                new Paragraph("Assumed, not measured. A duration is a median that is drawn around, unless it is fixed."
-                        + " Change them in the fleet file under assumptions."),
-                new Table("", List.of(Column.text("Assumption"), Column.wrapped("Value")), rows));
+                tr("Assumptions"),
+                new Paragraph(
+                        tr("Assumed, not measured. A duration is a median that is drawn around, unless it is fixed. "
+                                + "Change them in the fleet file under assumptions.")),
+                new Table("", List.of(Column.text(tr("Assumption")), Column.wrapped(tr("Value"))), rows));
     }
 
     /// The code itself where it is not known here, so that a remedy of a newer service is still shown.
     static String remedy(String code) {
-        return REMEDIES.getOrDefault(code, code);
+        return tr(REMEDIES.getOrDefault(code, code));
     }
 
     private static String names(WorkItem item) {
         List<String> shown = item.names().stream().limit(NAMES_MAX).toList();
         int rest = item.machines() - shown.size();
-        return String.join(", ", shown) + (rest > 0 ? " and " + Words.count(rest) + " more" : "");
+        return String.join(", ", shown) + (rest > 0 ? tr(" and %s more", Words.count(rest)) : "");
     }
 
     private static String value(Object value) {

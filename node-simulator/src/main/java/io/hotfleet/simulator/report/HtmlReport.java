@@ -1,5 +1,7 @@
 package io.hotfleet.simulator.report;
 
+import static io.hotfleet.simulator.report.Language.tr;
+
 import io.quarkus.qute.Engine;
 import io.quarkus.qute.HtmlEscaper;
 import io.quarkus.qute.RawString;
@@ -27,9 +29,13 @@ public final class HtmlReport {
     private HtmlReport() {}
 
     public static String render(Report report) {
-        String title = "Rehearsal of " + report.fleet() + ", " + Words.period(report.from(), report.to());
+        String title = tr("Rehearsal of %s, %s", report.fleet(), Words.period(report.from(), report.to()));
         return PAGE.data("title", title)
-                .data("css", new RawString(CSS))
+                .data("language", Language.locale().getLanguage())
+                .data("contents", tr("Contents"))
+                .data("plots", tr("Plots"))
+                .data("figures", tr("Values"))
+                .data("css", new RawString(CSS.replace(pageNumber("Page", "of"), pageNumber(tr("Page"), tr("of")))))
                 .data("pageHeader", new RawString(cssString("Hotfleet: " + title)))
                 .data("verdict", Verdict.of(report))
                 .data("tiles", report.servers() == 0 ? List.of() : tiles(report))
@@ -52,26 +58,32 @@ public final class HtmlReport {
         List<Tile> tiles = new ArrayList<>();
         if (eligibility.unknown() > 0) {
             tiles.add(new Tile(
-                    "Unknown",
+                    tr("Unknown"),
                     Words.percent(eligibility.unknown(), report.servers()),
-                    Words.count(eligibility.unknown()) + " of " + Words.counted(report.servers(), "server")));
+                    tr("%s of %s", Words.count(eligibility.unknown()), Words.counted(report.servers(), "server"))));
         }
         tiles.add(new Tile(
-                "Can hotpatch",
+                tr("Can hotpatch"),
                 Words.count(eligibility.eligible()),
-                "of " + Words.counted(report.servers(), "server") + "; " + Words.count(eligibility.afterFixes())
-                        + " after fixes"));
+                tr(
+                        "of %s; %s after fixes",
+                        Words.counted(report.servers(), "server"), Words.count(eligibility.afterFixes()))));
         tiles.add(new Tile(
-                "Restarts saved",
+                tr("Restarts saved"),
                 Words.count(report.saved().restarts()),
-                Words.count(hotpatch.restarts()) + " instead of " + Words.count(classic.restarts())));
+                tr("%s instead of %s", Words.count(hotpatch.restarts()), Words.count(classic.restarts()))));
         tiles.add(new Tile(
-                "Node downtime saved",
+                tr("Node downtime saved"),
                 Words.hours(report.saved().nodeDowntimeMinutes()) + " h",
-                Words.hours(hotpatch.nodeDowntimeMinutes()) + " instead of "
-                        + Words.hours(classic.nodeDowntimeMinutes())));
-        tiles.add(new Tile("Cost", Words.money(cost.currency(), cost.total()), wasted(cost)));
+                tr(
+                        "%s instead of %s",
+                        Words.hours(hotpatch.nodeDowntimeMinutes()), Words.hours(classic.nodeDowntimeMinutes()))));
+        tiles.add(new Tile(tr("Cost"), Words.money(cost.currency(), cost.total()), wasted(cost)));
         return tiles;
+    }
+
+    private static String pageNumber(String page, String of) {
+        return "\"%s \" counter(page) \" %s \"".formatted(page, of);
     }
 
     private static Template page() {
@@ -87,8 +99,8 @@ public final class HtmlReport {
 
     private static String wasted(Report.Cost cost) {
         return cost.wasted().compareTo(BigDecimal.ZERO) == 0
-                ? "nothing wasted"
-                : Words.money(cost.currency(), cost.wasted()) + " of it wasted";
+                ? tr("nothing wasted")
+                : tr("%s of it wasted", Words.money(cost.currency(), cost.wasted()));
     }
 
     /// Every character but letters and digits as its code, so that no name can end the string, the rule or the element.

@@ -1,5 +1,7 @@
 package io.hotfleet.simulator.report;
 
+import static io.hotfleet.simulator.report.Language.tr;
+
 import io.hotfleet.simulator.report.Report.Cost;
 import io.hotfleet.simulator.report.Report.Draw;
 import io.hotfleet.simulator.report.Report.Forecast;
@@ -39,19 +41,21 @@ final class MonthSections {
         Set<String> unknown = forecastMonths(report);
         List<String> lines = new ArrayList<>();
         if (unknown.isEmpty()) {
-            lines.add("Known: the releases of " + Words.period(report.from(), report.to())
-                    + " are in the catalogue; no month is a forecast.");
+            lines.add(tr(
+                    "Known: the releases of %s are in the catalogue; no month is a forecast.",
+                    Words.period(report.from(), report.to())));
         } else {
             String first = unknown.iterator().next();
             String known = first.compareTo(report.from()) <= 0
-                    ? "No month is known completely"
-                    : "Known until " + YearMonth.parse(first).minusMonths(1);
-            lines.add(known + "; forecast after that: " + Words.ranges(List.copyOf(unknown))
-                    + ". Forecast months are marked as such in every table and plot.");
+                    ? tr("No month is known completely")
+                    : tr("Known until %s", YearMonth.parse(first).minusMonths(1));
+            lines.add(tr(
+                    "%s; forecast after that: %s. Forecast months are marked as such in every table and plot.",
+                    known, Words.ranges(List.copyOf(unknown))));
         }
-        lines.add("Assumed: durations and the other values under Assumptions. They decide downtime and days until"
-                + " installed, not the number of restarts.");
-        return Section.of("knowledge", "Known, forecast, assumed", new Section.Bullets(lines));
+        lines.add(tr("Assumed: durations and the other values under Assumptions. They decide downtime and days"
+                + " until installed, not the number of restarts."));
+        return Section.of("knowledge", tr("Known, forecast, assumed"), new Section.Bullets(lines));
     }
 
     static Section forecast(Report report) {
@@ -65,29 +69,30 @@ final class MonthSections {
             }
             String name = Words.strategy(entry.getKey());
             runs = forecast.runs();
-            draw(rows, name + ": restarts", Words.count(strategy.restarts()), forecast.restarts());
+            draw(rows, tr("%s: restarts", name), Words.count(strategy.restarts()), forecast.restarts());
             draw(
                     rows,
-                    name + ": node downtime, minutes",
+                    tr("%s: node downtime, minutes", name),
                     Words.count(strategy.nodeDowntimeMinutes()),
                     forecast.nodeDowntimeMinutes());
             draw(
                     rows,
-                    name + ": cost, " + strategy.cost().currency(),
+                    tr("%s: cost, %s", name, strategy.cost().currency()),
                     Words.decimal(strategy.cost().total()),
                     forecast.cost());
         }
         List<Column> columns = List.of(
-                Column.wrapped("Whole period"),
-                Column.number("Planned cadence"),
-                Column.number("Median"),
-                Column.number("90% stay within"));
+                Column.wrapped(tr("Whole period")),
+                Column.number(tr("Planned cadence")),
+                Column.number(tr("Median")),
+                Column.number(tr("90% stay within")));
         return Section.of(
                 "forecast",
-                "Forecast",
-                new Paragraph(CADENCE + " An unplanned baseline can replace a hotpatch in any forecast month; "
-                        + Words.counted(runs, "draw")
-                        + " with such baselines as often as the catalogue has seen them give:"),
+                tr("Forecast"),
+                new Paragraph(tr(
+                        "%s An unplanned baseline can replace a hotpatch in any forecast month; %s with such "
+                                + "baselines as often as the catalogue has seen them give:",
+                        tr(CADENCE), Words.counted(runs, "draw"))),
                 new Table("", columns, rows));
     }
 
@@ -108,13 +113,13 @@ final class MonthSections {
                             .toList()));
         }
         if (tables.isEmpty()) {
-            tables.add(new Paragraph("No release in this period."));
+            tables.add(new Paragraph(tr("No release in this period.")));
         } else {
-            tables.addFirst(
-                    new Paragraph("Strategy Hotpatch; beside it the restarts of Cumulative. A server that cannot"
-                            + " take a hotpatch takes the cumulative update and restarts."));
+            tables.addFirst(new Paragraph(
+                    tr("Strategy Hotpatch; beside it the restarts of Cumulative. A server that cannot take a "
+                            + "hotpatch takes the cumulative update and restarts.")));
         }
-        return new Section("months", "Months", tables);
+        return new Section("months", tr("Months"), tables);
     }
 
     static Section costs(Report report) {
@@ -122,10 +127,10 @@ final class MonthSections {
                 report.strategies().get(Words.HOTPATCH).cost().byMonth();
         Map<String, BigDecimal> fixed =
                 report.strategies().get(Words.AFTER_FIXES).cost().byMonth();
-        String plan = "price plan " + report.pricePlan();
+        String plan = tr("price plan %s", report.pricePlan());
         if (asIs.values().stream().allMatch(amount -> amount.signum() == 0)
                 && fixed.values().stream().allMatch(amount -> amount.signum() == 0)) {
-            return costs(report, new Paragraph("Hotpatching costs nothing in this period (" + plan + ")."));
+            return costs(report, new Paragraph(tr("Hotpatching costs nothing in this period (%s).", plan)));
         }
         List<String> months = List.copyOf(new TreeSet<>(asIs.keySet()));
         List<Row> rows = new ArrayList<>();
@@ -141,8 +146,8 @@ final class MonthSections {
             }
         }
         String currency = report.strategies().get(Words.HOTPATCH).cost().currency();
-        List<Column> columns = StrategySections.columns("Months", List.of(Words.HOTPATCH, Words.AFTER_FIXES));
-        return costs(report, new Table(currency + " in each month, " + plan + ".", columns, rows));
+        List<Column> columns = StrategySections.columns(tr("Months"), List.of(Words.HOTPATCH, Words.AFTER_FIXES));
+        return costs(report, new Table(tr("%s in each month, %s.", currency, plan), columns, rows));
     }
 
     /// With what another product charges for the same servers, which is easily taken for the price of hotpatching.
@@ -150,11 +155,11 @@ final class MonthSections {
         Cost cost = report.strategies().get(Words.HOTPATCH).cost();
         List<Block> blocks = new ArrayList<>(List.of(hotpatching));
         if (cost.updateManager() != null) {
-            blocks.add(new Paragraph(
-                    "Not in these figures: Azure Update Manager charges %s for these servers where it manages them over Azure Arc, with hotpatches or without."
-                            .formatted(Words.money(cost.currency(), cost.updateManager()))));
+            blocks.add(new Paragraph(tr(
+                    "Not in these figures: Azure Update Manager charges %s for these servers where it manages them over Azure Arc, with hotpatches or without.",
+                    Words.money(cost.currency(), cost.updateManager()))));
         }
-        return new Section("costs", "Cost by month", blocks);
+        return new Section("costs", tr("Cost by month"), blocks);
     }
 
     /// Months that the catalogue does not know for at least one product.
@@ -172,22 +177,22 @@ final class MonthSections {
     private static Table table(String product, List<Month> months, List<Month> classic) {
         boolean troubled = months.stream().anyMatch(month -> month.failed() + month.pending() > 0);
         List<Column> columns = new ArrayList<>(List.of(
-                Column.text("Month"),
-                Column.text("Offer"),
-                Column.wrapped("Releases"),
-                Column.number("Without restart"),
-                Column.number("With restart"),
-                Column.number("Cumulative restarts")));
+                Column.text(tr("Month")),
+                Column.text(tr("Offer")),
+                Column.wrapped(tr("Releases")),
+                Column.number(tr("Without restart")),
+                Column.number(tr("With restart")),
+                Column.number(tr("Cumulative restarts"))));
         if (troubled) {
-            columns.add(Column.number("Failed"));
-            columns.add(Column.number("Open"));
+            columns.add(Column.number(tr("Failed")));
+            columns.add(Column.number(tr("Open")));
         }
         columns.addAll(List.of(
-                Column.number("Off track"),
-                Column.pageNumber("Node downtime, minutes"),
-                Column.number("Hours to 95%"),
-                Column.pageNumber("Days, median"),
-                Column.number("Days, 90% / max")));
+                Column.number(tr("Off track")),
+                Column.pageNumber(tr("Node downtime, minutes")),
+                Column.number(tr("Hours to 95%")),
+                Column.pageNumber(tr("Days, median")),
+                Column.number(tr("Days, 90% / max"))));
         List<Row> rows =
                 months.stream().map(month -> row(month, classic, troubled)).toList();
         return new Table(product, columns, rows);
@@ -197,7 +202,7 @@ final class MonthSections {
         List<String> cells = new ArrayList<>(List.of(
                 month.month(),
                 offer(month),
-                month.forecast() ? "forecast" : String.join(" ", month.releases()),
+                month.forecast() ? tr("forecast") : String.join(" ", month.releases()),
                 Words.count(month.hotpatched()),
                 Words.count(month.restarted()),
                 classicRestarts(month, classic)));
@@ -208,12 +213,12 @@ final class MonthSections {
         cells.addAll(List.of(
                 Words.count(month.offTrack()),
                 Words.count(month.nodeDowntimeMinutes()),
-                month.hoursTo95Percent() == null ? "never" : Words.decimal(month.hoursTo95Percent()),
+                month.hoursTo95Percent() == null ? tr("never") : Words.decimal(month.hoursTo95Percent()),
                 month.exposureDays() == null
-                        ? NONE
+                        ? tr(NONE)
                         : Words.decimal(month.exposureDays().median()),
                 month.exposureDays() == null
-                        ? NONE
+                        ? tr(NONE)
                         : Words.decimal(month.exposureDays().p90()) + " / "
                                 + Words.decimal(month.exposureDays().max())));
         return new Row(cells, month.forecast());
@@ -221,7 +226,7 @@ final class MonthSections {
 
     private static String offer(Month month) {
         boolean surprise = !month.planned() && !month.kind().equals("OUT_OF_BAND");
-        return (surprise ? "unplanned " : "") + KINDS.getOrDefault(month.kind(), month.kind());
+        return (surprise ? tr("unplanned ") : "") + tr(KINDS.getOrDefault(month.kind(), month.kind()));
     }
 
     /// CUMULATIVE has the same regular offers under other kinds; an out-of-band release is found by its KB.

@@ -1,5 +1,7 @@
 package io.hotfleet.simulator.report;
 
+import static io.hotfleet.simulator.report.Language.tr;
+
 import io.hotfleet.simulator.report.Section.Column;
 import io.hotfleet.simulator.report.Section.Paragraph;
 import io.hotfleet.simulator.report.Section.Row;
@@ -46,18 +48,18 @@ final class Outline {
     private static Section origin(Report report) {
         return Section.of(
                 "origin",
-                "Where this comes from",
-                new Paragraph("The same fleet, period, seed and catalogue give the same report, byte for byte."),
+                tr("Where this comes from"),
+                new Paragraph(tr("The same fleet, period, seed and catalogue give the same report, byte for byte.")),
                 new Table(
                         "",
-                        List.of(Column.text("Input"), Column.wrapped("Value")),
+                        List.of(Column.text(tr("Input")), Column.wrapped(tr("Value"))),
                         List.of(
-                                Row.of("Fleet", report.fleet()),
-                                Row.of("Period", report.from() + " to " + report.to() + ", both included, UTC"),
-                                Row.of("Seed", String.valueOf(report.seed())),
-                                Row.of("Price plan", report.pricePlan()),
-                                Row.of("Catalogue", report.catalogue()),
-                                Row.of("Digest of history", report.digest()))));
+                                Row.of(tr("Fleet"), report.fleet()),
+                                Row.of(tr("Period"), tr("%s to %s, both included, UTC", report.from(), report.to())),
+                                Row.of(tr("Seed"), String.valueOf(report.seed())),
+                                Row.of(tr("Price plan"), report.pricePlan()),
+                                Row.of(tr("Catalogue"), report.catalogue()),
+                                Row.of(tr("Digest of history"), report.digest()))));
     }
 
     static List<Section> of(CheckReport report) {

@@ -1,5 +1,7 @@
 package io.hotfleet.simulator.report;
 
+import static io.hotfleet.simulator.report.Language.tr;
+
 import io.hotfleet.simulator.report.Report.ClusterLine;
 import io.hotfleet.simulator.report.Report.Quantiles;
 import io.hotfleet.simulator.report.Report.Spread;
@@ -28,37 +30,58 @@ final class StrategySections {
     static Section strategies(Map<String, Strategy> strategies) {
         String currency = strategies.get(Words.HOTPATCH).cost().currency();
         List<Row> rows = new ArrayList<>();
-        row(rows, strategies, "Restarts", strategy -> Words.count(strategy.restarts()));
-        row(rows, strategies, "  of these for fixes", strategy -> Words.count(strategy.fixRestarts()));
+        row(rows, strategies, tr("Restarts"), strategy -> Words.count(strategy.restarts()));
+        row(rows, strategies, tr("  of these for fixes"), strategy -> Words.count(strategy.fixRestarts()));
         row(
                 rows,
                 strategies,
-                "Restarts per server, min / median / max",
+                tr("Restarts per server, min / median / max"),
                 strategy -> spread(strategy.restartsPerServer()));
-        row(rows, strategies, "Node downtime, minutes", strategy -> Words.count(strategy.nodeDowntimeMinutes()));
-        row(rows, strategies, "Node downtime, hours", strategy -> Words.hours(strategy.nodeDowntimeMinutes()));
-        row(rows, strategies, "Service downtime, minutes", strategy -> Words.count(strategy.serviceDowntimeMinutes()));
-        row(rows, strategies, "Service downtime, hours", strategy -> Words.hours(strategy.serviceDowntimeMinutes()));
-        row(rows, strategies, "Moves of clustered roles", strategy -> Words.count(strategy.roleMoves()));
-        row(rows, strategies, "Interruption by these moves, minutes", s -> Words.decimal(s.roleInterruptionMinutes()));
-        row(rows, strategies, "Losses of quorum", strategy -> Words.count(strategy.quorumLosses()));
-        row(rows, strategies, "Nodes down at once in a cluster, at most", s -> Words.count(s.maxNodesDownPerCluster()));
-        row(rows, strategies, "Days until installed, median / 90% / max", strategy -> days(strategy.exposureDays()));
+        row(rows, strategies, tr("Node downtime, minutes"), strategy -> Words.count(strategy.nodeDowntimeMinutes()));
+        row(rows, strategies, tr("Node downtime, hours"), strategy -> Words.hours(strategy.nodeDowntimeMinutes()));
         row(
                 rows,
                 strategies,
-                "Cost, " + currency,
+                tr("Service downtime, minutes"),
+                strategy -> Words.count(strategy.serviceDowntimeMinutes()));
+        row(
+                rows,
+                strategies,
+                tr("Service downtime, hours"),
+                strategy -> Words.hours(strategy.serviceDowntimeMinutes()));
+        row(rows, strategies, tr("Moves of clustered roles"), strategy -> Words.count(strategy.roleMoves()));
+        row(
+                rows,
+                strategies,
+                tr("Interruption by these moves, minutes"),
+                s -> Words.decimal(s.roleInterruptionMinutes()));
+        row(rows, strategies, tr("Losses of quorum"), strategy -> Words.count(strategy.quorumLosses()));
+        row(
+                rows,
+                strategies,
+                tr("Nodes down at once in a cluster, at most"),
+                s -> Words.count(s.maxNodesDownPerCluster()));
+        row(
+                rows,
+                strategies,
+                tr("Days until installed, median / 90% / max"),
+                strategy -> days(strategy.exposureDays()));
+        row(
+                rows,
+                strategies,
+                tr("Cost, %s", currency),
                 strategy -> Words.decimal(strategy.cost().total()));
         row(
                 rows,
                 strategies,
-                "  of this wasted, " + currency,
+                tr("  of this wasted, %s", currency),
                 strategy -> Words.decimal(strategy.cost().wasted()));
         return Section.of(
                 "strategies",
-                "Strategies side by side",
-                new Paragraph("Hotpatch: the fleet as it is. After fixes: the work list is done first, in each server's"
-                        + " first window. Cumulative: classic updates, no hotpatch."),
+                tr("Strategies side by side"),
+                new Paragraph(
+                        tr("Hotpatch: the fleet as it is. After fixes: the work list is done first, in each server's"
+                                + " first window. Cumulative: classic updates, no hotpatch.")),
                 new Table("", columns("", STRATEGIES), rows));
     }
 
@@ -72,37 +95,37 @@ final class StrategySections {
         BigDecimal cost = classic.cost().total().subtract(fixed.cost().total());
         String currency = hotpatch.cost().currency();
         List<Row> rows = List.of(
-                Row.of("Restarts", Words.count(saved.restarts()), Words.count(restarts)),
-                Row.of("Node downtime, minutes", Words.count(saved.nodeDowntimeMinutes()), Words.count(minutes)),
-                Row.of("Node downtime, hours", Words.hours(saved.nodeDowntimeMinutes()), Words.hours(minutes)),
+                Row.of(tr("Restarts"), Words.count(saved.restarts()), Words.count(restarts)),
+                Row.of(tr("Node downtime, minutes"), Words.count(saved.nodeDowntimeMinutes()), Words.count(minutes)),
+                Row.of(tr("Node downtime, hours"), Words.hours(saved.nodeDowntimeMinutes()), Words.hours(minutes)),
                 Row.of(
-                        "Moves of clustered roles",
+                        tr("Moves of clustered roles"),
                         Words.count(saved.roleMoves()),
                         Words.count(classic.roleMoves() - fixed.roleMoves())),
-                Row.of("Money, " + currency + " (negative: spent)", Words.decimal(saved.cost()), Words.decimal(cost)),
+                Row.of(tr("Money, %s (negative: spent)", currency), Words.decimal(saved.cost()), Words.decimal(cost)),
                 Row.of(
-                        "Cost of one restart avoided, " + currency,
+                        tr("Cost of one restart avoided, %s", currency),
                         each(saved.cost().negate(), saved.restarts()),
                         each(cost.negate(), restarts)));
         return Section.of(
                 "savings",
-                "Saved against Cumulative",
+                tr("Saved against Cumulative"),
                 new Table("", columns("", List.of(Words.HOTPATCH, Words.AFTER_FIXES)), rows));
     }
 
     /// One line a cluster; of very many those with the most service downtime.
     static Section clusters(List<ClusterLine> clusters) {
         if (clusters.isEmpty()) {
-            return Section.of("clusters", "Clusters", new Paragraph("The fleet has no cluster."));
+            return Section.of("clusters", tr("Clusters"), new Paragraph(tr("The fleet has no cluster.")));
         }
         List<Column> columns = List.of(
-                Column.wrapped("Cluster"),
-                Column.number("Nodes"),
-                Column.number("Restarts"),
-                Column.number("Role moves"),
-                Column.number("Further windows"),
-                Column.number("Losses of quorum"),
-                Column.number("Service downtime, minutes"));
+                Column.wrapped(tr("Cluster")),
+                Column.number(tr("Nodes")),
+                Column.number(tr("Restarts")),
+                Column.number(tr("Role moves")),
+                Column.number(tr("Further windows")),
+                Column.number(tr("Losses of quorum")),
+                Column.number(tr("Service downtime, minutes")));
         Comparator<ClusterLine> mostDowntime = Comparator.comparing(StrategySections::downtime);
         List<Row> rows = clusters.stream()
                 .sorted(mostDowntime.reversed())
@@ -110,22 +133,25 @@ final class StrategySections {
                 .map(StrategySections::cluster)
                 .toList();
         List<Block> blocks = new ArrayList<>();
-        blocks.add(new Paragraph(TRIPLE));
+        blocks.add(new Paragraph(tr(TRIPLE)));
         if (clusters.size() > CLUSTERS_MAX) {
-            blocks.add(new Paragraph(CLUSTERS_MAX + " of " + Words.count(clusters.size())
-                    + " clusters, those with the most service downtime; the JSON report has all."));
+            blocks.add(new Paragraph(tr(
+                    "%s of %s clusters, those with the most service downtime; the JSON report has all.",
+                    CLUSTERS_MAX, Words.count(clusters.size()))));
         }
         blocks.add(new Table("", columns, rows));
-        return new Section("clusters", "Clusters", blocks);
+        return new Section("clusters", tr("Clusters"), blocks);
     }
 
     static Section otherRestarts(Report.OtherRestarts other) {
         String text = other.perServerAndYear() == 0
-                ? "Restarts for .NET, drivers and firmware are assumed at none; set otherRestartsPerYear to count them."
-                : "Assumed: " + Words.counted(other.perServerAndYear(), "restart") + " per server and year for .NET,"
-                        + " drivers and firmware, " + Words.count(other.total())
-                        + " in the period. They come on top in every strategy and are in no other figure.";
-        return Section.of("other", "Other restarts", new Paragraph(text));
+                ? tr("Restarts for .NET, drivers and firmware are assumed at none; set otherRestartsPerYear to"
+                        + " count them.")
+                : tr(
+                        "Assumed: %s per server and year for .NET, drivers and firmware, %s in the period. They "
+                                + "come on top in every strategy and are in no other figure.",
+                        Words.counted(other.perServerAndYear(), "restart"), Words.count(other.total()));
+        return Section.of("other", tr("Other restarts"), new Paragraph(text));
     }
 
     static String triple(Map<String, ? extends Number> figures) {
@@ -175,13 +201,13 @@ final class StrategySections {
 
     static String days(Quantiles days) {
         return days == null
-                ? "none"
+                ? tr("none")
                 : Words.decimal(days.median()) + " / " + Words.decimal(days.p90()) + " / " + Words.decimal(days.max());
     }
 
     private static String each(BigDecimal cost, int restarts) {
         return restarts <= 0
-                ? "none"
+                ? tr("none")
                 : Words.decimal(cost.divide(BigDecimal.valueOf(restarts), 2, RoundingMode.HALF_UP));
     }
 }

@@ -1,5 +1,7 @@
 package io.hotfleet.simulator.report;
 
+import static io.hotfleet.simulator.report.Language.tr;
+
 import io.hotfleet.simulator.report.Section.Align;
 import io.hotfleet.simulator.report.Section.Block;
 import io.hotfleet.simulator.report.Section.Bullets;
@@ -13,7 +15,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Reports as plain text for a terminal: the verdict, then tables of at most 100 columns, ASCII only.
+/// Reports as plain text for a terminal: the verdict, then tables of at most 100 columns, in English ASCII only.
 ///
 /// Names of the fleet are shown as they are, but for control and format characters, which could steer a
 /// terminal.
@@ -28,7 +30,7 @@ public final class TextReport {
 
     public static String render(Report report) {
         return page(
-                "Rehearsal of " + report.fleet() + ", " + Words.period(report.from(), report.to()),
+                tr("Rehearsal of %s, %s", report.fleet(), Words.period(report.from(), report.to())),
                 Verdict.of(report),
                 Outline.of(report));
     }

@@ -1,5 +1,7 @@
 package io.hotfleet.simulator.report;
 
+import static io.hotfleet.simulator.report.Language.tr;
+
 import java.util.Map;
 
 /// What nobody knows where the answer of a gate is unknown: no failure, and not said like one.
@@ -27,6 +29,6 @@ final class UnknownGate {
     private UnknownGate() {}
 
     static String words(String gate) {
-        return "nobody knows " + ASKED.getOrDefault(gate, "what it asks for");
+        return tr("nobody knows %s", tr(ASKED.getOrDefault(gate, "what it asks for")));
     }
 }

@@ -1,15 +1,16 @@
 package io.hotfleet.simulator.report;
 
+import static io.hotfleet.simulator.report.Language.tr;
+
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.YearMonth;
 import java.time.format.TextStyle;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
-/// Numbers, months and names as a person reads them: plain English, thousands separators, no code where a word will do.
+/// Numbers, months and names as a person reads them: plain words, thousands separators, no code where a word will do.
 final class Words {
     static final String HOTPATCH = "HOTPATCH";
     static final String AFTER_FIXES = "HOTPATCH_AFTER_FIXES";
@@ -47,22 +48,22 @@ final class Words {
     private Words() {}
 
     static String strategy(String name) {
-        return STRATEGIES.getOrDefault(name, name);
+        return tr(STRATEGIES.getOrDefault(name, name));
     }
 
     static String gate(String gate) {
-        return GATES.getOrDefault(gate, "");
+        return tr(GATES.getOrDefault(gate, ""));
     }
 
     static String count(long number) {
-        return String.format(Locale.ENGLISH, "%,d", number);
+        return String.format(Language.locale(), "%,d", number);
     }
 
     /// With as many decimals as the number has.
     static String decimal(BigDecimal number) {
         return number == null
-                ? "none"
-                : String.format(Locale.ENGLISH, "%,." + Math.max(0, number.scale()) + "f", number);
+                ? tr("none")
+                : String.format(Language.locale(), "%,." + Math.max(0, number.scale()) + "f", number);
     }
 
     static String hours(long minutes) {
@@ -76,7 +77,7 @@ final class Words {
     }
 
     static String counted(long number, String noun) {
-        return count(number) + " " + noun + (number == 1 ? "" : "s");
+        return count(number) + " " + tr(noun + (number == 1 ? "" : "s"));
     }
 
     static String percent(long part, long whole) {
@@ -93,15 +94,15 @@ final class Words {
             return named(first);
         }
         if (first.getYear() == last.getYear()) {
-            return wholeYears ? "" + first.getYear() : name(first) + " to " + named(last);
+            return wholeYears ? "" + first.getYear() : range(name(first), named(last));
         }
-        return wholeYears ? first.getYear() + " to " + last.getYear() : named(first) + " to " + named(last);
+        return wholeYears ? range("" + first.getYear(), "" + last.getYear()) : range(named(first), named(last));
     }
 
     /// The period as part of a sentence: `in 2025`, `from January to June 2025`.
     static String during(String from, String to) {
         String period = period(from, to);
-        return (period.contains(" to ") ? "from " : "in ") + period;
+        return period.contains(tr(" to ")) ? tr("from %s", period) : tr("in %s", period);
     }
 
     /// Months as ranges: `2026-06 to 2026-12, 2027-02`.
@@ -118,7 +119,7 @@ final class Words {
     }
 
     static String range(String first, String last) {
-        return first.equals(last) ? first : first + " to " + last;
+        return first.equals(last) ? first : tr("%s to %s", first, last);
     }
 
     private static boolean follows(String month, String next) {
@@ -130,6 +131,6 @@ final class Words {
     }
 
     private static String name(YearMonth month) {
-        return month.getMonth().getDisplayName(TextStyle.FULL, Locale.ENGLISH);
+        return month.getMonth().getDisplayName(TextStyle.FULL, Language.locale());
     }
 }

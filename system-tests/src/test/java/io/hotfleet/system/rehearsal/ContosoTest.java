@@ -43,4 +43,14 @@ class ContosoTest {
                 .contains("124 of 134 servers can hotpatch", "10 more after one restart each")
                 .contains("992 fewer restarts", "USD 10,656");
     }
+
+    @Test
+    void theTextCanBeGerman() {
+        Cli.Result result = SharedStack.CLI.run(
+                "rehearse", Cli.ROOT.resolve("examples/contoso.yaml").toString(), "--lang=de");
+
+        assertThat(result.out())
+                .startsWith("Probe von contoso, 2025")
+                .contains("Hotpatchfähig am 2025-01-01: 124 von 134 Servern", "10.656,00");
+    }
 }

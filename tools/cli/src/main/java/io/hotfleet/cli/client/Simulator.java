@@ -83,6 +83,11 @@ public final class Simulator {
         return client.ask(get(rehearsal + "/report", mediaType)).body();
     }
 
+    public InputStream report(String rehearsal, String mediaType, String language) {
+        return client.ask(get(rehearsal + "/report?lang=" + language, mediaType))
+                .body();
+    }
+
     /// @param at null for today
     /// @param strict whether a file or a row that cannot be read stops the others
     public InputStream check(List<InputFile> files, LocalDate at, boolean strict, String mediaType) {

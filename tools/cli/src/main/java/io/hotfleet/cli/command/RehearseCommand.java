@@ -83,6 +83,9 @@ final class RehearseCommand implements Callable<Integer> {
     @Mixin
     private ReportOutputs outputs;
 
+    @Option(names = "--lang", paramLabel = "LANGUAGE", description = "of the text and the page: en (the default) or de")
+    private String language;
+
     @Option(names = "--detail", description = "also every machine, and every step in the history")
     private boolean detail;
 
@@ -111,12 +114,19 @@ final class RehearseCommand implements Callable<Integer> {
         simulator.follow(rehearsal, new ProgressLine(quiet.on())::show);
         session.ifInterrupted().accept(() -> {});
         Messages.clear();
-        ReportOutputs.write(wanted, mediaType -> simulator.report(rehearsal, mediaType));
+        ReportOutputs.write(
+                wanted,
+                mediaType -> language == null
+                        ? simulator.report(rehearsal, mediaType)
+                        : simulator.report(rehearsal, mediaType, language));
     }
 
     private RehearsalRequest request() {
         if (from.isAfter(to)) {
             throw Failure.badInput("--from %s is after --to %s".formatted(from, to));
+        }
+        if (language != null && !List.of("en", "de").contains(language)) {
+            throw Failure.badInput("--lang %s is neither en nor de".formatted(language));
         }
         if (runs < 1 || runs > RUNS_MAX) {
             throw Failure.badInput("--runs %d is not between 1 and %d".formatted(runs, RUNS_MAX));

@@ -1,0 +1,47 @@
+package io.hotfleet.simulator.report;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Locale;
+import java.util.function.Supplier;
+
+/// The language of a report's words and numbers. As with gettext, the English text is the key of its translation.
+public enum Language {
+    EN(Locale.ENGLISH),
+    DE(Locale.GERMAN);
+
+    private static final ScopedValue<Language> CHOSEN = ScopedValue.newInstance();
+    private static final JsonNode GERMAN = german();
+
+    private final Locale locale;
+
+    Language(Locale locale) {
+        this.locale = locale;
+    }
+
+    /// What is rendered anywhere else is English.
+    public String render(Supplier<String> report) {
+        return ScopedValue.where(CHOSEN, this).call(report::get);
+    }
+
+    static Locale locale() {
+        return CHOSEN.orElse(EN).locale;
+    }
+
+    /// Translates. A text without a translation, such as the code of a newer service, stays as it is.
+    static String tr(String english, Object... values) {
+        String text = CHOSEN.orElse(EN) == DE ? GERMAN.path(english).asText(english) : english;
+        return values.length == 0 ? text : text.formatted(values);
+    }
+
+    private static JsonNode german() {
+        try (InputStream texts = Language.class.getResourceAsStream("/report/de.json")) {
+            return JsonMapper.builder().build().readTree(texts);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
