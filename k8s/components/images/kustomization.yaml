@@ -11,6 +11,9 @@ images:
   - name: node-simulator
     newName: hotfleet/node-simulator
     newTag: 0.1.0
+  - name: console
+    newName: hotfleet/console
+    newTag: 0.1.0
   - name: cluster-node
     newName: hotfleet/cluster-node
     newTag: 0.1.0

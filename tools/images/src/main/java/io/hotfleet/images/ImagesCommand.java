@@ -66,6 +66,9 @@ public final class ImagesCommand implements Callable<Integer> {
     @Option(names = "--postgres", description = "also PostgreSQL, for clusters that pull nothing")
     private boolean postgres;
 
+    @Option(names = "--console", description = "also the console, on a Java and without an ahead-of-time cache")
+    private boolean console;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (push && load != null) {
@@ -77,6 +80,9 @@ public final class ImagesCommand implements Callable<Integer> {
         Images images = new Images(java, base, work);
         List<Image> all = new ArrayList<>(executables ? executables(checkout, work) : services(images, java, work));
         all.add(images.bootstrap(Images.launcher()));
+        if (console) {
+            all.add(images.service(StagedService.of(Service.CONSOLE.module(), checkout, work), false));
+        }
         if (postgres) {
             all.add(PostgresImage.of(work));
         }
