@@ -7,6 +7,7 @@ import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Clock;
@@ -62,6 +63,13 @@ class CalendarResource {
                 first,
                 last,
                 products.stream().map(product -> year(product, shown)).toList());
+    }
+
+    @GET
+    @Path("{product}/calendar.ics")
+    @Produces("text/calendar;charset=UTF-8")
+    public String iCalendar(@PathParam("product") String product) {
+        return catalogue.iCalendar(product);
     }
 
     private ProductYear year(Product product, int year) {

@@ -6,6 +6,7 @@ import io.quarkus.rest.client.reactive.ClientQueryParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -49,6 +50,18 @@ public interface Catalogue {
     @ClientQueryParam(name = "limit", value = "100")
     Releases releases(
             @QueryParam("product") String product, @QueryParam("from") YearMonth from, @QueryParam("to") YearMonth to);
+
+    @GET
+    @Path("products/{product}/calendar.ics")
+    @Produces("text/calendar")
+    String iCalendar(@PathParam("product") String product);
+
+    @GET
+    @Path("products/{product}/slots")
+    Slots slots(@PathParam("product") String product);
+
+    /// How many of the months that were planned for a hotpatch brought a baseline.
+    record Slots(int unplannedBaselines, int slotsKnown) {}
 
     record Products(List<Product> items) {}
 

@@ -1,5 +1,6 @@
 package io.hotfleet.console.fleet;
 
+import io.hotfleet.rest.Page;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -20,29 +21,61 @@ import org.jboss.resteasy.reactive.RestQuery;
 @Produces(MediaType.TEXT_HTML)
 @RunOnVirtualThread
 class CostResource {
-    private final Licensing licensing;
+    private final Prices prices;
     private final Clock clock;
 
-    CostResource(@RestClient Licensing licensing, Clock clock) {
-        this.licensing = licensing;
+    CostResource(@RestClient Prices prices, Clock clock) {
+        this.prices = prices;
         this.clock = clock;
     }
 
     /// @param most that a month costs: the length of the bars
-    record CostPage(String fleet, int year, Licensing.Costs costs, List<CostLine> months, BigDecimal most)
+    record CostPage(
+            String fleet,
+            int year,
+            Prices.Costs costs,
+            List<CostLine> months,
+            BigDecimal most,
+            Page<Prices.ClusterCosts> clusters)
             implements TemplateInstance {}
 
     record CostLine(YearMonth month, BigDecimal hotpatching, BigDecimal updateManager) {}
 
+    record PlanPage(String fleet, int year, List<PlanLine> plans) implements TemplateInstance {}
+
+    record PlanLine(Prices.Plan plan, Prices.Costs costs) {}
+
     @GET
-    public TemplateInstance show(@PathParam("fleet") String fleet, @RestQuery Short year) {
-        int shown = year == null ? YearMonth.now(clock).getYear() : year;
-        Licensing.Costs costs = licensing.costs(fleet, YearMonth.of(shown, 1), YearMonth.of(shown, 12));
+    public TemplateInstance show(
+            @PathParam("fleet") String fleet, @RestQuery Short year, @RestQuery String plan, @RestQuery String after) {
+        YearMonth from = january(year);
+        Prices.Costs costs = prices.costs(fleet, from, from.withMonth(12), plan);
         List<CostLine> months = new ArrayList<>();
         costs.byMonth()
                 .forEach((month, cost) -> months.add(new CostLine(
                         month, cost, costs.updateManager().byMonth().get(month))));
         return new CostPage(
-                fleet, shown, costs, months, costs.byMonth().values().stream().reduce(BigDecimal.ONE, BigDecimal::max));
+                fleet,
+                from.getYear(),
+                costs,
+                months,
+                costs.byMonth().values().stream().reduce(BigDecimal.ONE, BigDecimal::max),
+                prices.byCluster(fleet, from, from.withMonth(12), plan, after));
+    }
+
+    @GET
+    @Path("plans")
+    public TemplateInstance plans(@PathParam("fleet") String fleet, @RestQuery Short year) {
+        YearMonth from = january(year);
+        return new PlanPage(
+                fleet,
+                from.getYear(),
+                prices.plans().items().stream()
+                        .map(plan -> new PlanLine(plan, prices.costs(fleet, from, from.withMonth(12), plan.name())))
+                        .toList());
+    }
+
+    private YearMonth january(Short year) {
+        return YearMonth.of(year == null ? YearMonth.now(clock).getYear() : year, 1);
     }
 }

@@ -14,7 +14,7 @@ import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 @RegisterRestClient(configKey = "node-simulator")
 @RegisterClientHeaders(AsViewer.class)
 @Repeated(service = "node-simulator")
-interface Explanations {
+public interface Explanations {
     @GET
     @Path("fleets/{fleet}/machines/{machine}/explain")
     Explanation explain(@PathParam("fleet") String fleet, @PathParam("machine") String machine);

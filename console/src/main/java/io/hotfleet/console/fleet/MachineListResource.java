@@ -1,19 +1,26 @@
 package io.hotfleet.console.fleet;
 
 import io.hotfleet.console.fleet.Licensing.MachinePage;
+import io.hotfleet.console.page.Address;
+import io.hotfleet.rest.Page;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
 import java.util.List;
+import java.util.Map;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestQuery;
 
 /// The machines of a fleet, page by page, and which of them can hotpatch.
-@Path("/fleets/{fleet}/machines")
+@Path("/fleets/{fleet}")
 @Produces(MediaType.TEXT_HTML)
 @RunOnVirtualThread
 class MachineListResource {
@@ -39,32 +46,81 @@ class MachineListResource {
             "CHPE");
 
     private final Licensing licensing;
+    private final Rollouts rollouts;
 
-    MachineListResource(@RestClient Licensing licensing) {
+    MachineListResource(@RestClient Licensing licensing, @RestClient Rollouts rollouts) {
+        this.rollouts = rollouts;
         this.licensing = licensing;
     }
 
-    /// What the list is asked for; empty texts ask for nothing.
-    record Wanted(String status, String gate, String cluster) {
-        /// A form sends its empty fields, too.
-        static String orNull(String text) {
-            return text == null || text.isBlank() ? null : text.strip();
-        }
-    }
+    record MachineList(
+            String fleet,
+            Map<String, String> wanted,
+            List<String> statuses,
+            List<String> gates,
+            List<Column> offered,
+            List<Column> columns,
+            MachinePage page)
+            implements TemplateInstance {}
 
-    record MachineList(String fleet, Wanted wanted, List<String> statuses, List<String> gates, MachinePage page)
+    record WorkPage(String fleet, Licensing.WorkList work) implements TemplateInstance {}
+
+    /// @param kb null for any, as `track`
+    record InstalledList(String fleet, Rollouts.Status status, String kb, String track, Page<Rollouts.Reported> page)
             implements TemplateInstance {}
 
     @GET
+    @Path("machines")
     public TemplateInstance show(
-            @PathParam("fleet") String fleet,
-            @RestQuery String status,
-            @RestQuery String gate,
-            @RestQuery String cluster,
-            @RestQuery String after) {
-        Wanted wanted = new Wanted(Wanted.orNull(status), Wanted.orNull(gate), Wanted.orNull(cluster));
-        MachinePage page =
-                licensing.machines(fleet, wanted.status(), wanted.gate(), wanted.cluster(), Wanted.orNull(after));
-        return new MachineList(fleet, wanted, STATUSES, GATES, page);
+            @PathParam("fleet") String fleet, @RestQuery List<Column> column, @BeanParam MachineFilter filter) {
+        Map<String, String> wanted = filter.query();
+        return new MachineList(
+                fleet,
+                wanted,
+                STATUSES,
+                GATES,
+                List.of(Column.values()),
+                shown(column),
+                licensing.machines(fleet, wanted));
+    }
+
+    @GET
+    @Path("machines.csv")
+    @Produces("text/csv;charset=UTF-8")
+    public Response export(
+            @PathParam("fleet") String fleet, @RestQuery List<Column> column, @BeanParam MachineFilter filter) {
+        Map<String, String> wanted = filter.query();
+        wanted.put("limit", String.valueOf(MachineCsv.PAGE_SIZE));
+        StreamingOutput csv = new MachineCsv(shown(column), licensing.machines(fleet, wanted), after -> {
+            wanted.put("after", after);
+            return licensing.machines(fleet, wanted);
+        });
+        return Response.ok(csv)
+                .header(HttpHeaders.CONTENT_DISPOSITION, "attachment")
+                .build();
+    }
+
+    @GET
+    @Path("work")
+    public TemplateInstance work(@PathParam("fleet") String fleet) {
+        return new WorkPage(fleet, licensing.workList(fleet));
+    }
+
+    @GET
+    @Path("installed")
+    public TemplateInstance installed(
+            @PathParam("fleet") String fleet, @RestQuery String kb, @RestQuery String track, @RestQuery String after) {
+        return new InstalledList(
+                fleet,
+                rollouts.status(fleet),
+                kb,
+                track,
+                rollouts.machines(fleet, Address.orNull(kb), Address.orNull(track), after));
+    }
+
+    private static List<Column> shown(List<Column> chosen) {
+        return chosen.isEmpty()
+                ? List.of(Column.CLUSTER, Column.PRODUCT)
+                : chosen.stream().distinct().toList();
     }
 }

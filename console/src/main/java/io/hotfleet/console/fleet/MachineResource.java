@@ -2,13 +2,17 @@ package io.hotfleet.console.fleet;
 
 import io.hotfleet.console.fleet.Explanations.Explanation;
 import io.hotfleet.console.fleet.Rollouts.Reported;
+import io.hotfleet.console.page.Address;
+import io.hotfleet.console.page.Trouble;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 /// Why is this machine not patched?
@@ -24,10 +28,31 @@ class MachineResource {
         this.rollouts = rollouts;
     }
 
+    /// @param why null where licensing-service does not know it, as in a fleet that takes cumulative updates
     record Machine(String fleet, Explanation why, Reported reported) implements TemplateInstance {}
+
+    record Removal(String fleet, Reported reported) implements TemplateInstance {}
 
     @GET
     public TemplateInstance show(@PathParam("fleet") String fleet, @PathParam("machine") String machine) {
-        return new Machine(fleet, explanations.explain(fleet, machine), rollouts.machine(fleet, machine));
+        Reported reported = rollouts.machine(fleet, machine);
+        return new Machine(
+                fleet,
+                Trouble.unlessMissing(() -> explanations.explain(fleet, machine))
+                        .orElse(null),
+                reported);
+    }
+
+    @GET
+    @Path("removal")
+    public TemplateInstance confirm(@PathParam("fleet") String fleet, @PathParam("machine") String machine) {
+        return new Removal(fleet, rollouts.machine(fleet, machine));
+    }
+
+    @POST
+    @Path("removal")
+    public Response takeOut(@PathParam("fleet") String fleet, @PathParam("machine") String machine) {
+        rollouts.takeOut(fleet, machine);
+        return Address.seeOther("/fleets/{fleet}/installed", fleet);
     }
 }

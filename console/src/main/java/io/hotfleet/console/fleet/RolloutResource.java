@@ -2,6 +2,7 @@ package io.hotfleet.console.fleet;
 
 import io.hotfleet.console.fleet.Rollouts.Rollout;
 import io.hotfleet.console.fleet.Rollouts.UnitPage;
+import io.hotfleet.console.page.Address;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -11,7 +12,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriBuilder;
 import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
@@ -43,7 +43,13 @@ class RolloutResource {
 
     record RolloutList(String fleet, List<Rollout> rollouts) implements TemplateInstance {}
 
-    record RolloutPage(String fleet, Rollout rollout, UnitPage units, List<String> actions)
+    record RolloutPage(
+            String fleet,
+            Rollout rollout,
+            UnitPage units,
+            List<String> actions,
+            Rollouts.Policy policy,
+            List<Rollouts.Decision> decisions)
             implements TemplateInstance {}
 
     /// Says what will happen, before it does.
@@ -60,7 +66,12 @@ class RolloutResource {
             @PathParam("fleet") String fleet, @PathParam("rollout") String rollout, @RestQuery String after) {
         Rollout now = rollouts.rollout(fleet, rollout);
         return new RolloutPage(
-                fleet, now, rollouts.units(fleet, rollout, after), ACTIONS.getOrDefault(now.state(), List.of()));
+                fleet,
+                now,
+                rollouts.units(fleet, rollout, after),
+                ACTIONS.getOrDefault(now.state(), List.of()),
+                rollouts.policy(fleet),
+                rollouts.decisions(fleet, rollout).decisions());
     }
 
     @GET
@@ -79,8 +90,6 @@ class RolloutResource {
             @PathParam("rollout") String rollout,
             @PathParam("action") String action) {
         rollouts.steer(fleet, rollout, action);
-        return Response.seeOther(UriBuilder.fromPath("/fleets/{fleet}/rollouts/{rollout}")
-                        .build(fleet, rollout))
-                .build();
+        return Address.seeOther("/fleets/{fleet}/rollouts/{rollout}", fleet, rollout);
     }
 }

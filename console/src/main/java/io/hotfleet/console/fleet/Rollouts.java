@@ -1,8 +1,10 @@
 package io.hotfleet.console.fleet;
 
 import io.hotfleet.console.session.AsViewer;
+import io.hotfleet.rest.Page;
 import io.hotfleet.rest.client.Repeated;
 import io.quarkus.rest.client.reactive.ClientQueryParam;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -56,16 +58,74 @@ public interface Rollouts {
     @Path("fleets/{fleet}/clusters")
     ClusterPage clusters(@PathParam("fleet") String fleet, @QueryParam("after") String after);
 
+    @GET
+    @Path("fleets/{fleet}/machines")
+    Page<Reported> machines(
+            @PathParam("fleet") String fleet,
+            @QueryParam("kb") String kb,
+            @QueryParam("track") String track,
+            @QueryParam("after") String after);
+
+    @DELETE
+    @Path("fleets/{fleet}/machines/{machine}")
+    void takeOut(@PathParam("fleet") String fleet, @PathParam("machine") String machine);
+
+    @GET
+    @Path("fleets/{fleet}/rollouts/{rollout}/decisions")
+    DecisionLog decisions(@PathParam("fleet") String fleet, @PathParam("rollout") String rollout);
+
+    @GET
+    @Path("fleets/{fleet}/policy")
+    Policy policy(@PathParam("fleet") String fleet);
+
+    record DecisionLog(List<Decision> decisions) {}
+
+    /// @param reason null where there is nothing to explain
+    record Decision(Instant at, String state, String reason) {}
+
+    /// @param knownIssues null for `warn`
+    /// @param failureGate null bears everything
+    record Policy(
+            String outOfBand,
+            String ifRestartNeeded,
+            String knownIssues,
+            int clusterSoakMinutes,
+            List<RingPlan> rings,
+            FailureGate failureGate) {}
+
+    record RingPlan(String name, double sharePercent, int soakMinutes) {}
+
+    /// Of the machines of a ring; each is null for any.
+    record FailureGate(Integer number, Double sharePercent) {}
+
+    /// @param kb null where nobody told
+    record Installed(String product, String kb, int machines) {}
+
+    record ClusteredRole(String type, int count) {}
+
+    /// @param day null where it follows Patch Tuesday
+    record Window(String day, int daysAfterPatchTuesday, String start, int hours, String zone) {}
+
     /// Machines; `lackingBaseline` are among those on track.
-    record Status(int onTrack, int lackingBaseline, int offTrack, int unknownTrack, int offline) {}
+    record Status(
+            int onTrack,
+            int lackingBaseline,
+            int offTrack,
+            int unknownTrack,
+            int offline,
+            int machines,
+            List<Installed> installed) {}
 
     /// @param next null on the last page
     record ClusterPage(List<Cluster> items, String next) {}
 
+    /// @param window null without one
     /// @param votes of nodes and witness together
     record Cluster(
             String cluster,
             String witness,
+            List<ClusteredRole> clusteredRoles,
+            Window window,
             List<String> nodes,
             List<String> down,
             List<String> withoutVote,
@@ -86,6 +146,8 @@ public interface Rollouts {
     /// @param track on | off | unknown
     /// @param kb null where nobody told
     record Reported(
+            String machine,
+            String product,
             String kb,
             String baseline,
             String track,

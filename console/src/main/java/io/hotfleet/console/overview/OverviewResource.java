@@ -3,11 +3,13 @@ package io.hotfleet.console.overview;
 import io.hotfleet.console.calendar.Catalogue;
 import io.hotfleet.console.calendar.Catalogue.Month;
 import io.hotfleet.console.calendar.Catalogue.Product;
+import io.hotfleet.console.fleet.Licensing;
 import io.hotfleet.console.fleet.Rollouts;
 import io.hotfleet.console.fleet.Rollouts.Fleet;
 import io.hotfleet.console.fleet.Rollouts.FleetPage;
 import io.hotfleet.console.fleet.Rollouts.Rollout;
 import io.hotfleet.console.overview.Services.Standing;
+import io.hotfleet.console.page.Trouble;
 import io.hotfleet.rest.client.ServiceUnavailable;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -21,6 +23,7 @@ import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestQuery;
 
@@ -31,10 +34,17 @@ import org.jboss.resteasy.reactive.RestQuery;
 class OverviewResource {
     private final Catalogue catalogue;
     private final Rollouts rollouts;
+    private final Licensing licensing;
     private final Services services;
     private final Clock clock;
 
-    OverviewResource(@RestClient Catalogue catalogue, @RestClient Rollouts rollouts, Services services, Clock clock) {
+    OverviewResource(
+            @RestClient Catalogue catalogue,
+            @RestClient Rollouts rollouts,
+            @RestClient Licensing licensing,
+            Services services,
+            Clock clock) {
+        this.licensing = licensing;
         this.catalogue = catalogue;
         this.rollouts = rollouts;
         this.services = services;
@@ -51,10 +61,12 @@ class OverviewResource {
     /// The next Patch Tuesday of a product.
     ///
     /// @param month null where nothing is known of it
-    record Coming(Product product, Month month, long days) {}
+    /// @param slots null unless a hotpatch is forecast
+    record Coming(Product product, Month month, long days, Catalogue.Slots slots) {}
 
     /// @param newest the rollout that began last; null where none has
-    record FleetLine(Fleet fleet, Rollouts.Status status, Rollout newest) {}
+    /// @param gates null where licensing-service is away or does not know the fleet
+    record FleetLine(Fleet fleet, Rollouts.Status status, Rollout newest, Licensing.WorkList gates) {}
 
     @GET
     public TemplateInstance show(@RestQuery String after) {
@@ -67,7 +79,10 @@ class OverviewResource {
                     standings,
                     products.stream().map(product -> coming(product, today)).toList(),
                     end(products, YearMonth.from(today)),
-                    page.items().stream().filter(Fleet::live).map(this::line).toList(),
+                    page.items().stream()
+                            .filter(Fleet::live)
+                            .map(fleet -> line(fleet, standings))
+                            .toList(),
                     page.next());
         } catch (ServiceUnavailable away) {
             return new Overview(standings, null, null, null, null);
@@ -80,7 +95,12 @@ class OverviewResource {
                 .filter(month -> month.date() != null && !month.date().isBefore(today))
                 .findFirst()
                 .orElse(null);
-        return new Coming(product, next, next == null ? 0 : ChronoUnit.DAYS.between(today, next.date()));
+        boolean open = next != null && next.state().equals("FORECAST") && "HOTPATCH".equals(next.kind());
+        return new Coming(
+                product,
+                next,
+                next == null ? 0 : ChronoUnit.DAYS.between(today, next.date()),
+                open ? catalogue.slots(product.product()) : null);
     }
 
     private static YearMonth end(List<Product> products, YearMonth now) {
@@ -91,8 +111,12 @@ class OverviewResource {
                 .orElse(null);
     }
 
-    private FleetLine line(Fleet fleet) {
+    private FleetLine line(Fleet fleet, List<Standing> standings) {
+        Optional<Licensing.WorkList> gates = standings.contains(new Standing("licensing-service", true))
+                ? Trouble.unlessMissing(() -> licensing.workList(fleet.fleet()))
+                : Optional.empty();
         List<Rollout> begun = rollouts.rollouts(fleet.fleet()).items();
-        return new FleetLine(fleet, rollouts.status(fleet.fleet()), begun.isEmpty() ? null : begun.getLast());
+        return new FleetLine(
+                fleet, rollouts.status(fleet.fleet()), begun.isEmpty() ? null : begun.getLast(), gates.orElse(null));
     }
 }

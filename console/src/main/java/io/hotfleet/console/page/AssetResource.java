@@ -19,8 +19,14 @@ import java.util.Map;
 @Path("/assets")
 @RegisterResources(globs = "assets/*")
 class AssetResource {
-    private static final Map<String, String> TYPES =
-            Map.of("console.css", "text/css", "favicon.svg", "image/svg+xml", "live.js", "text/javascript");
+    private static final Map<String, String> TYPES = Map.ofEntries(
+            Map.entry("console.css", "text/css"),
+            Map.entry("node.css", "text/css"),
+            Map.entry("favicon.svg", "image/svg+xml"),
+            Map.entry("page.js", "text/javascript"),
+            Map.entry("live.js", "text/javascript"),
+            Map.entry("rehearse.js", "text/javascript"),
+            Map.entry("timeline.js", "text/javascript"));
 
     @GET
     @Path("{name}")

@@ -12,7 +12,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
 import java.util.Locale;
 
-/// Dates and times as a person reads them. Times are UTC and say so: without a script nobody knows the viewer's zone.
+/// Dates and times as a person reads them. Times are UTC and say so; a script puts the viewer's zone before them.
 @TemplateExtension
 final class Formats {
     private Formats() {}
@@ -43,9 +43,10 @@ final class Formats {
         return format.format(figure);
     }
 
-    /// Such as `2025-01-14 18:00 UTC`.
+    /// Such as `2025-01-14 18:00 UTC`, with seconds where it has some.
     static String inWords(Instant time) {
-        return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'")
+        return DateTimeFormatter.ofPattern(
+                        time.getEpochSecond() % 60 == 0 ? "yyyy-MM-dd HH:mm 'UTC'" : "yyyy-MM-dd HH:mm:ss 'UTC'")
                 .withZone(ZoneOffset.UTC)
                 .format(time);
     }

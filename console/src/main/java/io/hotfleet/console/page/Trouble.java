@@ -1,9 +1,12 @@
 package io.hotfleet.console.page;
 
+import io.hotfleet.rest.client.CallRefused;
 import io.quarkus.qute.TemplateInstance;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Why a person sees something else than they came for. Each has its own words, and says what to do.
 public enum Trouble {
@@ -11,6 +14,7 @@ public enum Trouble {
     LINK_USED(410),
     FORBIDDEN(403),
     NOT_FOUND(404),
+    CONFLICT(409),
     NOT_UNDERSTOOD(400),
     SERVICE_AWAY(503),
     FAILED(500);
@@ -25,6 +29,18 @@ public enum Trouble {
     /// @param asksToSignIn whether a token would help
     /// @param detail what a service said, in its own words; empty for nothing
     record TroublePage(String name, boolean asksToSignIn, String detail) implements TemplateInstance {}
+
+    /// For a part that a page can do without: what a service does not know is no trouble.
+    public static <T> Optional<T> unlessMissing(Supplier<T> call) {
+        try {
+            return Optional.of(call.get());
+        } catch (CallRefused e) {
+            if (e.status() != NOT_FOUND.status) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
 
     public Response answer() {
         return answer("");

@@ -49,7 +49,8 @@ class TroubleMappers {
         return switch (status) {
             case 401 -> Trouble.SIGNED_OUT;
             case 403 -> Trouble.FORBIDDEN;
-            case 404, 405, 409, 410 -> Trouble.NOT_FOUND;
+            case 404, 405, 410 -> Trouble.NOT_FOUND;
+            case 409 -> Trouble.CONFLICT;
             case 503 -> Trouble.SERVICE_AWAY;
             default ->
                 status < Response.Status.INTERNAL_SERVER_ERROR.getStatusCode()

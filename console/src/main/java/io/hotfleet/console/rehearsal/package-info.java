@@ -1,2 +1,2 @@
-/// What has been rehearsed, how far the rest is, and the reports as node-simulator draws them.
+/// Rehearsals: from dropped files over their progress to their reports, alone or side by side.
 package io.hotfleet.console.rehearsal;

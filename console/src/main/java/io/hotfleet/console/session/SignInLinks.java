@@ -3,13 +3,9 @@ package io.hotfleet.console.session;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Optional;
 
 /// One-time links. Whoever makes one leaves a token in a file that is named after the SHA-256 of the link's code, so
@@ -24,7 +20,7 @@ class SignInLinks {
 
     /// The token behind the code; nothing if there is none, or somebody was faster.
     Optional<String> redeem(String code) {
-        return folder.flatMap(links -> take(links.resolve(digest(code))));
+        return folder.flatMap(links -> take(links.resolve(Sha256.of(code))));
     }
 
     private static Optional<String> take(Path link) {
@@ -35,15 +31,6 @@ class SignInLinks {
             return Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private static String digest(String code) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(code.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
         }
     }
 }

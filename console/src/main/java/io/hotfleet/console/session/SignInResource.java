@@ -13,6 +13,7 @@ import jakarta.ws.rs.core.UriInfo;
 import java.net.URI;
 import java.util.regex.Pattern;
 import org.jboss.resteasy.reactive.RestForm;
+import org.jboss.resteasy.reactive.RestQuery;
 
 /// The way in and out.
 @Path("/sign-in")
@@ -63,6 +64,15 @@ class SignInResource {
     @Path("end")
     public Response leave() {
         return Response.seeOther(WAY_IN).cookie(Session.end(isSecure())).build();
+    }
+
+    /// Where an identity provider sends people back after they have signed out.
+    ///
+    /// @param state which it adds to the address; nothing depends on it
+    @GET
+    @Path("ended")
+    public Response ended(@RestQuery String state) {
+        return Response.seeOther(FIRST_PAGE).build();
     }
 
     private boolean isSecure() {

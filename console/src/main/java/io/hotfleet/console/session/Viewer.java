@@ -7,7 +7,7 @@ import jakarta.inject.Named;
 import jakarta.ws.rs.core.HttpHeaders;
 import java.io.IOException;
 import java.util.Base64;
-import java.util.Set;
+import java.util.List;
 
 /// The person who looks, as templates ask for them. What the token says is shown and decides nothing: no signature is
 /// checked here, but at the services, with each call.
@@ -25,15 +25,37 @@ public class Viewer {
 
     /// Empty where nobody is signed in.
     public String name() {
-        return claims().path("sub").asText();
+        return claims().path("preferred_username").asText(claims().path("sub").asText());
     }
 
-    /// Whether buttons that change a fleet are shown. Providers nest their roles, so they are looked for at any depth.
+    /// Whether buttons that change a fleet are shown.
     public boolean operates() {
-        return claims().findValues("roles").stream()
+        return roles().contains("operator") || roles().contains("admin");
+    }
+
+    /// The same for what belongs to no fleet, such as a rehearsal.
+    public boolean operatesAll() {
+        return operates() && fleets().contains("*");
+    }
+
+    public boolean administers() {
+        return roles().contains("admin") && fleets().contains("*");
+    }
+
+    public List<String> roles() {
+        return claim("roles");
+    }
+
+    public List<String> fleets() {
+        return claim("fleets");
+    }
+
+    /// Providers nest their claims, so they are looked for at any depth.
+    private List<String> claim(String name) {
+        return claims().findValues(name).stream()
                 .flatMap(JsonNode::valueStream)
                 .map(JsonNode::asText)
-                .anyMatch(Set.of("operator", "admin")::contains);
+                .toList();
     }
 
     private JsonNode claims() {

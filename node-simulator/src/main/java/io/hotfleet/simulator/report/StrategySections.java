@@ -30,52 +30,36 @@ final class StrategySections {
     static Section strategies(Map<String, Strategy> strategies) {
         String currency = strategies.get(Words.HOTPATCH).cost().currency();
         List<Row> rows = new ArrayList<>();
-        row(rows, strategies, tr("Restarts"), strategy -> Words.count(strategy.restarts()));
-        row(rows, strategies, tr("  of these for fixes"), strategy -> Words.count(strategy.fixRestarts()));
-        row(
-                rows,
-                strategies,
-                tr("Restarts per server, min / median / max"),
-                strategy -> spread(strategy.restartsPerServer()));
-        row(rows, strategies, tr("Node downtime, minutes"), strategy -> Words.count(strategy.nodeDowntimeMinutes()));
-        row(rows, strategies, tr("Node downtime, hours"), strategy -> Words.hours(strategy.nodeDowntimeMinutes()));
-        row(
-                rows,
-                strategies,
-                tr("Service downtime, minutes"),
-                strategy -> Words.count(strategy.serviceDowntimeMinutes()));
-        row(
-                rows,
-                strategies,
-                tr("Service downtime, hours"),
-                strategy -> Words.hours(strategy.serviceDowntimeMinutes()));
-        row(rows, strategies, tr("Moves of clustered roles"), strategy -> Words.count(strategy.roleMoves()));
+        row(rows, strategies, tr("Restarts"), s -> Words.count(s.restarts()));
+        row(rows, strategies, tr("  of these for fixes"), s -> Words.count(s.fixRestarts()));
+        row(rows, strategies, tr("Restarts per server, min / median / max"), s -> spread(s.restartsPerServer()));
+        row(rows, strategies, tr("Node downtime, minutes"), s -> Words.count(s.nodeDowntimeMinutes()));
+        row(rows, strategies, tr("Node downtime, hours"), s -> Words.hours(s.nodeDowntimeMinutes()));
+        row(rows, strategies, tr("Service downtime, minutes"), s -> Words.count(s.serviceDowntimeMinutes()));
+        row(rows, strategies, tr("Service downtime, hours"), s -> Words.hours(s.serviceDowntimeMinutes()));
+        row(rows, strategies, tr("Moves of clustered roles"), s -> Words.count(s.roleMoves()));
         row(
                 rows,
                 strategies,
                 tr("Interruption by these moves, minutes"),
                 s -> Words.decimal(s.roleInterruptionMinutes()));
-        row(rows, strategies, tr("Losses of quorum"), strategy -> Words.count(strategy.quorumLosses()));
+        row(rows, strategies, tr("Losses of quorum"), s -> Words.count(s.quorumLosses()));
         row(
                 rows,
                 strategies,
                 tr("Nodes down at once in a cluster, at most"),
                 s -> Words.count(s.maxNodesDownPerCluster()));
-        row(
-                rows,
-                strategies,
-                tr("Days until installed, median / 90% / max"),
-                strategy -> days(strategy.exposureDays()));
+        row(rows, strategies, tr("Days until installed, median / 90% / max"), s -> days(s.exposureDays()));
         row(
                 rows,
                 strategies,
                 tr("Cost, %s", currency),
-                strategy -> Words.decimal(strategy.cost().total()));
+                s -> Words.decimal(s.cost().total()));
         row(
                 rows,
                 strategies,
                 tr("  of this wasted, %s", currency),
-                strategy -> Words.decimal(strategy.cost().wasted()));
+                s -> Words.decimal(s.cost().wasted()));
         return Section.of(
                 "strategies",
                 tr("Strategies side by side"),

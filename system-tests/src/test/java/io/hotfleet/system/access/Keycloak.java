@@ -54,6 +54,11 @@ final class Keycloak implements AutoCloseable {
         return IntStream.range(18_180, 18_280).filter(Ports::isFree).findFirst().orElseThrow();
     }
 
+    /// Of every user, and the secret of the client `console`.
+    String password() {
+        return password;
+    }
+
     void awaitReady() {
         Awaitility.await()
                 .atMost(Duration.ofMinutes(10))

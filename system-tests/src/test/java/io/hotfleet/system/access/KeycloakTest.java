@@ -2,12 +2,16 @@ package io.hotfleet.system.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Browser.NewContextOptions;
+import com.microsoft.playwright.Page;
 import io.hotfleet.access.Caller;
 import io.hotfleet.access.MachineKey;
 import io.hotfleet.access.Operation;
 import io.hotfleet.access.Operations;
 import io.hotfleet.access.Role;
 import io.hotfleet.cli.Service;
+import io.hotfleet.system.console.Visit;
+import io.hotfleet.system.console.Visitor;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -24,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
         named = Keycloak.FOLDER,
         matches = ".+",
         disabledReason = "no Keycloak: build with -Dkeycloak")
-@ExtendWith(AccessStack.class)
+@ExtendWith({AccessStack.class, Visit.class})
 class KeycloakTest {
     private static final List<Role> ROLES = List.of(Role.VIEWER, Role.OPERATOR, Role.NODE);
     private static final String LET_IN = "let in";
@@ -34,7 +38,7 @@ class KeycloakTest {
     private int calls;
 
     @Test
-    void everyRoleGetsWhatTheTableSaysWhileTheKeyChanges() throws IOException {
+    void everyRoleGetsWhatTheTableSaysWhileTheKeyChanges(Visitor visitor) throws IOException {
         try (Keycloak keycloak = new Keycloak()) {
             Tenant fleet = Tenant.enter("contoso");
             keycloak.awaitReady();
@@ -54,6 +58,29 @@ class KeycloakTest {
             work(fleet, present);
             Api otherAudience = fleet.patch().as(keycloak.token("other", "operator", null), null);
             assertThat(otherAudience.ask("GET", "fleets", null).body()).contains("another audience");
+            signInAtTheConsole(keycloak, visitor);
+        }
+    }
+
+    /// The client's tokens are so short-lived that the console renews them for every page.
+    private static void signInAtTheConsole(Keycloak keycloak, Visitor visitor) throws IOException {
+        try (ProviderConsole console = ProviderConsole.start(keycloak)) {
+            console.awaitReady();
+            Page page = visitor.at(console.url(), new NewContextOptions());
+            page.navigate("/fleets/contoso/installed?track=on");
+            page.fill("#username", "operator");
+            page.fill("#password", keycloak.password());
+            page.click("#kc-login");
+            page.waitForURL(console.url() + "/fleets/contoso/installed?track=on");
+            assertThat(page.innerText("body")).contains("operator", "Onboarding tokens");
+            assertThat(page.reload().headerValue("set-cookie")).contains("q_session");
+            assertThat(page.request().get("/administration").status()).isEqualTo(403);
+
+            page.getByText("Sign out").click();
+            page.locator("#kc-login").waitFor();
+            // Keycloak's own pages are on another host, and not ours to judge.
+            page.close();
+            visitor.complaints().clear();
         }
     }
 

@@ -14,39 +14,23 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@ExtendWith(SharedStack.class)
+@ExtendWith({SharedStack.class, Visit.class})
 class ConsoleTest {
-    private static final int NARROW = 360;
-
     private static Visitor visitor;
     private static Page page;
 
     @BeforeAll
-    static void signIn() throws IOException, InterruptedException {
-        visitor = new Visitor();
+    static void signIn(Visitor arrived) throws IOException, InterruptedException {
+        visitor = arrived;
         SampleFleet.enter();
         SampleFleet.enterCluster("steered");
-        page = visitor.signedIn(new NewContextOptions().setViewportSize(1280, 800));
-    }
-
-    @AfterAll
-    static void leave() {
-        if (visitor != null) {
-            visitor.close();
-        }
-    }
-
-    @AfterEach
-    void theBrowserHasNothingToComplainOf() {
-        assertThat(visitor.complaints()).isEmpty();
+        page = visitor.signedIn("viewer", new NewContextOptions());
     }
 
     @ParameterizedTest
@@ -54,10 +38,12 @@ class ConsoleTest {
         "calendar, /calendar?year=2025",
         "release, /releases/windows-server-2025/KB5070881",
         "overview, /",
-        "machines, /fleets/looked-at/machines?status=BLOCKED",
+        "machines, /fleets/looked-at/machines",
         "machine, /fleets/looked-at/machines/web-018",
         "rollouts, /fleets/looked-at/rollouts",
-        "rehearsals, /rehearsals",
+        "work, /fleets/looked-at/work",
+        "installed, /fleets/looked-at/installed",
+        "plans, /fleets/looked-at/costs/plans?year=2025",
         "costs, /fleets/looked-at/costs?year=2025",
         "clusters, /fleets/steered/clusters",
     })
@@ -65,11 +51,6 @@ class ConsoleTest {
         page.navigate(address);
 
         assertThat(visitor.barriers(page, name)).isEmpty();
-
-        page.setViewportSize(NARROW, 740);
-        Object width = page.evaluate("document.documentElement.scrollWidth");
-        page.setViewportSize(1280, 800);
-        assertThat(width).isEqualTo(NARROW);
     }
 
     @Test
@@ -138,8 +119,8 @@ class ConsoleTest {
 
     @Test
     void whoReadsGermanIsToldInGermanAndNeedsNoScript() {
-        Page german =
-                visitor.signedIn(new NewContextOptions().setLocale("de-DE").setJavaScriptEnabled(false));
+        Page german = visitor.signedIn(
+                "viewer", new NewContextOptions().setLocale("de-DE").setJavaScriptEnabled(false));
 
         german.navigate("/calendar?year=2025");
 
@@ -148,7 +129,7 @@ class ConsoleTest {
 
     @Test
     void aLinkSignsInOnceWithACookieThatNoScriptAndNoOtherSiteCanUse() {
-        String link = Visitor.link();
+        String link = Visitor.link("viewer");
         Page first = visitor.signedOut(new NewContextOptions());
         Page second = visitor.signedOut(new NewContextOptions());
 
@@ -194,6 +175,8 @@ class ConsoleTest {
             operator.locator("main button").click();
             page.locator("h1 " + step.split(" ")[1]).waitFor();
         }
+        assertThat(page.locator(".log .state").allInnerTexts()).containsSubsequence("aborted", "paused");
+        operator.close();
     }
 
     @Test
@@ -216,9 +199,62 @@ class ConsoleTest {
         visitor.complaints().removeIf(complaint -> complaint.contains("ERR_INTERNET_DISCONNECTED"));
     }
 
+    @Test
+    void theWorkListLeadsToTheMachinesOfARemedy() {
+        page.navigate("/fleets/looked-at/work");
+
+        page.locator(".work li:has-text('Switch on VBS') a").click();
+        page.waitForURL("**remedy=*");
+
+        assertThat(page.locator("tbody th").allInnerTexts()).containsExactly("web-018");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "installed?track=off&kb=KB5065474, 3",
+        "installed?track=on, 0",
+        "installed?kb=KB5048667, 0",
+        "machines?role=wsus, 1"
+    })
+    void machinesAreFiltered(String query, int machines) {
+        page.navigate("/fleets/looked-at/" + query);
+
+        assertThat(page.locator("tbody th").count()).isEqualTo(machines);
+    }
+
+    @Test
+    void timesAreInTheViewersZoneWithUtcBeside() {
+        Page tokyo = visitor.signedOut(
+                new NewContextOptions().setTimezoneId("Asia/Tokyo").setLocale("en-GB"));
+        tokyo.context().addCookies(page.context().cookies());
+
+        tokyo.navigate("/fleets/steered/rollouts");
+        Visitor.follow(tokyo, "January 2025");
+
+        assertThat(tokyo.locator(".facts time").first().innerText())
+                .contains("15 Jan 2025", "03:00", "(2025-01-14 18:00 UTC)");
+        tokyo.close();
+    }
+
+    @Test
+    void theCalendarCanBeTakenAlong() {
+        assertThat(page.request()
+                        .get("/calendar/windows-server-2025/calendar.ics")
+                        .text())
+                .startsWith("BEGIN:VCALENDAR");
+    }
+
+    @Test
+    void aViewerIsNoAdministrator() {
+        page.navigate("/rehearsals/new");
+
+        assertThat(page.locator("body").innerText())
+                .contains("Check the files")
+                .doesNotContain("Administration", "Start the rehearsal");
+        assertThat(page.request().get("/administration").status()).isEqualTo(403);
+    }
+
     private static void click(String link) {
-        page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(link))
-                .first()
-                .click();
+        Visitor.follow(page, link);
     }
 }

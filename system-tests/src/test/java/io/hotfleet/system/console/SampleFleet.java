@@ -14,11 +14,17 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// A live fleet on the shared stack, on the evening of a Patch Tuesday: one machine can hotpatch, one cannot, and of
 /// one nobody knows.
 record SampleFleet(HttpClient http, String token, String fleet) {
+    private static final Map<String, String> ADDRESSES = new HashMap<>();
+    private static final int BATCH = 1_000;
     static final String NAME = "looked-at";
     private static final String CLOCK = "{\"clock\": {\"at\": \"2025-10-14T18:00:00Z\", \"factor\": 1}";
 
@@ -42,6 +48,35 @@ record SampleFleet(HttpClient http, String token, String fleet) {
                     "patch-service",
                     "/machines",
                     Stream.of(1, 2, 3).map(node::formatted).toList().toString());
+        }
+    }
+
+    /// Machines from `web-000000` on; on every tenth VBS does not run.
+    static void enterMany(String fleet, int machines) throws IOException, InterruptedException {
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            SampleFleet sample = new SampleFleet(http, SharedStack.token(SharedStack.CLI), fleet);
+            sample.put("licensing-service", "", CLOCK + "}");
+            sample.put("patch-service", "", CLOCK + ", \"strategy\": \"HOTPATCH\"}");
+            String passing = machine("web-%06d", "running");
+            String blocked = machine("web-%06d", "configured");
+            String node = """
+                {"machine": "web-%06d", "product": "windows-server-2025", "kb": "KB5066835"}""";
+            for (int first = 0; first < machines; first += BATCH) {
+                List<Integer> numbers = IntStream.range(first, Math.min(machines, first + BATCH))
+                        .boxed()
+                        .toList();
+                sample.put(
+                        "licensing-service",
+                        "/machines",
+                        numbers.stream()
+                                .map(number -> (number % 10 == 0 ? blocked : passing).formatted(number))
+                                .toList()
+                                .toString());
+                sample.put(
+                        "patch-service",
+                        "/machines",
+                        numbers.stream().map(node::formatted).toList().toString());
+            }
         }
     }
 
@@ -69,11 +104,13 @@ record SampleFleet(HttpClient http, String token, String fleet) {
                         .get(0);
         ObjectNode facts = (ObjectNode) machine.put("machine", name).get("facts");
         facts.put("vbs", vbs).put("kb", "KB5065474").put("build", "26100.6584");
+        facts.putArray("roles").add(vbs.equals("unknown") ? "wsus" : "iis");
         return machine.toString();
     }
 
     private void put(String service, String path, String body) throws IOException, InterruptedException {
-        URI address = URI.create(SharedStack.url(service) + "/api/v1/fleets/" + fleet + path);
+        URI address =
+                URI.create(ADDRESSES.computeIfAbsent(service, SharedStack::url) + "/api/v1/fleets/" + fleet + path);
         HttpResponse<String> answer = http.send(
                 HttpRequest.newBuilder(address)
                         .header("Authorization", "Bearer " + token)

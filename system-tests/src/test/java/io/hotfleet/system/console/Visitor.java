@@ -5,8 +5,10 @@ import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import io.hotfleet.system.stack.Chromium;
+import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,16 +19,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Somebody who looks at the shared stack's console. What their browser complains of, and what it asks of other hosts,
+/// Somebody who looks at a console. What their browser complains of, and what it asks of other hosts,
 /// is written down.
-final class Visitor implements AutoCloseable {
+public final class Visitor implements AutoCloseable {
     private static final String AXE = script("/axe.min.js");
-    private static final Path PICTURES = Path.of("target/console");
+    private static final boolean TAKES_PICTURES = Boolean.getBoolean("hotfleet.pictures");
+    private static final int NARROW = 360;
+    private static final int WIDE = 1280;
+    private static final int HEIGHT = 800;
+    private static final int PICTURE_HEIGHT_MAX = 1_500;
+    private static final int WAIT_MS_MAX = 180_000;
 
     private final Playwright playwright;
     private final Browser browser;
     private final List<String> complaints = new ArrayList<>();
-    private String console;
+    private String shared;
 
     Visitor() {
         Path chromium = Chromium.require();
@@ -46,20 +53,32 @@ final class Visitor implements AutoCloseable {
     }
 
     /// The link that `up` prints first.
-    static String link() {
-        return SharedStack.CLI.run("up").out().lines().findFirst().orElseThrow().replaceFirst("console\\s+", "");
+    static String link(String role) {
+        return SharedStack.CLI
+                .run("up", "--role=" + role)
+                .out()
+                .lines()
+                .findFirst()
+                .orElseThrow()
+                .replaceFirst("console\\s+", "");
     }
 
     /// A page of a new browser window, signed in.
-    Page signedIn(Browser.NewContextOptions window) {
+    Page signedIn(String role, Browser.NewContextOptions window) {
         Page page = signedOut(window);
-        page.navigate(link());
+        page.navigate(link(role));
         return page;
     }
 
     Page signedOut(Browser.NewContextOptions window) {
-        console = SharedStack.url("console");
-        BrowserContext context = browser.newContext(window.setBaseURL(console));
+        shared = shared == null ? SharedStack.url("console") : shared;
+        return at(shared, window);
+    }
+
+    /// A new window on any console.
+    public Page at(String console, Browser.NewContextOptions window) {
+        BrowserContext context = browser.newContext(window.setBaseURL(console).setViewportSize(WIDE, HEIGHT));
+        context.setDefaultTimeout(WAIT_MS_MAX);
         Page page = context.newPage();
         page.onPageError(complaints::add);
         page.onConsoleMessage(message -> {
@@ -75,26 +94,60 @@ final class Visitor implements AutoCloseable {
         return page;
     }
 
-    /// What axe finds serious in the page as it is shown, in the dark and in the light.
+    /// What axe finds serious in the page in the dark and in the light, and whether a phone is wide enough.
     List<String> barriers(Page page, String name) {
         List<String> found = new ArrayList<>();
+        page.waitForLoadState();
+        page.evaluate(AXE);
         for (ColorScheme scheme : List.of(ColorScheme.DARK, ColorScheme.LIGHT)) {
             page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
-            page.screenshot(new Page.ScreenshotOptions()
-                    .setPath(PICTURES.resolve(name + "-" + scheme.name().toLowerCase(java.util.Locale.ROOT) + ".png")));
-            page.evaluate(AXE);
+            picture(page, scheme == ColorScheme.DARK ? name + "-dark" : name);
             Object violations = page.evaluate("""
-                async () => (await axe.run()).violations
+                async () => (await axe.run({resultTypes: ['violations']})).violations
                   .filter(rule => ['serious', 'critical'].includes(rule.impact))
                   .flatMap(rule => rule.nodes.map(node => rule.id + ': ' + node.html + ' ' + node.failureSummary))
                 """);
             ((List<?>) violations).forEach(violation -> found.add(scheme + " " + violation));
         }
+        page.setViewportSize(NARROW, HEIGHT);
+        picture(page, name + "-narrow");
+        if (!page.evaluate("document.documentElement.scrollWidth").equals(NARROW)) {
+            found.add(name + " is wider than a phone");
+        }
+        page.setViewportSize(WIDE, HEIGHT);
         return found;
     }
 
+    /// Follows the first link with these words, to the end of the page's loading.
+    static void follow(Page page, String link) {
+        page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(link))
+                .first()
+                .click();
+        page.waitForLoadState();
+    }
+
+    static void press(Page page, String button) {
+        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button))
+                .click();
+        page.waitForLoadState();
+    }
+
+    void closeWindows() {
+        browser.contexts().forEach(BrowserContext::close);
+        complaints.clear();
+    }
+
+    private static void picture(Page page, String name) {
+        if (TAKES_PICTURES) {
+            page.screenshot(new Page.ScreenshotOptions()
+                    .setFullPage(true)
+                    .setClip(0, 0, WIDE, PICTURE_HEIGHT_MAX)
+                    .setPath(Cli.ROOT.resolve("docs/console/" + name + ".png")));
+        }
+    }
+
     /// Errors and warnings of the browser, and requests to other hosts, of all pages up to now.
-    List<String> complaints() {
+    public List<String> complaints() {
         return complaints;
     }
 

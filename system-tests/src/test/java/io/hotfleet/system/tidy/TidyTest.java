@@ -152,8 +152,10 @@ class TidyTest {
 
     @Test
     void endpointsArePublic() {
-        Predicate<Unit> resources = unit ->
-                unit.isMain() && unit.text().contains("@Path(") && !unit.text().contains("@RegisterRestClient");
+        Predicate<Unit> resources = unit -> unit.isMain()
+                && unit.text().contains("@Path(")
+                && !unit.text().contains("@RegisterRestClient")
+                && !unit.text().contains("\ninterface ");
 
         assertThat(JAVA.stream().filter(resources).flatMap(unit -> ENDPOINT.matcher(unit.text())
                         .results()

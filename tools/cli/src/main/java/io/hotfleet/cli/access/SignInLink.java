@@ -29,11 +29,11 @@ public record SignInLink(Home home) {
         return home.folder().resolve("sign-in");
     }
 
-    /// A new link for whoever runs this command. The console only shows: a viewer's token is enough for that.
+    /// A new link for whoever runs this command.
     ///
     /// @param console its address
-    public String make(String console) {
-        Caller person = new Caller(System.getProperty("user.name"), Set.of(Role.VIEWER), Set.of(Caller.ALL_FLEETS));
+    public String make(String console, Role role) {
+        Caller person = new Caller(System.getProperty("user.name"), Set.of(role), Set.of(Caller.ALL_FLEETS));
         String code = Passwords.generate();
         try {
             Files.createDirectories(folder());

@@ -1,5 +1,6 @@
 package io.hotfleet.cli.command;
 
+import io.hotfleet.access.Role;
 import io.hotfleet.cli.Home;
 import io.hotfleet.cli.Service;
 import io.hotfleet.cli.access.SignInLink;
@@ -46,6 +47,13 @@ final class UpCommand implements Callable<Integer> {
     @Option(names = "--database-port", paramLabel = "PORT", description = "port of the embedded PostgreSQL")
     private Integer databasePort;
 
+    @Option(
+            names = "--role",
+            paramLabel = "ROLE",
+            defaultValue = "viewer",
+            description = "of who follows the console's address: viewer, operator or admin (${DEFAULT-VALUE})")
+    private Role role;
+
     @Mixin
     private QuietOption quiet;
 
@@ -60,7 +68,7 @@ final class UpCommand implements Callable<Integer> {
                     lease.pin();
                     return lease.status();
                 });
-        print(Service.CONSOLE.module(), new SignInLink(Home.current()).make(status.url(Service.CONSOLE)));
+        print(Service.CONSOLE.module(), new SignInLink(Home.current()).make(status.url(Service.CONSOLE), role));
         status.members().stream()
                 .filter(member -> !member.name().equals(Service.CONSOLE.module()))
                 .forEach(member -> print(member.name(), member.address()));

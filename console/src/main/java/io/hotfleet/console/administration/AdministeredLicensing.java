@@ -1,0 +1,41 @@
+package io.hotfleet.console.administration;
+
+import io.hotfleet.console.session.AsViewer;
+import io.hotfleet.rest.Page;
+import io.hotfleet.rest.client.Repeated;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import java.time.Instant;
+import org.eclipse.microprofile.rest.client.annotation.RegisterClientHeaders;
+import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
+
+/// licensing-service, as an administrator calls it.
+@RegisterRestClient(configKey = "licensing-service")
+@RegisterClientHeaders(AsViewer.class)
+@Repeated(service = "licensing-service")
+interface AdministeredLicensing extends Administered {
+    @GET
+    @Path("fleets/{fleet}/onboarding-tokens")
+    Page<Token> tokens(@PathParam("fleet") String fleet, @QueryParam("after") String after);
+
+    /// Where an answer is lost and the call repeated, a token is left whose secret nobody knows.
+    @POST
+    @Path("fleets/{fleet}/onboarding-tokens")
+    Created create(@PathParam("fleet") String fleet, TokenRequest request);
+
+    @DELETE
+    @Path("fleets/{fleet}/onboarding-tokens/{id}")
+    void revoke(@PathParam("fleet") String fleet, @PathParam("id") String id);
+
+    /// @param label null without one
+    /// @param revokedAt null unless it is
+    record Token(String id, String label, Instant expiresAt, Instant revokedAt, int usesMax, int uses) {}
+
+    record TokenRequest(String label, int validHours, int usesMax) {}
+
+    record Created(String secret) {}
+}

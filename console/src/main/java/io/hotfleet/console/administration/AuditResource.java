@@ -1,0 +1,74 @@
+package io.hotfleet.console.administration;
+
+import io.hotfleet.console.page.Address;
+import io.hotfleet.rest.Page;
+import io.quarkus.qute.TemplateInstance;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.jboss.resteasy.reactive.RestQuery;
+
+/// Who changed what, service by service.
+@Path("/administration/audit/{service:licensing-service|patch-service|node-simulator}")
+@Produces(MediaType.TEXT_HTML)
+@RunOnVirtualThread
+class AuditResource {
+    private static final int ENTRIES_SHOWN = 50;
+    private static final int ENTRIES_VERIFIED_AT_ONCE = 1_000;
+
+    private final Map<String, Administered> services;
+
+    AuditResource(
+            @RestClient AdministeredLicensing licensing,
+            @RestClient AdministeredPatch patch,
+            @RestClient AdministeredSimulator simulator) {
+        services = new TreeMap<>(
+                Map.of("licensing-service", licensing, "patch-service", patch, "node-simulator", simulator));
+    }
+
+    /// @param fleet null for any, as `caller`
+    /// @param earlier the cursor of the page before; null where there is none
+    /// @param verification null unless it was asked for
+    record Trail(
+            String service,
+            Set<String> services,
+            String fleet,
+            String caller,
+            Page<Administered.Entry> page,
+            String earlier,
+            Verification verification)
+            implements TemplateInstance {}
+
+    /// The whole trail opens at its end, a search at its beginning.
+    @GET
+    public TemplateInstance show(
+            @PathParam("service") String service,
+            @RestQuery String fleet,
+            @RestQuery String caller,
+            @RestQuery Optional<Long> after,
+            @RestQuery boolean verify) {
+        Administered asked = services.get(service);
+        Administered.Head head = asked.head();
+        boolean whole = Address.orNull(fleet) == null && Address.orNull(caller) == null;
+        long cursor = after.orElse(whole ? Math.max(0, head.number() - ENTRIES_SHOWN) : 0);
+        return new Trail(
+                service,
+                services.keySet(),
+                fleet,
+                caller,
+                asked.audit(cursor, ENTRIES_SHOWN, Address.orNull(fleet), Address.orNull(caller)),
+                whole && cursor > 0 ? String.valueOf(Math.max(0, cursor - ENTRIES_SHOWN)) : null,
+                verify
+                        ? Verification.of(head, number -> asked.audit(number, ENTRIES_VERIFIED_AT_ONCE, null, null)
+                                .items())
+                        : null);
+    }
+}

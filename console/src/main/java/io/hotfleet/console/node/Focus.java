@@ -1,0 +1,48 @@
+package io.hotfleet.console.node;
+
+import io.hotfleet.console.node.Nodes.Hook;
+import io.hotfleet.console.node.Nodes.Region;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The image and the function that a page looks at.
+///
+/// @param images all in memory, each with the number of its hooks
+/// @param hooks of this image
+/// @param followed null where no function of it is or was diverted
+record Focus(
+        String image, Map<String, Integer> images, List<Hook> hooks, Hook followed, boolean diverted, MemoryMap map) {
+    private static final String KERNEL = "ntoskrnl.exe";
+
+    /// @param image null to have one chosen, as `function`
+    /// @param known hooks of another instant, to choose from while there are none
+    static Focus of(String image, String function, List<Region> regions, List<Hook> hooks, List<Hook> known) {
+        String shown = image == null ? mostHooked(known) : image;
+        Map<String, Integer> images = new TreeMap<>();
+        regions.forEach(region -> images.put(region.image(), 0));
+        hooks.forEach(hook -> images.merge(hook.image(), 1, Integer::sum));
+        List<Hook> own =
+                hooks.stream().filter(hook -> hook.image().equals(shown)).toList();
+        Hook followed = Stream.concat(own.stream(), known.stream())
+                .filter(hook -> hook.image().equals(shown))
+                .min(Comparator.comparing(hook -> !hook.function().equals(function)))
+                .orElse(null);
+        boolean diverted = followed != null && own.contains(followed);
+        List<Region> mapped =
+                regions.stream().filter(region -> region.image().equals(shown)).toList();
+        return new Focus(shown, images, own, followed, diverted, MemoryMap.of(mapped, followed, diverted));
+    }
+
+    private static String mostHooked(List<Hook> hooks) {
+        Map<String, Long> counts =
+                hooks.stream().collect(Collectors.groupingBy(Hook::image, TreeMap::new, Collectors.counting()));
+        return counts.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .orElse(KERNEL);
+    }
+}

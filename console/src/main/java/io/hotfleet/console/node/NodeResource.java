@@ -1,0 +1,148 @@
+package io.hotfleet.console.node;
+
+import io.hotfleet.console.node.Simulations.ClockMove;
+import io.hotfleet.console.node.Simulations.Simulation;
+import io.hotfleet.console.page.Address;
+import io.quarkus.qute.TemplateInstance;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.jboss.resteasy.reactive.RestForm;
+import org.jboss.resteasy.reactive.RestQuery;
+
+/// One node at one step of its time line, and what can be done to it at present.
+@Path("/simulations/{fleet}/nodes/{node}")
+@Produces(MediaType.TEXT_HTML)
+@RunOnVirtualThread
+class NodeResource {
+    private static final String PAGE = "/simulations/{fleet}/nodes/{node}";
+    private static final List<List<String>> WORKFLOW = List.of(
+            List.of(
+                    "offered",
+                    "downloading",
+                    "analysing",
+                    "validating",
+                    "loading",
+                    "hooking",
+                    "verifying",
+                    "retiring",
+                    "active"),
+            List.of("partly-active", "restarting"),
+            List.of("failed", "rolled-back"));
+    /// Those that need no value.
+    private static final List<String> FAULTS = List.of(
+            "hook-fails",
+            "digest-mismatch",
+            "bad-signature",
+            "corrupt-package",
+            "wrong-base-image",
+            "table-full",
+            "hung-thread",
+            "process-exits",
+            "power-loss",
+            "vbs-lost",
+            "arc-disconnected",
+            "disk-full",
+            "partition");
+
+    private final Simulations simulations;
+    private final Nodes nodes;
+
+    NodeResource(@RestClient Simulations simulations, @RestClient Nodes nodes) {
+        this.simulations = simulations;
+        this.nodes = nodes;
+    }
+
+    record Inside(
+            Simulation fleet,
+            Nodes.Node node,
+            TimeLine line,
+            Focus focus,
+            List<Nodes.TouchedPage> pages,
+            List<Nodes.OldCode> retained,
+            List<Nodes.Update> updates,
+            List<List<String>> workflow,
+            List<String> faults)
+            implements TemplateInstance {}
+
+    @GET
+    public TemplateInstance show(
+            @PathParam("fleet") String fleet,
+            @PathParam("node") String node,
+            @RestQuery Integer step,
+            @RestQuery String image,
+            @RestQuery String function) {
+        Simulation simulation = simulations.one(fleet);
+        TimeLine line = TimeLine.of(
+                simulation, nodes.timeline(fleet, node, simulation.now()).items(), step);
+        Instant at = line.shown().at();
+        Focus focus = Focus.of(
+                Address.orNull(image),
+                function,
+                nodes.regions(fleet, node, at).items(),
+                nodes.hooks(fleet, node, at).items(),
+                nodes.hooks(fleet, node, line.lastHooked()).items());
+        return new Inside(
+                simulation,
+                nodes.node(fleet, node, at),
+                line,
+                focus,
+                nodes.pages(fleet, node, at, focus.image()).items(),
+                nodes.retained(fleet, node, at).items(),
+                nodes.updates(fleet, node, at).items(),
+                WORKFLOW,
+                FAULTS);
+    }
+
+    @POST
+    @Path("{input:restart|withdrawal}")
+    public Response order(
+            @PathParam("fleet") String fleet, @PathParam("node") String node, @PathParam("input") String input) {
+        return send(fleet, node, input, Map.of());
+    }
+
+    @POST
+    @Path("updates")
+    public Response offer(@PathParam("fleet") String fleet, @PathParam("node") String node, @RestForm String kb) {
+        return send(fleet, node, "updates", Map.of("kb", Objects.toString(kb, "")));
+    }
+
+    @POST
+    @Path("faults")
+    public Response disturb(
+            @PathParam("fleet") String fleet,
+            @PathParam("node") String node,
+            @RestForm String fault,
+            @RestForm boolean heal) {
+        return send(fleet, node, "faults", Map.of("fault", Objects.toString(fault, ""), "heal", heal));
+    }
+
+    /// From the time that the page showed, so that a second click on it changes nothing.
+    @POST
+    @Path("clock")
+    public Response putForward(
+            @PathParam("fleet") String fleet,
+            @PathParam("node") String node,
+            @RestForm Instant from,
+            @RestForm int hours) {
+        simulations.putForward(fleet, new ClockMove(from == null ? null : from.plus(Duration.ofHours(hours))));
+        return Address.seeOther(PAGE, fleet, node);
+    }
+
+    private Response send(String fleet, String node, String input, Map<String, Object> body) {
+        nodes.send(fleet, node, input, UUID.randomUUID().toString(), body);
+        return Address.seeOther(PAGE, fleet, node);
+    }
+}

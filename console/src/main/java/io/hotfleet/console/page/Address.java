@@ -1,0 +1,54 @@
+package io.hotfleet.console.page;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Named;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriBuilder;
+import jakarta.ws.rs.core.UriInfo;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// Addresses of pages: this one with another parameter, and the one that follows a form.
+@Named("address")
+@RequestScoped
+public class Address {
+    private final UriInfo request;
+
+    Address(UriInfo request) {
+        this.request = request;
+    }
+
+    /// After a form the browser is sent to a page that may be reloaded.
+    public static Response seeOther(String path, Object... values) {
+        return Response.seeOther(UriBuilder.fromPath(path).build(values)).build();
+    }
+
+    /// A form sends its empty fields, too.
+    public static String orNull(String text) {
+        return text == null || text.isBlank() ? null : text.strip();
+    }
+
+    /// The query of this page with one parameter replaced; a list begins anew unless that is its cursor.
+    public String with(String name, Object value) {
+        Map<String, List<String>> query = new TreeMap<>(request.getQueryParameters());
+        query.remove("after");
+        query.put(name, List.of(String.valueOf(value)));
+        return query.entrySet().stream()
+                .flatMap(field -> field.getValue().stream()
+                        .filter(text -> !text.isEmpty())
+                        .map(text -> encoded(field.getKey()) + "=" + encoded(text)))
+                .collect(Collectors.joining("&", "?", ""));
+    }
+
+    public boolean isUnder(String path) {
+        return request.getPath().startsWith(path);
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+}

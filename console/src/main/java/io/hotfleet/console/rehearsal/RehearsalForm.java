@@ -1,0 +1,137 @@
+package io.hotfleet.console.rehearsal;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotfleet.console.page.Address;
+import io.hotfleet.rest.ProblemException;
+import io.vertx.core.buffer.Buffer;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jboss.resteasy.reactive.RestForm;
+import org.jboss.resteasy.reactive.client.api.ClientMultipartForm;
+import org.jboss.resteasy.reactive.multipart.FileUpload;
+
+/// What a person hands in. The simulator judges all of it; a field that is left empty says nothing.
+public final class RehearsalForm {
+    private static final String SETTINGS_FILE = "form.yaml";
+
+    @RestForm
+    public List<FileUpload> files;
+
+    @RestForm
+    public FileUpload releases;
+
+    @RestForm
+    public String name;
+
+    @RestForm
+    public String from;
+
+    @RestForm
+    public String to;
+
+    @RestForm
+    public String pricePlan;
+
+    @RestForm
+    public String seed;
+
+    @RestForm
+    public String runs;
+
+    @RestForm
+    public String outOfBand;
+
+    @RestForm
+    public String ifRestartNeeded;
+
+    @RestForm
+    public String knownIssues;
+
+    @RestForm
+    public String clusterSoak;
+
+    @RestForm
+    public String hotpatchInstall;
+
+    @RestForm
+    public String cumulativeInstall;
+
+    @RestForm
+    public String restart;
+
+    @RestForm
+    public String drainPerRole;
+
+    @RestForm
+    public String machine;
+
+    /// Why one machine can or cannot, if one is named.
+    Optional<ClientMultipartForm> question() {
+        return told(machine).map(named -> check().attribute("machines", named, null));
+    }
+
+    /// Who can hotpatch on the first day of the period.
+    ClientMultipartForm check() {
+        ClientMultipartForm parts = uploads();
+        told(from).ifPresent(month -> parts.attribute("at", month + "-01", null));
+        return parts;
+    }
+
+    ClientMultipartForm rehearsal() {
+        ClientMultipartForm parts = uploads();
+        told(from).ifPresent(value -> parts.attribute("from", value, null));
+        told(to).ifPresent(value -> parts.attribute("to", value, null));
+        told(pricePlan).ifPresent(value -> parts.attribute("pricePlan", value, null));
+        told(seed).ifPresent(value -> parts.attribute("seed", value, null));
+        told(runs).ifPresent(value -> parts.attribute("runs", value, null));
+        return parts;
+    }
+
+    private ClientMultipartForm uploads() {
+        if (files == null || files.stream().noneMatch(RehearsalForm::isChosen)) {
+            throw ProblemException.invalid("/files", "is missing; one or more fleet files are accepted");
+        }
+        ClientMultipartForm parts = ClientMultipartForm.create();
+        Stream.concat(files.stream(), Stream.ofNullable(releases))
+                .filter(RehearsalForm::isChosen)
+                .forEach(file -> parts.binaryFileUpload(
+                        file.name(),
+                        file.fileName(),
+                        file.uploadedFile().toString(),
+                        MediaType.APPLICATION_OCTET_STREAM));
+        ObjectNode settings = settings();
+        if (!settings.isEmpty()) {
+            parts.binaryFileUpload(
+                    "files", SETTINGS_FILE, Buffer.buffer(settings.toString()), MediaType.APPLICATION_OCTET_STREAM);
+        }
+        return parts;
+    }
+
+    /// One more fleet file: it comes last, so what it says counts.
+    private ObjectNode settings() {
+        ObjectNode file = JsonNodeFactory.instance.objectNode();
+        told(name).ifPresent(value -> file.put("fleet", value));
+        told(outOfBand).ifPresent(value -> file.withObject("policy").put("outOfBand", value));
+        told(ifRestartNeeded).ifPresent(value -> file.withObject("policy").put("ifRestartNeeded", value));
+        told(knownIssues).ifPresent(value -> file.withObject("policy").put("knownIssues", value));
+        told(clusterSoak).ifPresent(value -> file.withObject("policy").put("clusterSoak", value + "m"));
+        told(hotpatchInstall).ifPresent(value -> file.withObject("assumptions").put("hotpatchInstall", value + "m"));
+        told(cumulativeInstall)
+                .ifPresent(value -> file.withObject("assumptions").put("cumulativeInstall", value + "m"));
+        told(restart).ifPresent(value -> file.withObject("assumptions").put("restart", value + "m"));
+        told(drainPerRole).ifPresent(value -> file.withObject("assumptions").put("drainPerRole", value + "s"));
+        return file;
+    }
+
+    /// A browser sends a part without a name for a field in which no file was chosen.
+    private static boolean isChosen(FileUpload file) {
+        return told(file.fileName()).isPresent();
+    }
+
+    private static Optional<String> told(String field) {
+        return Optional.ofNullable(Address.orNull(field));
+    }
+}

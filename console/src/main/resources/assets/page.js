@@ -1,0 +1,70 @@
+// What every page gains with a script: times in the viewer's zone, commands to copy, and changes without a reload.
+const ANSWER_MS_MAX = 130_000;
+
+function localise(time) {
+  const instant = new Date(time.dateTime);
+  if (instant.getTimezoneOffset() === 0) {
+    return;
+  }
+  const utc = document.createElement('small');
+  utc.textContent = `(${time.textContent})`;
+  const local = instant.toLocaleString(navigator.language, {
+    year: 'numeric', month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit', timeZoneName: 'short',
+    second: instant.getSeconds() ? '2-digit' : undefined,
+  });
+  time.replaceChildren(`${local} `, utc);
+}
+
+function enhance(page) {
+  page.querySelectorAll('time[data-utc]').forEach(localise);
+  page.querySelectorAll('[data-copied]').forEach(button => button.hidden = !navigator.clipboard);
+  return page;
+}
+
+// Changes only what differs, so that focus, scrolling, open details and a slider in the hand stay.
+function update(shown, fresh) {
+  if (shown.isEqualNode(fresh)) {
+    return;
+  }
+  if (shown.nodeType !== Node.ELEMENT_NODE || shown.nodeName !== fresh.nodeName) {
+    shown.replaceWith(fresh);
+    return;
+  }
+  shown.getAttributeNames()
+    .filter(name => name !== 'open' && !fresh.hasAttribute(name))
+    .forEach(name => shown.removeAttribute(name));
+  [...fresh.attributes].forEach(({ name, value }) => shown.setAttribute(name, value));
+  const before = [...shown.childNodes];
+  const after = [...fresh.childNodes];
+  after.forEach((child, place) => before[place] ? update(before[place], child) : shown.append(child));
+  before.slice(after.length).forEach(child => child.remove());
+}
+
+export async function load(address, options = {}) {
+  const answer = await fetch(address, {
+    ...options,
+    // a script cannot follow to an identity provider
+    headers: { 'X-Requested-With': 'JavaScript' },
+    signal: AbortSignal.timeout(ANSWER_MS_MAX),
+  });
+  return { answer, page: enhance(new DOMParser().parseFromString(await answer.text(), 'text/html')) };
+}
+
+// Shows what the page's address holds now, and answers whether that may still change.
+export async function refresh() {
+  const address = location.href;
+  const { answer, page } = await load(address).catch(() => ({}));
+  document.getElementById('stale').hidden = Boolean(answer?.ok);
+  if (answer?.ok && address === location.href) {
+    update(document.getElementById('main'), page.getElementById('main'));
+  }
+  return !answer?.ok || page.getElementById('follow') !== null;
+}
+
+document.addEventListener('click', async ({ target }) => {
+  if (target.dataset.copied) {
+    await navigator.clipboard.writeText(target.previousElementSibling.textContent);
+    target.textContent = target.dataset.copied;
+  }
+});
+enhance(document);
