@@ -19,7 +19,7 @@ final class JavaRuntime {
     /// With every provider that `java.security` names: Java looks for one that is missing in all libraries, and so
     /// loads Bouncy Castle's at the first TLS connection, which takes seconds of an event loop.
     static final String MODULES = "java.se,java.smartcardio,jdk.crypto.cryptoki,jdk.crypto.ec,jdk.jfr,"
-            + "jdk.management,jdk.net,jdk.security.jgss,jdk.unsupported,jdk.zipfs";
+            + "jdk.localedata,jdk.management,jdk.net,jdk.security.jgss,jdk.unsupported,jdk.zipfs";
 
     private static final String PASSWD = """
             root:x:0:0:root:/:/sbin/nologin
@@ -49,6 +49,7 @@ final class JavaRuntime {
                     Path.of(System.getProperty("java.home"), "bin", "jlink").toString(),
                     "--add-modules",
                     MODULES,
+                    "--include-locales=en,de",
                     "--strip-debug",
                     "--no-header-files",
                     "--no-man-pages",
