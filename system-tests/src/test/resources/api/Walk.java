@@ -35,7 +35,7 @@ class Walk {
         var rehearsals = new RehearsalsApi(client);
         var begun = rehearsals.rehearsalResourceBeginWithFiles(new RehearsalJson().fleet(fleet), null);
         rehearsals.rehearsalResourceEvents(begun.getId());
-        var report = rehearsals.rehearsalResourceReport(begun.getId());
+        var report = rehearsals.rehearsalResourceReport(begun.getId(), "en");
         var cost = report.getStrategies().get("HOTPATCH").getCost();
         IO.println("rehearse " + report.getSaved().getRestarts() + " " + cost.getTotal().intValue());
 
