@@ -5,7 +5,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.function.Function;
 
-/// A request for one fleet, whether it came on the [FastPath] or to a resource method.
+/// A request for one fleet, whether it came on the fast path or to a resource method.
 public record FleetCall(FleetId fleet, RoutingContext http) {
 
     /// The machines that its token is for.

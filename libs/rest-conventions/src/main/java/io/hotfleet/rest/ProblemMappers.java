@@ -100,7 +100,7 @@ public class ProblemMappers {
         return problem(translated(e));
     }
 
-    ProblemException translated(Throwable e) {
+    public ProblemException translated(Throwable e) {
         if (e instanceof ProblemException known) {
             return known;
         }

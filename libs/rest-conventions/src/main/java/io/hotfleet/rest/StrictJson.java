@@ -22,6 +22,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /// JSON as callers send it: nothing is taken for something else, nothing is passed over, and nothing can fill the
 /// memory.
@@ -76,9 +77,10 @@ public final class StrictJson {
         return parsed(body, parser -> single(parser, type));
     }
 
-    /// The body as a JSON array.
-    static <T> List<T> batch(byte[] body, ObjectReader item) {
-        return parsed(new ByteArrayInputStream(body), parser -> items(item, new Items(parser, false)));
+    /// What reads a body that is a JSON array.
+    public static <T> Function<byte[], List<T>> arraysOf(Class<T> type) {
+        ObjectReader item = MAPPER.readerFor(type);
+        return body -> parsed(new ByteArrayInputStream(body), parser -> items(item, new Items(parser, false)));
     }
 
     static <T> List<T> items(ObjectReader item, Items items) throws IOException {

@@ -1,9 +1,9 @@
 package io.hotfleet.patch.agent;
 
 import io.hotfleet.rest.Batch;
-import io.hotfleet.rest.FastPath;
 import io.hotfleet.rest.FleetCall;
 import io.hotfleet.rest.FleetId;
+import io.hotfleet.rest.filter.FastPath;
 import io.quarkus.runtime.StartupEvent;
 import io.smallrye.common.annotation.NonBlocking;
 import io.smallrye.common.annotation.RunOnVirtualThread;

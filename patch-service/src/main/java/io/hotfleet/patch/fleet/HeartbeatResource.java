@@ -1,9 +1,9 @@
 package io.hotfleet.patch.fleet;
 
-import io.hotfleet.rest.FastPath;
 import io.hotfleet.rest.Faults;
 import io.hotfleet.rest.FleetCall;
 import io.hotfleet.rest.FleetId;
+import io.hotfleet.rest.filter.FastPath;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.virtual.threads.VirtualThreads;
 import io.smallrye.common.annotation.NonBlocking;

@@ -64,8 +64,9 @@ final class BodyCalls {
     private static final Pattern ROWS = Pattern.compile(
             "(org\\.hibernate|jakarta\\.persistence|io\\.quarkus\\.hibernate)\\..+\\.(create\\w*Query|project)");
 
-    /// Reads what REST signatures name, and nothing else.
-    private static final String FOR_SIGNATURES = "io.hotfleet.rest.JsonBodyReader";
+    /// They read and write what REST signatures name, and nothing else.
+    private static final List<String> FOR_SIGNATURES =
+            List.of("io.hotfleet.rest.JsonBodyReader", "io.hotfleet.rest.filter.FastPath");
 
     private static final String OBJECT = "java.lang.Object";
     private static final String TYPE_REFERENCE = "com.fasterxml.jackson.core.type.TypeReference";
@@ -105,7 +106,7 @@ final class BodyCalls {
     }
 
     private void enter(Call call) {
-        if (isDoor(call.target()) && !program.isIn(call.path(), FOR_SIGNATURES)) {
+        if (isDoor(call.target()) && !isForSignatures(call)) {
             for (int i = 0; i < call.arguments().size(); i++) {
                 List<? extends VariableElement> parameters = call.target().getParameters();
                 VariableElement parameter = parameters.get(Math.min(i, parameters.size() - 1));
@@ -115,6 +116,10 @@ final class BodyCalls {
                 }
             }
         }
+    }
+
+    private boolean isForSignatures(Call call) {
+        return FOR_SIGNATURES.stream().anyMatch(name -> program.isIn(call.path(), name));
     }
 
     private boolean isDoor(ExecutableElement method) {
@@ -244,7 +249,7 @@ final class BodyCalls {
             open.add("%s: parameter %s of %s, which a framework calls".formatted(by, parameter, method));
         }
         for (Call call : calls) {
-            if (program.isIn(call.path(), FOR_SIGNATURES)) {
+            if (isForSignatures(call)) {
                 continue;
             }
             String caller = program.place(call.path());

@@ -1,13 +1,13 @@
 package io.hotfleet.patch.agent.changes;
 
 import io.hotfleet.access.Share;
-import io.hotfleet.rest.FastPath;
 import io.hotfleet.rest.FleetCall;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Limit;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;
 import io.hotfleet.rest.ProblemException;
+import io.hotfleet.rest.filter.FastPath;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
 import io.smallrye.common.annotation.NonBlocking;

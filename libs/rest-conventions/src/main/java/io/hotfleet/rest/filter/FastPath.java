@@ -1,10 +1,11 @@
-package io.hotfleet.rest;
+package io.hotfleet.rest.filter;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
-import io.hotfleet.rest.filter.BodyCheck;
-import io.hotfleet.rest.filter.Refusals;
+import io.hotfleet.rest.FleetCall;
+import io.hotfleet.rest.FleetId;
+import io.hotfleet.rest.ProblemMappers;
+import io.hotfleet.rest.StrictJson;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -31,7 +32,8 @@ import java.util.function.Predicate;
 
 /// Answers the usual form of a call that comes ten thousand times a second, without Quarkus REST, whose way to a
 /// resource method costs more than such a method does. It lies behind all checks and limits. Any other form (NDJSON, a
-/// large body, further parameters) goes on to the resource method, which also describes the call.
+/// large body, further parameters) goes on to the resource method, which also describes the call and names the same
+/// types.
 @Singleton
 public class FastPath {
     private static final int AFTER_ALL_OTHERS = 5;
@@ -67,12 +69,11 @@ public class FastPath {
 
     /// @param endpoint checks the items itself, and must not block
     public <T> void post(String name, Class<T> item, BiFunction<FleetCall, List<T>, CompletionStage<?>> endpoint) {
-        ObjectReader reader = StrictJson.MAPPER.readerFor(item);
+        Function<byte[], List<T>> reader = StrictJson.arraysOf(item);
         add(name, FastPath::isSmallPost, call -> {
             Future<Buffer> body = call.http().request().body();
             call.http().request().resume();
-            return body.compose(
-                    bytes -> onThisThread(endpoint.apply(call, StrictJson.batch(bytes.getBytes(), reader))));
+            return body.compose(bytes -> onThisThread(endpoint.apply(call, reader.apply(bytes.getBytes()))));
         });
     }
 
