@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.QuarkusTestProfile;
+import io.quarkus.test.junit.TestProfile;
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -18,8 +20,12 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
+@TestProfile(GracefulShutdownTest.Alone.class)
 class GracefulShutdownTest {
     private static final int LONGEST_MS = (int) Duration.ofSeconds(20).toMillis();
+
+    /// A service that is going serves no other test.
+    public static final class Alone implements QuarkusTestProfile {}
 
     @Inject
     Event<ShutdownDelayInitiatedEvent> end;
