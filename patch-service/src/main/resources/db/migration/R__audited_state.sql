@@ -34,6 +34,9 @@ begin
             select reference from fleet f join approval using (fleet) where f.id = $2 and rollout = $3[1]) s;
     when 'webhook' then return query
         select $3[1], target::json from fleet f join webhook w using (fleet) where f.id = $2 and w.name = $3[1];
+    when 'attachment' then return query
+        select $3[1], json_build_object('sha256', a.sha256)
+        from fleet f join attachment a using (fleet) where f.id = $2 and a.name = $3[1];
     when 'delivery' then return query
         select $3[1], to_json(s) from (
             select webhook, type, subject, state from fleet f join delivery d using (fleet)

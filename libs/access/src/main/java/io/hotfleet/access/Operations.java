@@ -117,6 +117,9 @@ public record Operations(List<Operation> rows) {
             OPTIONS /api/v1/fleets/{fleet}/maintenance-events operator
             GET    /api/v1/fleets/{fleet}/maintenance-runs viewer
             GET    /api/v1/fleets/{fleet}/slots/{machine} viewer
+            GET    /api/v1/fleets/{fleet}/attachments viewer
+            PUT    /api/v1/fleets/{fleet}/attachments/{attachment} operator
+            DELETE /api/v1/fleets/{fleet}/attachments/{attachment} operator
             GET    /api/v1/known-issues viewer
             GET    /api/v1/leader viewer
             GET    /api/v1/packages viewer,node

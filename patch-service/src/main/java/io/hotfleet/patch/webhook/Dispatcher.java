@@ -55,7 +55,8 @@ public final class Dispatcher {
                 and reference is not null order by e.delivery desc limit 1),
               c.target, d.fleet, d.delivery, d.attempts""";
     private static final String SETTLE =
-            "update delivery set state = $3, due = $4, reference = $5, error = $6 where fleet = $1 and delivery = $2";
+            "update delivery set state = $3, due = $4, reference = coalesce($5, reference), error = $6 where fleet = $1 and delivery = $2";
+    private static final String REFER = "update delivery set reference = $3 where fleet = $1 and delivery = $2";
     private static final String FORGET =
             "delete from delivery where ctid = any (array(select ctid from delivery where at < now() - $1 * interval '1 day' limit $2))";
 
@@ -125,10 +126,18 @@ public final class Dispatcher {
         Endpoint endpoint = new Endpoint(json.readValue(row.getString("target"), Target.class), http(), secrets, json);
         return switch (endpoint.target().kind()) {
             case CLOUDEVENTS -> new CloudEvents(endpoint).tell(notice, now);
-            case SERVICENOW -> new ServiceNow(endpoint).tell(notice);
-            case JIRA -> new Jira(endpoint).tell(notice);
+            case SERVICENOW -> ticket(new ServiceNow(endpoint), notice, row);
+            case JIRA -> ticket(new Jira(endpoint), notice, row);
             case ALERTMANAGER -> new Silences(endpoint).tell(notice, now);
         };
+    }
+
+    private String ticket(Tickets tickets, Notice notice, Row row) {
+        int fleet = row.getInteger("fleet");
+        return tickets.tell(
+                notice,
+                new Attachments(database, fleet),
+                ticket -> database.byKeys(sql -> sql.rows(REFER, fleet, row.getLong("delivery"), ticket)));
     }
 
     /// Made late: it loads all of TLS, which most instances never need.

@@ -34,14 +34,21 @@ record Endpoint(Target target, HttpClient http, Secrets secrets, ObjectMapper js
 
     /// Empty where the answer is 404.
     Optional<JsonNode> find(String method, String path, JsonNode body) {
-        HttpResponse<String> answer = send(HttpRequest.newBuilder(
-                        URI.create(target.url().replaceAll("/+$", "") + path))
-                .headers("Content-Type", "application/json", "Accept", "application/json")
+        HttpResponse<String> answer = send(request(path)
+                .header("Content-Type", "application/json")
                 .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body.toString())));
         try {
             return answer.statusCode() == 404 ? Optional.empty() : Optional.of(json.readTree(successful(answer)));
         } catch (JsonProcessingException e) {
             throw new DeliveryFailed("the answer is no JSON");
+        }
+    }
+
+    /// @param headers names and values in turn
+    void upload(String path, HttpRequest.BodyPublisher body, String... headers) {
+        int status = send(request(path).headers(headers).POST(body)).statusCode();
+        if (status / 100 != 2) {
+            throw new DeliveryFailed("an attachment was answered with " + status);
         }
     }
 
@@ -58,6 +65,11 @@ record Endpoint(Target target, HttpClient http, Secrets secrets, ObjectMapper js
             throw new DeliveryFailed("the answer has no id");
         }
         return value.asText();
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create(target.url().replaceAll("/+$", "") + path))
+                .header("Accept", "application/json");
     }
 
     private static String successful(HttpResponse<String> answer) {

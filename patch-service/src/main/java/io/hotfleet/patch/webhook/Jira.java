@@ -3,9 +3,12 @@ package io.hotfleet.patch.webhook;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URLEncoder;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /// An issue by version 2 of the REST API, which Cloud and Data Center share but for the path of a search.
 record Jira(Endpoint endpoint) implements Tickets {
@@ -41,6 +44,30 @@ record Jira(Endpoint endpoint) implements Tickets {
         return Endpoint.id(
                 endpoint.call("POST", API + "issue", endpoint.object().set("fields", fields))
                         .path("key"));
+    }
+
+    @Override
+    public List<String> attached(String ticket) {
+        return endpoint.call("GET", API + "issue/" + ticket + "?fields=attachment", null)
+                .findValuesAsText("filename");
+    }
+
+    @Override
+    public void attach(String ticket, String name, byte[] content) {
+        String boundary = UUID.randomUUID().toString();
+        String head =
+                "--%s\r\nContent-Disposition: form-data; name=\"file\"; filename=\"%s\"\r\nContent-Type: %s\r\n\r\n"
+                        .formatted(boundary, name, Attachments.mediaType(name));
+        endpoint.upload(
+                API + "issue/" + ticket + "/attachments",
+                BodyPublishers.concat(
+                        BodyPublishers.ofString(head),
+                        BodyPublishers.ofByteArray(content),
+                        BodyPublishers.ofString("\r\n--" + boundary + "--\r\n")),
+                "Content-Type",
+                "multipart/form-data; boundary=" + boundary,
+                "X-Atlassian-Token",
+                "no-check");
     }
 
     @Override

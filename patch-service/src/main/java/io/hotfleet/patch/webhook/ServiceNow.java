@@ -1,6 +1,7 @@
 package io.hotfleet.patch.webhook;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import java.util.Optional;
 
@@ -8,6 +9,7 @@ import java.util.Optional;
 record ServiceNow(Endpoint endpoint) implements Tickets {
 
     private static final String CHANGES = "/api/sn_chg_rest/change/normal";
+    private static final String FILES = "/api/now/attachment";
     private static final int IMPLEMENT = -1;
     private static final int REVIEW = 0;
     private static final int CLOSED = 3;
@@ -34,6 +36,21 @@ record ServiceNow(Endpoint endpoint) implements Tickets {
         endpoint.target().fields().forEach(change::put);
         change.put("correlation_id", notice.correlation()).put("correlation_display", notice.subject());
         return Endpoint.id(endpoint.call("POST", CHANGES, change).at("/result/sys_id/value"));
+    }
+
+    @Override
+    public List<String> attached(String ticket) {
+        return endpoint.call("GET", FILES + "?sysparm_query=table_sys_id%3D" + ticket, null)
+                .findValuesAsText("file_name");
+    }
+
+    @Override
+    public void attach(String ticket, String name, byte[] content) {
+        endpoint.upload(
+                FILES + "/file?table_name=change_request&table_sys_id=" + ticket + "&file_name=" + name,
+                BodyPublishers.ofByteArray(content),
+                "Content-Type",
+                Attachments.mediaType(name));
     }
 
     /// The model lets no state be left out.

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.patch.rollout.LiveTest;
 import io.hotfleet.patch.testing.Api;
+import io.hotfleet.rest.ProblemType;
 import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.RestAssured;
 import jakarta.inject.Inject;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -145,6 +149,57 @@ class WebhookTest extends LiveTest {
     }
 
     @Test
+    void aChangeGetsTheReportOnceThoughTheAnswerIsLost() throws IOException {
+        String upload = "POST /api/now/attachment/file";
+        receiver = new Receiver(call -> switch (call.line()) {
+            case "GET /api/now/attachment" ->
+                receiver.of(upload).isEmpty() ? "{'result': []}" : "{'result': [{'file_name': 'rehearsal.html'}]}";
+            case "GET /api/sn_chg_rest/change/normal" -> "{'result': []}";
+            case "POST /api/sn_chg_rest/change/normal" -> "{'result': {'sys_id': {'value': 'c1'}}}";
+            default -> 504;
+        });
+        attach("rehearsal.html", "<h1>Größe</h1>");
+        hook("'kind': 'servicenow'").ok();
+        settle(Duration.ZERO);
+
+        dispatch(2);
+
+        assertThat(receiver.of(upload))
+                .map(call -> call.headers().getFirst("Content-Type") + " " + call.body())
+                .containsExactly("text/html <h1>Größe</h1>");
+        assertThat(states()).containsExactly("DELIVERED");
+    }
+
+    @Test
+    void aRefusedAttachmentMakesNoSecondIssueThoughTheIndexLags() throws IOException {
+        String upload = "POST /rest/api/2/issue/OPS-7/attachments";
+        receiver = new Receiver(
+                call -> call.line().equals(upload) && receiver.of(upload).size() == 1 ? 503 : "{'key': 'OPS-7'}");
+        attach("rehearsal.txt", "4 restarts");
+        hook("'kind': 'jira', 'fields': {'project': 'OPS'}").ok();
+        settle(Duration.ZERO);
+
+        dispatch(2);
+
+        assertThat(receiver.of("POST"))
+                .map(Receiver.Call::line)
+                .containsExactly("POST /rest/api/2/issue", upload, upload);
+        assertThat(receiver.calls.getLast().body()).contains("filename=\"rehearsal.txt\"", "\r\n\r\n4 restarts\r\n--");
+    }
+
+    @Test
+    void attachmentsAreFewAndSmall() {
+        assertThat(Stream.of("a", "b", "c", "d", "a").map(name -> attach(name, "x")))
+                .containsExactly(200, 200, 200, ProblemType.LIMIT_REACHED.status(), 200);
+        assertThat(attach("a", "x".repeat(Attachments.BYTES_MAX + 1))).isEqualTo(400);
+
+        fleet.delete("/attachments/b");
+
+        assertThat(Api.get(fleet.path("/attachments")).findValuesAsText("attachment"))
+                .containsExactly("a", "c");
+    }
+
+    @Test
     void aCommandToRestartAndItsEndAreToldToAlertmanagerAlone() throws IOException {
         receiver = new Receiver(_ -> 200);
         hook("'kind': 'alertmanager'").ok();
@@ -168,6 +223,14 @@ class WebhookTest extends LiveTest {
         assertThat(Api.put(fleet.path("/webhooks/w"), Map.of("kind", "cloudevents", "url", url, "signingSecret", name))
                         .status())
                 .isEqualTo(400);
+    }
+
+    private int attach(String name, String content) {
+        return RestAssured.given()
+                .contentType("application/octet-stream")
+                .body(content.getBytes(StandardCharsets.UTF_8))
+                .put("/api/v1/" + fleet.path("/attachments/" + name))
+                .statusCode();
     }
 
     private Api.Answer hook(String fields) {

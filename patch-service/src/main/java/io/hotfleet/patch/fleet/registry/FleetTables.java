@@ -38,6 +38,7 @@ final class FleetTables {
             "rollout_decision",
             "webhook",
             "delivery",
+            "attachment",
             "hold",
             "slot",
             "approval",
