@@ -60,10 +60,19 @@ record MaintenanceRun(
     }
 
     private MaintenanceRun ended(String how) {
-        RunState last =
-                state == RunState.ALLOWED ? state : how.matches("(?i)cancel.*") ? RunState.CANCELLED : RunState.MISSED;
+        RunState last = state == RunState.ALLOWED ? state : isCancellation(how) ? RunState.CANCELLED : RunState.MISSED;
         String why = state == RunState.PENDING ? "it ended before a verdict was stored" : reason;
         return new MaintenanceRun(fleet, run, starts, ends, cutOff, subscriptions, heard, last, why, how);
+    }
+
+    /// After any other end a machine may not have come back from its restart.
+    boolean leftMachinesUp() {
+        return state == RunState.CANCELLED
+                || outcome != null && (outcome.equalsIgnoreCase("Succeeded") || isCancellation(outcome));
+    }
+
+    private static boolean isCancellation(String outcome) {
+        return outcome.matches("(?i)cancel.*");
     }
 
     boolean needsVerdict(Instant now) {

@@ -54,7 +54,7 @@ record RunTables(LiveTransaction in) {
                             run.state().name(),
                             run.reason(),
                             run.outcome());
-            if (run.outcome() != null || run.state() == RunState.CANCELLED) {
+            if (run.leftMachinesUp()) {
                 new SlotTables(in.sql(), in.fleet()).remove(null, run.run(), in.minute());
             }
         }

@@ -85,6 +85,17 @@ class RunWatchTest extends LiveTest {
     }
 
     @Test
+    void aRunThatFailedKeepsItsSlots() {
+        MaintenanceEvent end = schedules.event(MaintenanceEvent.POST, judged("sql-1"));
+        end.event().withObjectProperty("data").put("Status", "Failed");
+
+        watch.hear(List.of(end.run(new FleetId(fleet.id()), clock.instant())));
+        watch.look();
+
+        assertThat(fleet.slot("SQL-2").body().path("detail").asText()).contains("SQL-1 has not given back");
+    }
+
+    @Test
     void aYesIsTakenBackWhenASecondNodeTurnsUpInTheRun() {
         judged("sql-1");
 
