@@ -11,6 +11,7 @@ import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.Json;
 import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The commands for Azure as a user runs them, against the double.
 @ExtendWith(SharedStack.class)
@@ -103,6 +106,20 @@ class AzureTest {
                 .hasSameElementsAs(machines.stream()
                         .map(machine -> machine.at("/tags/hotfleet-wave").asText())
                         .toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void aListHoldsNamesAndNoOptions(Charset charset) throws IOException {
+        subscription.addMachine("a");
+        Path list = Files.writeString(folder.resolve("list"), "\uFEFFa\r\n--apply\r\n", charset);
+
+        Cli.Result result = SharedStack.CLI
+                .start(azure.environment(), "azure", "enable", "@" + list)
+                .await();
+
+        assertThat(result.err().getLast()).contains("--apply is no machine");
+        assertThat(azure.calls("PUT|PATCH", ".*")).isEmpty();
     }
 
     @Test

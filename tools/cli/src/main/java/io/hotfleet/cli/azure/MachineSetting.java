@@ -49,6 +49,18 @@ public enum MachineSetting {
         };
     }
 
+    /// Where the machine has not followed the opt-in, what Azure says of that; else nothing.
+    String remark(JsonNode resource) {
+        JsonNode status = resource.at(AzureMachine.PATCH_SETTINGS + "/status");
+        String state = status.path("hotpatchEnablementStatus").asText("");
+        return this != OPT_IN || state.isEmpty() || state.equalsIgnoreCase(read(resource))
+                ? ""
+                : ", but the machine's status is %s %s"
+                        .formatted(state, status.at("/error/message").asText(""))
+                        .replaceAll("\\p{Cc}+", " ")
+                        .strip();
+    }
+
     ObjectNode body(String wanted) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         switch (this) {

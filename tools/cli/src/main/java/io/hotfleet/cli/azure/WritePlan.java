@@ -46,14 +46,20 @@ public final class WritePlan {
         for (MachineSetting setting : settings) {
             ObjectNode body = setting.body(wanted);
             if (setting == MachineSetting.OPT_IN) {
-                add(new Write(machine, setting, setting.read(resource), wanted, body));
+                add(new Write(machine, setting, setting.read(resource), wanted, body), setting.remark(resource));
             } else if (machine.isArc()) {
                 Optional<JsonNode> profile = arm.find(setting.path(machine));
                 if (profile.isEmpty()) {
                     body.put("location", resource.path("location").asText());
                 }
-                add(new Write(
-                        machine, setting, profile.map(setting::read).orElse(MachineSetting.DISABLED), wanted, body));
+                add(
+                        new Write(
+                                machine,
+                                setting,
+                                profile.map(setting::read).orElse(MachineSetting.DISABLED),
+                                wanted,
+                                body),
+                        "");
             } else {
                 unchanged.add(machine.name() + ": a virtual machine of Azure has no licence to switch");
             }
@@ -62,7 +68,7 @@ public final class WritePlan {
 
     public void tag(AzureMachine machine, String wave) {
         String before = machine.wave().isEmpty() ? MachineSetting.NOT_SET : machine.wave();
-        add(new Write(machine, MachineSetting.WAVE_TAG, before, wave, MachineSetting.WAVE_TAG.body(wave)));
+        add(new Write(machine, MachineSetting.WAVE_TAG, before, wave, MachineSetting.WAVE_TAG.body(wave)), "");
     }
 
     /// How many machines would be changed.
@@ -100,9 +106,9 @@ public final class WritePlan {
         }
     }
 
-    private void add(Write write) {
+    private void add(Write write, String remark) {
         if (MachineSetting.meets(write.before, write.wanted)) {
-            unchanged.add("%s: %s is %s already".formatted(write.machine.name(), write.setting, write.before));
+            unchanged.add("%s: %s is %s already".formatted(write.machine.name(), write.setting, write.before) + remark);
         } else {
             writes.add(write);
         }
@@ -111,12 +117,13 @@ public final class WritePlan {
     private String send(Write write) {
         String path = write.setting.path(write.machine);
         arm.await(write.creates() ? arm.put(path, write.body) : arm.patch(path, write.body), OPERATION_WAIT_MAX);
-        String after = write.setting.read(arm.get(path).body());
+        JsonNode resource = arm.get(path).body();
+        String after = write.setting.read(resource);
         if (!MachineSetting.meets(after, write.wanted)) {
             throw new AzureFailure(
                     "Azure accepted the request, but the %s reads as %s".formatted(write.setting, after));
         }
-        return after;
+        return after + write.setting.remark(resource);
     }
 
     private ObjectNode entry(Write write, String outcome) {

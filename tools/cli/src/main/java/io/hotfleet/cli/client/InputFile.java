@@ -4,10 +4,12 @@ import io.hotfleet.cli.Failure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /// A file that the user named, looked at before anything is started.
 ///
@@ -43,6 +45,27 @@ public record InputFile(String shown, Path path) {
                             .formatted(files.size(), bytes / MIB, TOGETHER_BYTES_MAX / MIB));
         }
         return files;
+    }
+
+    /// Arguments, with the lines of the file in place of each `@FILE`. Windows PowerShell writes UTF-16, or a mark
+    /// before UTF-8.
+    public static List<String> expanded(List<String> arguments) {
+        return arguments.stream()
+                .flatMap(one -> one.startsWith("@") ? of(one.substring(1)).lines() : Stream.of(one))
+                .toList();
+    }
+
+    private Stream<String> lines() {
+        try {
+            byte[] bytes = Files.readAllBytes(path);
+            return new String(bytes, bytes[0] == (byte) 0xFF ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
+                    .replace("\uFEFF", "")
+                    .lines()
+                    .map(String::strip)
+                    .filter(line -> !line.isEmpty());
+        } catch (IOException e) {
+            throw Failure.badInput(shown + " is not readable");
+        }
     }
 
     private void check() {

@@ -64,7 +64,7 @@ final class AzureCommand {
         @Parameters(
                 paramLabel = "MACHINE",
                 arity = "1..*",
-                description = "the name or the id of its resource; @FILE for a list")
+                description = "the name or the id of its resource; @FILE for a list, one a line")
         private List<String> machines;
 
         @Option(names = "--only", paramLabel = "SETTING", description = "licence or opt-in (both)")
@@ -80,8 +80,9 @@ final class AzureCommand {
             if (settings.isEmpty()) {
                 throw Failure.badInput("--only " + only + " is neither licence nor opt-in");
             }
+            List<String> names = InputFile.expanded(machines);
             write.run((plan, all) ->
-                    AzureMachine.named(machines, all).forEach(machine -> plan.hotpatching(machine, settings, wanted)));
+                    AzureMachine.named(names, all).forEach(machine -> plan.hotpatching(machine, settings, wanted)));
         }
     }
 

@@ -35,6 +35,11 @@ final class AzurePlanCommand implements Runnable {
     private List<String> groups = new ArrayList<>();
 
     @Option(
+            names = "--partial-groups",
+            description = "only warn of an availability group with a replica that is not among the machines")
+    private boolean partialGroups;
+
+    @Option(
             names = "--first-day",
             paramLabel = "N",
             defaultValue = "4",
@@ -90,7 +95,7 @@ final class AzurePlanCommand implements Runnable {
             server.use(quiet.on(), session -> {
                 // Strictly: a file that is left out may be the one that tells a cluster.
                 Topology topology = new Topology(session.simulator().inventory(files, true));
-                topology.addGroupsOfAzure(subscriptions);
+                topology.addGroupsOfAzure(subscriptions, partialGroups);
                 topology.addGroups(groups);
                 WavePlan plan = new WavePlan(topology, timetable);
                 plan.compareWithSchedulesOf(subscriptions);

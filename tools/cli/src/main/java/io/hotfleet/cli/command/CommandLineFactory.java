@@ -19,7 +19,9 @@ public final class CommandLineFactory {
         for (Object command : further) {
             line.addSubcommand(command);
         }
-        return line.setCaseInsensitiveEnumValuesAllowed(true)
+        // a list of names must not be able to bring an option such as --apply
+        return line.setExpandAtFiles(false)
+                .setCaseInsensitiveEnumValuesAllowed(true)
                 .registerConverter(LocalDate.class, CommandLineFactory::date)
                 .setExecutionExceptionHandler(CommandLineFactory::failed)
                 .setParameterExceptionHandler(CommandLineFactory::misused);

@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -33,6 +34,10 @@ public final class Topology {
                 .forEach(name -> doubt("in no wave, as ./hotfleet check leaves them out", name.asText()));
         for (JsonNode machine : inventory.path("machines")) {
             String name = machine.path("name").asText();
+            if (machine.at("/facts/product").asText().startsWith("windows-11")) {
+                doubt("in no wave, as Update Manager patches no clients", name);
+                continue;
+            }
             JsonNode ids = machine.path("resourceIds");
             if (ids.size() != 1) {
                 requireNoCluster(machine);
@@ -51,8 +56,10 @@ public final class Topology {
         }
     }
 
-    /// Azure Local clusters, availability sets, and the availability groups of SQL Server.
-    public void addGroupsOfAzure(Subscriptions subscriptions) {
+    /// Availability sets, and the availability groups of SQL Server.
+    ///
+    /// @param partly whether a group may have replicas that the plan cannot keep apart
+    public void addGroupsOfAzure(Subscriptions subscriptions, boolean partly) {
         for (AzureMachine machine : AzureMachine.all(subscriptions)) {
             join(machine.group(), machine.id());
             if (!machine.takesSchedules() && machineById.containsKey(machine.id())) {
@@ -61,19 +68,41 @@ public final class Topology {
                         machineById.get(machine.id()));
             }
         }
-        List<SqlResource> resources = subscriptions.query(InventoryQuery.SQL_SERVERS, SqlResource::of);
+        Set<String> partial = addSqlGroups(subscriptions.query(InventoryQuery.SQL_SERVERS, SqlResource::of));
+        if (!partial.isEmpty() && !partly) {
+            throw Failure.of(
+                    "not all replicas of these availability groups are among the machines of the plan: %s; plan their subscriptions together, or keep them apart yourself and add --partial-groups"
+                            .formatted(some(partial)));
+        }
+        partial.forEach(group -> doubt("not all replicas are kept apart", group));
+    }
+
+    /// A replica is known by its own row, or by its name in a partner's. Returns the groups that lack some.
+    private Set<String> addSqlGroups(List<SqlResource> resources) {
         Map<String, String> hosts = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         resources.forEach(resource -> hosts.put(resource.id, resource.host));
+        HostNames names = new HostNames(machineById.values());
+        Set<String> partial = new TreeSet<>();
         for (SqlResource resource : resources) {
-            String instance = resource.id.replaceFirst("(?i)/availabilityGroups/[^/]+$", "");
-            String host = hosts.getOrDefault(instance, "");
-            if (!instance.equals(resource.id) && (host.isEmpty() || resource.group.isEmpty())) {
-                doubt(
-                        "not kept apart, as Azure does not tell the host or the group of these replicas; use --group",
-                        resource.id);
+            String host = hosts.getOrDefault(resource.instance(), "");
+            if (resource.instance().equals(resource.id)) {
+                join(resource.group, host);
+                continue;
             }
-            join(resource.group, host);
+            String group = resource.group.isEmpty() ? resource.id : resource.group;
+            join(group, host);
+            List<String> found = resource.replicas.stream()
+                    .map(names::find)
+                    .flatMap(Optional::stream)
+                    .toList();
+            groups.computeIfAbsent(group, _ -> new TreeSet<>()).addAll(found);
+            if (resource.replicas.isEmpty()
+                    ? host.isEmpty() || resource.group.isEmpty()
+                    : found.size() < resource.replicas.size()) {
+                partial.add(resource.id.substring(resource.id.lastIndexOf('/') + 1) + " " + resource.replicas);
+            }
         }
+        return partial;
     }
 
     /// Groups that a person names, each as its machines with commas between them.
@@ -141,7 +170,13 @@ public final class Topology {
     }
 
     /// An instance with its host, a replica below an instance with its group, or a SQL virtual machine with both.
-    private record SqlResource(String id, String host, String group) {
+    ///
+    /// @param replicas names of the hosts that a replica knows in its group
+    private record SqlResource(String id, String host, String group, List<String> replicas) {
+        String instance() {
+            return id.replaceFirst("(?i)/availabilityGroups/[^/]+$", "");
+        }
+
         static SqlResource of(JsonNode row) {
             JsonNode told = row.path("properties");
             return new SqlResource(
@@ -150,7 +185,11 @@ public final class Topology {
                             .asText(told.path("virtualMachineResourceId").asText("")),
                     told.path("availabilityGroupId")
                             .asText(told.path("sqlVirtualMachineGroupResourceId")
-                                    .asText("")));
+                                    .asText("")),
+                    told.path("replicas").findValuesAsText("replicaName").stream()
+                            .map(name -> name.replaceFirst("\\\\.*", ""))
+                            .sorted()
+                            .toList());
         }
     }
 }

@@ -61,6 +61,23 @@ class WritePlanTest {
     }
 
     @Test
+    void anOptInThatTheMachineDoesNotFollowIsSaid() {
+        subscription
+                .addMachine("c")
+                .withObject(AzureMachine.PATCH_SETTINGS + "/status")
+                .put("hotpatchEnablementStatus", "ActionRequired");
+        List<String> lines = new ArrayList<>();
+
+        plan("enabled", "c").apply(1, new Journal(folder.resolve("journal")), lines::add);
+        plan("enabled", "c").describe(lines::add);
+
+        assertThat(lines)
+                .filteredOn(line -> line.contains("opt-in"))
+                .hasSize(2)
+                .allMatch(line -> line.endsWith("status is ActionRequired"));
+    }
+
+    @Test
     void neverReplacesAProfileThatIsThere() {
         apply(plan("enabled", "a"), 1);
         azure.reset();

@@ -46,9 +46,34 @@ class WavePlanTest {
         }
         Topology topology = topology(5);
 
-        topology.addGroupsOfAzure(Subscriptions.of(arm, List.of()));
+        topology.addGroupsOfAzure(Subscriptions.of(arm, List.of()), false);
 
         assertThat(topology.groups()).containsExactlyInAnyOrder(Set.of("m0", "m1"), Set.of("m1", "m2"));
+    }
+
+    @Test
+    void aReplicaIsFoundByItsNameOrStopsThePlan() {
+        subscription.add(PROVIDERS + "Microsoft.AzureArcData/sqlServerInstances/s/availabilityGroups/sales", """
+                {"replicas": {"value": [{"replicaName": "M0"}, {"replicaName": "M1\\\\SHOP"}]}}""");
+        Subscriptions all = Subscriptions.of(arm, List.of());
+        Topology both = topology(2);
+        Topology one = topology(1);
+
+        both.addGroupsOfAzure(all, false);
+        one.addGroupsOfAzure(all, true);
+
+        assertThat(both.groups()).containsExactly(Set.of("m0", "m1"));
+        assertThat(one.warnings()).containsExactly("not all replicas are kept apart: sales [M0, M1]");
+        assertThatThrownBy(() -> topology(1).addGroupsOfAzure(all, false)).hasMessageContaining("sales [M0, M1]");
+    }
+
+    @Test
+    void aClientIsInNoWave() {
+        Topology topology = new Topology(ArmDouble.json("""
+                {"machines": [{"name": "pc", "resourceIds": ["/pc"], "facts": {"product": "windows-11-24h2"}}]}"""));
+
+        assertThat(topology.machineById()).isEmpty();
+        assertThat(topology.warnings()).singleElement().asString().endsWith("no clients: pc");
     }
 
     @Test
