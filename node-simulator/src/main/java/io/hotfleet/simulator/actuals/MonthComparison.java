@@ -28,6 +28,8 @@ final class MonthComparison {
     private static final Duration SAME_WINDOW_MAX = Duration.ofHours(12);
     /// Less than a week, so that the next weekly window is late.
     private static final Duration ON_TIME_MAX = Duration.ofDays(6);
+    /// For dates without a time or a zone.
+    private static final Duration EARLY_MAX = Duration.ofDays(2);
     /// The entry that tells most, and of those the earliest.
     private static final Comparator<HistoryEntry> BEST = Comparator.comparing(
                     (HistoryEntry one) -> !one.at().map(Moment::exact).orElse(false))
@@ -55,7 +57,10 @@ final class MonthComparison {
         this.month = month;
         this.predicted = predicted;
         this.predictedKbs = predictedKbs;
-        this.history = history.stream().sorted(BEST).toList();
+        this.history = history.stream()
+                .map(entry -> dated(entry, releases.get(entry.kb())))
+                .sorted(BEST)
+                .toList();
         this.releases = releases;
     }
 
@@ -73,6 +78,15 @@ final class MonthComparison {
                         one.restart().orElse(null)))
                 .orElse(null);
         return new MachineMonth(machine, month.toString(), cause.outcome, predicted.orElse(null), shown, cause.why);
+    }
+
+    /// Nothing is installed before its release. Windows writes 1899-12-30 or 1601-01-01 where it has no date.
+    private static HistoryEntry dated(HistoryEntry entry, Release release) {
+        return release == null
+                        || release.releaseDate() == null
+                        || entry.isAfter(release.appears().minus(EARLY_MAX))
+                ? entry
+                : new HistoryEntry(entry.kb(), entry.dotNet(), entry.result(), Optional.empty(), entry.run());
     }
 
     static boolean isRegular(String kind) {

@@ -93,6 +93,8 @@ class MonthComparisonTest {
         "11/16/2025, AS_PREDICTED",
         "/Date(1763161200000)/, AS_PREDICTED",
         "29.11.2025, LATE",
+        "1899-12-30T00:00:00Z, NO_HISTORY",
+        "2025-10-30, NO_HISTORY",
         "12/11/2025, NO_HISTORY",
         "'', NO_HISTORY"
     })
