@@ -49,7 +49,7 @@ function Complete-CauUpdate($State) {
     if (-not $State.cau) { return }
     $away = Get-Node | Where-Object { $_.IsLocal -and $_.State -ne 'Up' }
     if ($away) { throw "The node is $($away.State), and keeps its slot until it is up." }
-    Remove-Slot
+    Remove-Slot 'cau'
     $State.cau = $null
     Save-State $State
     Write-AgentLog INFO 'The slot of Cluster-Aware Updating is given back'

@@ -143,8 +143,8 @@ function Request-Slot([string] $Holder) {
     if ($slot.holder -ne $Holder -or -not $slot.until) { throw "The answer to a request for a slot is not a slot of $Holder." }
 }
 
-function Remove-Slot {
-    $answer = Invoke-PatchService DELETE 'slots/{machine}'
+function Remove-Slot([string] $Holder) {
+    $answer = Invoke-PatchService DELETE "slots/{machine}?holder=$Holder"
     $isGone = $answer.Body.type -match ':(machine-not-found|unknown-machine)$'
     if ($answer.Status -ne 204 -and -not $isGone) { throw $answer.Detail }
 }

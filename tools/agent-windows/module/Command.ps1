@@ -196,7 +196,7 @@ function Invoke-Attempt($State, $Work) {
 
 # The slot goes back first: the report lets the next node begin.
 function Complete-Work($State, $Work) {
-    if ($Work.slot) { Remove-Slot }
+    if ($Work.slot) { Remove-Slot 'agent' }
     $fields = @{ state = $Work.reason }
     foreach ($name in 'command', 'kb', 'outcome', 'drainSeconds', 'installSeconds', 'downSeconds') { $fields[$name] = $Work.$name }
     Add-Report $State $fields $Work.stepMs

@@ -50,8 +50,10 @@ function Send-Report($State, $Item) {
         if ((Get-Body $answer).received -ne 1) { throw 'The answer to a report does not acknowledge it.' }
         Write-AgentLog INFO "Reported $($report.outcome) $($report.kb) $($report.state)".Trim()
         # Updates that were found together share one restart.
-        $State.outbox | Where-Object { $_.atMs -eq $Item.atMs -and -not $_.fields.command } |
-            ForEach-Object { $_.fields.outcome = 'INSTALLED' }
+        if ($report.outcome -eq 'RESTARTED') {
+            $State.outbox | Where-Object { $_.atMs -eq $Item.atMs -and -not $_.fields.command -and $_.fields.outcome -eq 'RESTARTED' } |
+                ForEach-Object { $_.fields.outcome = 'INSTALLED' }
+        }
     } elseif ($report.command) {
         Write-AgentLog WARN "A report is dropped. $($answer.Body.detail)"
     } elseif ((Get-NowMs) - $Item.atMs -lt $RefusedKeptMsMax) {
@@ -92,6 +94,11 @@ function Invoke-Survey($State) {
         if (@($State.outbox).Count -ge $OutboxMax) { break }
         Add-Report $State @{ kb = $update.Kb; outcome = $outcome } $nowMs
         Add-KnownUpdate $State $update.Kb
+    }
+    # An agent that takes commands has told of its failures in its answers.
+    $failures = if ((Get-Setting).reportOnly) { Get-FailedUpdate $State.surveyedMs }
+    foreach ($kb in $failures) {
+        if (@($State.outbox).Count -lt $OutboxMax) { Add-Report $State @{ kb = $kb; outcome = 'FAILED' } $nowMs }
     }
     $State.surveyedMs = $nowMs
     Save-State $State

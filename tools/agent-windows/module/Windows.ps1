@@ -6,6 +6,7 @@ $RunHoursMax = 4
 $HistoryEntriesMax = 5000
 # OperationResultCode, UpdateOperation and DownloadType of wuapi.h
 $Succeeded = 2
+$Failed = 4
 $Installation = 1
 $BootstrapperOnly = 1
 
@@ -56,6 +57,15 @@ function Get-UpdateHistory {
     if ($count -gt 0) { $searcher.QueryHistory(0, $count) | Sort-Object Date -Descending }
 }
 
+# By KB.
+function Get-LastEntry {
+    $last = @{}
+    foreach ($entry in Get-UpdateHistory) {
+        if ($entry.Title -match 'KB\d{6,8}' -and -not $last.ContainsKey($Matches[0])) { $last[$Matches[0]] = $entry }
+    }
+    $last
+}
+
 # Oldest first. No source says that Get-HotFix lists hotpatches, so an update's last entry in the history counts, too.
 function Get-InstalledUpdate {
     $dates = @{}
@@ -63,15 +73,21 @@ function Get-InstalledUpdate {
         if ($fix.HotFixID -match '^KB\d+$') { $dates[$fix.HotFixID] = $fix.InstalledOn }
     }
     $hotFixes = @($dates.Keys)
-    $seen = @{}
-    foreach ($entry in Get-UpdateHistory) {
-        if ($entry.Title -notmatch 'KB\d{6,8}' -or $seen[$Matches[0]]) { continue }
-        $kb = $Matches[0]
-        $seen[$kb] = $true
+    $last = Get-LastEntry
+    foreach ($kb in $last.Keys) {
+        $entry = $last[$kb]
         if ($entry.Operation -eq $Installation -and $entry.ResultCode -eq $Succeeded) { $dates[$kb] = $entry.Date }
     }
     $dates.Keys | ForEach-Object { [pscustomobject] @{ Kb = $_; Date = $dates[$_]; IsHotFix = $_ -in $hotFixes } } |
         Sort-Object Date, Kb
+}
+
+# The KBs whose last entry in the history is a failed installation since a time.
+function Get-FailedUpdate([long] $SinceMs) {
+    $since = [DateTimeOffset]::FromUnixTimeMilliseconds($SinceMs).UtcDateTime
+    $last = Get-LastEntry
+    $last.Keys | Where-Object { $last[$_].Operation -eq $Installation -and $last[$_].ResultCode -eq $Failed -and $last[$_].Date -ge $since } |
+        Sort-Object
 }
 
 # What the machine lacks, by its own source: Windows Update or WSUS.

@@ -12,8 +12,10 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// One open transaction. Belongs to one virtual thread.
 public final class Transaction {
@@ -23,6 +25,7 @@ public final class Transaction {
     private final SqlConnection connection;
     private final long secondsMax;
     private final List<Future<RowSet<Row>>> unread = new ArrayList<>();
+    private final AtomicReference<Throwable> failed = new AtomicReference<>();
 
     /// Null unless writes are being gathered.
     private JoinedWrites joined;
@@ -40,9 +43,17 @@ public final class Transaction {
 
     /// Sends a statement and makes a value of each row.
     public <T> List<T> list(String sql, Function<Row, T> reader, Object... parameters) {
-        List<T> values = new ArrayList<>();
-        rows(sql, parameters).forEach(row -> values.add(reader.apply(row)));
-        return values;
+        return ask(sql, reader, parameters).get();
+    }
+
+    /// The same, but waits only when the values are wanted: what is asked until then shares the round trip.
+    public <T> Supplier<List<T>> ask(String sql, Function<Row, T> reader, Object... parameters) {
+        Future<RowSet<Row>> answer = send(sql, parameters);
+        return () -> {
+            List<T> values = new ArrayList<>();
+            await(answer, secondsMax).forEach(row -> values.add(reader.apply(row)));
+            return values;
+        };
     }
 
     /// Hands each row over as it comes, some thousand at a time: for what has as many rows as a fleet has machines.
@@ -61,7 +72,7 @@ public final class Transaction {
 
     /// Sends a statement; its answer is read later, with `await`.
     public Future<RowSet<Row>> send(String sql, Object... parameters) {
-        return connection.preparedQuery(sql).execute(Tuple.from(parameters));
+        return connection.preparedQuery(sql).execute(Tuple.from(parameters)).recover(this::firstFailure);
     }
 
     /// Sends a write whose answer nobody needs; the commit fails if it does.
@@ -101,6 +112,12 @@ public final class Transaction {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while waiting for the database", e);
         }
+    }
+
+    /// What is sent after a failed statement fails only for that reason, and would hide a deadlock or a time-out.
+    private <T> Future<T> firstFailure(Throwable failure) {
+        failed.compareAndSet(null, failure);
+        return Future.failedFuture(failed.get());
     }
 
     void begin(String settings) {

@@ -98,7 +98,8 @@ final class LiveReports {
         }
         // a command and its answer may fall into one minute
         NodeReport report = open == null ? told : told.endingFrom(open.at() + 1);
-        ReportApplier applier = report.outcome().installs() ? applier(fleet) : WITHOUT_PLAN;
+        boolean namesRelease = report.outcome().installs() || report.outcome() == NodeReport.Outcome.FAILED;
+        ReportApplier applier = namesRelease ? applier(fleet) : WITHOUT_PLAN;
         Command answered = applier.answered(open, machine.member(), report);
         Node after = applier.node(before, answered, machine.member(), report);
         taken.add(
@@ -107,7 +108,7 @@ final class LiveReports {
                 fleet.listens());
     }
 
-    /// Only installs ask for the fleet's plan.
+    /// Only installs and their failures ask for the fleet's plan.
     private ReportApplier applier(Fleet fleet) {
         return appliers.computeIfAbsent(
                 fleet.number(), number -> new ReportApplier(fleets.plan(transaction, number, fleet.edits())));

@@ -112,7 +112,8 @@ final class Sync {
         readRings();
         reach(changes);
         more = units.loadDue(until);
-        planner = planner.under(new HoldTables(transaction, fleet.number()).restraints(units()));
+        planner = planner.under(
+                new HoldTables(transaction, fleet.number()).restraints(units()).get());
         decideLoaded(ALL_RINGS);
         write();
         new StateWriter(transaction, fleet.number()).holds(holds, until - 1);

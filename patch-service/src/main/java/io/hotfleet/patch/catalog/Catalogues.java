@@ -34,6 +34,12 @@ public class Catalogues {
                 .chain(this::atLeast);
     }
 
+    /// Whether a catalogue is that of a version which the caller has read itself.
+    public boolean isOf(Catalogue catalogue, long version) {
+        Snapshot held = snapshot;
+        return held.version() == version && held.catalogue() == catalogue;
+    }
+
     /// The catalogue as it was last read, for measuring; empty before the first question.
     Catalogue last() {
         return snapshot.catalogue();

@@ -30,9 +30,9 @@ import java.util.Map;
 public class Fleets {
     private static final int PLANS_MAX = 500;
     private static final Duration CATALOGUE_WAIT_MAX = Duration.ofSeconds(10);
-    private static final String LOCK = "select " + FleetRow.COLUMNS + " from fleet where id = $1 for no key update";
+    static final String LOCK = "select " + FleetRow.COLUMNS + " from fleet where id = $1 for no key update";
     private static final String KEEP = "select " + FleetRow.COLUMNS + " from fleet where id = $1 for key share";
-    private static final String READ = "select " + FleetRow.COLUMNS + " from fleet where id = $1";
+    static final String READ = "select " + FleetRow.COLUMNS + " from fleet where id = $1";
     private static final String SIZE = "select count(*) from machine where fleet = $1";
     private static final String TOLD =
             "select version, coalesce(edited, definition), releases from fleet where fleet = $1";
@@ -75,7 +75,20 @@ public class Fleets {
     /// What is known of a fleet, as of its row.
     public KnownFleet known(Transaction transaction, FleetRow row) {
         KnownFleet before = remembered(row.number());
-        Edition edition = edition(transaction, row, before);
+        return known(transaction, row, before, edition(transaction, row, before));
+    }
+
+    /// The same without a statement, as long as nothing has changed.
+    KnownFleet known(Transaction transaction, FleetRow row, LiveFleetTables.Versioned live) {
+        KnownFleet before = remembered(row.number());
+        return before != null
+                        && before.edits() == live.edits()
+                        && catalogues.isOf(before.plan().published(), live.catalogue())
+                ? known(transaction, row, before, new Edition(before.plan(), before.edits()))
+                : known(transaction, row);
+    }
+
+    private KnownFleet known(Transaction transaction, FleetRow row, KnownFleet before, Edition edition) {
         boolean sameMachines = before != null && before.topology().revision() == row.topology();
         Topology topology = sameMachines ? before.topology() : read(transaction, row, edition.plan());
         Entitlements held = before == null ? Entitlements.NONE : before.entitlements();

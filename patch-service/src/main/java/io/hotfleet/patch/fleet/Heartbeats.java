@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Supplier;
 
 /// When machines were last heard of. Who is down was heard of at `-seen_ms`: only a sign of life after that counts,
 /// however late an earlier one is written.
@@ -89,11 +89,12 @@ public final class Heartbeats {
     }
 
     /// Those of some machines that are silent, whether or not a leader has noticed.
-    public static Set<Integer> silent(Transaction transaction, LiveFleet fleet, Integer[] machines, Instant real) {
+    public static Supplier<List<Integer>> silent(
+            Transaction transaction, LiveFleet fleet, Integer[] machines, Instant real) {
         return fleet.heartbeatSeconds() == null
-                ? Set.of()
-                : Set.copyOf(transaction.list(
-                        UNHEARD, row -> row.getInteger(0), fleet.number(), machines, fleet.silentBefore(real)));
+                ? List::of
+                : transaction.ask(
+                        UNHEARD, row -> row.getInteger(0), fleet.number(), machines, fleet.silentBefore(real));
     }
 
     /// The leader has made the changes known: they are not found again.

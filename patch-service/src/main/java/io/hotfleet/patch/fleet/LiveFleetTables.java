@@ -9,6 +9,7 @@ import io.vertx.sqlclient.Row;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// The rows of live fleets.
 public final class LiveFleetTables {
@@ -18,6 +19,10 @@ public final class LiveFleetTables {
     private static final String READ = """
             select fleet, real_ms, fleet_ms, factor, heartbeat_seconds, reboot_timeout_seconds from live_fleet
             where fleet = $1""";
+    private static final String CURRENT = """
+            select fleet, real_ms, fleet_ms, factor, heartbeat_seconds, reboot_timeout_seconds, f.version,
+              (select version from catalogue_version)
+            from fleet f join live_fleet using (fleet) where f.id = $1""";
     private static final String PACE =
             "update live_fleet set real_ms = $2, fleet_ms = $3, factor = $4 where fleet = $1";
     private static final String IDS = """
@@ -48,10 +53,20 @@ public final class LiveFleetTables {
 
     /// Empty for a rehearsal's fleet.
     static Optional<LiveFleet> find(Transaction transaction, int fleet) {
-        for (Row row : transaction.rows(READ, fleet)) {
-            return Optional.of(new LiveFleet(row.getInteger(0), clock(row, 1), row.getInteger(4), row.getInteger(5)));
-        }
-        return Optional.empty();
+        return transaction.list(READ, LiveFleetTables::fleet, fleet).stream().findFirst();
+    }
+
+    /// A live fleet, and the versions of what its plan is made of.
+    record Versioned(LiveFleet fleet, int edits, long catalogue) {}
+
+    /// None, or the one.
+    static Supplier<List<Versioned>> current(Transaction transaction, FleetId id) {
+        return transaction.ask(
+                CURRENT, row -> new Versioned(fleet(row), row.getInteger(6), row.getLong(7)), id.value());
+    }
+
+    private static LiveFleet fleet(Row row) {
+        return new LiveFleet(row.getInteger(0), clock(row, 1), row.getInteger(4), row.getInteger(5));
     }
 
     /// @param from the first of three columns

@@ -6,8 +6,10 @@ import io.hotfleet.rest.FleetId;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Runs work in a live fleet; refuses one that is not there, or is a rehearsal's.
 @Singleton
@@ -15,7 +17,7 @@ public record LiveFleets(Database database, Fleets fleets, Clock clock) {
 
     /// Under the fleet's lock: a round of the leader sees it done or not begun.
     public <T> T change(FleetId id, Function<LiveTransaction, T> work) {
-        return database.byKeys(transaction -> work.apply(open(transaction, fleets.lock(transaction, id))));
+        return database.byKeys(transaction -> work.apply(open(transaction, Fleets.LOCK, id)));
     }
 
     /// The same without a result.
@@ -28,16 +30,21 @@ public record LiveFleets(Database database, Fleets fleets, Clock clock) {
 
     /// As of one moment.
     public <T> T read(FleetId id, Function<LiveTransaction, T> work) {
-        return database.snapshotByKeys(transaction -> work.apply(open(transaction, fleets.read(transaction, id))));
+        return database.snapshotByKeys(transaction -> work.apply(open(transaction, Fleets.READ, id)));
     }
 
     /// The same for sums over all machines.
     public <T> T scan(FleetId id, Function<LiveTransaction, T> work) {
-        return database.snapshotByScans(transaction -> work.apply(open(transaction, fleets.read(transaction, id))));
+        return database.snapshotByScans(transaction -> work.apply(open(transaction, Fleets.READ, id)));
     }
 
-    private LiveTransaction open(Transaction transaction, FleetRow row) {
-        LiveFleet live = LiveFleetTables.require(transaction, row.number(), row.id());
+    /// One round trip, but two statements: only one that begins after the lock sees what its last owner has written.
+    private LiveTransaction open(Transaction transaction, String sql, FleetId id) {
+        Supplier<List<FleetRow>> rows = transaction.ask(sql, FleetRow::of, id.value());
+        List<LiveFleetTables.Versioned> found =
+                LiveFleetTables.current(transaction, id).get();
+        FleetRow row = rows.get().stream().findFirst().orElseThrow(() -> new FleetNotFound(id));
+        LiveFleetTables.Versioned live = found.stream().findFirst().orElseThrow(() -> LiveFleetTables.notLive(id));
         return new LiveTransaction(transaction, row, live, clock.instant().truncatedTo(ChronoUnit.MILLIS), fleets);
     }
 }

@@ -7,6 +7,7 @@ import io.hotfleet.patch.planner.Node.Failure;
 import io.hotfleet.patch.planner.Node.Fix;
 import io.hotfleet.patch.policy.FleetPlan;
 import io.hotfleet.patch.policy.Offer.Dated;
+import io.hotfleet.patch.policy.Policy;
 import io.hotfleet.patch.track.Standing;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
@@ -50,7 +51,7 @@ public final class ReportApplier {
             case PROGRESS, DEFERRED -> now;
             case OFFLINE -> now.withOnline(false);
             case ONLINE -> now.withOnline(true);
-            case FAILED -> failed(now, answered, report);
+            case FAILED -> failed(now, answered, member, report);
             case INSTALLED, RESTARTED -> installed(now, answered, member, report);
         };
     }
@@ -131,12 +132,23 @@ public final class ReportApplier {
         return after.equals(before) ? updated : updated.installed(after.last().kb(), after.track());
     }
 
-    private static Node failed(Node node, Command answered, NodeReport report) {
+    private Node failed(Node node, Command answered, Member member, NodeReport report) {
         if (answered == null) {
-            return node;
+            return isExternalFailure(node, member, report.kb())
+                    ? node.failed(Failure.again(node.failure(), report.kb(), report.at()))
+                    : node;
         }
         String what = answered.action() == Action.FIX ? Failure.FIX : answered.kb();
         return node.failed(Failure.again(node.failure(), what, report.at()));
+    }
+
+    /// Where another tool installs, its failure counts like ours, unless the machine has that release or a newer one.
+    private boolean isExternalFailure(Node node, Member member, String kb) {
+        Dated tried = plan.row(member.product(), kb);
+        Dated has = plan.row(member.product(), node.kb());
+        return plan.definition().policy().installer() == Policy.Installer.EXTERNAL
+                && tried != null
+                && (has == null || has.appears() < tried.appears());
     }
 
     private static UnitSnapshot ended(UnitSnapshot now, Command answered, Member member, NodeReport report) {

@@ -21,6 +21,11 @@ public final class HaltedMonths {
         aborted.add(new Key(product, month));
     }
 
+    public void addAll(HaltedMonths others) {
+        paused.addAll(others.paused);
+        aborted.addAll(others.aborted);
+    }
+
     public boolean halted(Offer offer) {
         return paused.contains(key(offer)) || aborted(offer);
     }

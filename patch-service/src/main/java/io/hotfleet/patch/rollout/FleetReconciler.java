@@ -61,7 +61,7 @@ final class FleetReconciler {
         advance(minute);
         begin(minute);
         counts.counted();
-        Rollouts.halt(transaction, fleet.number(), halts);
+        halts.addAll(Rollouts.halted(transaction, fleet.number()).get());
         LiveRound.Decided decided = round.decide();
         counts.changed(round.units());
         return new Turn(events, decided.commands() > 0, decided.more(), counts);

@@ -18,6 +18,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /// Rollouts of one fleet, and what the fleet's nodes say about them.
@@ -114,18 +115,32 @@ final class RolloutTables {
     record Newest(String product, long appeared) {}
 
     List<Rollout> in(Name... states) {
-        return rollouts(transaction.rows(
-                ALL, fleet, Arrays.stream(states).map(Name::name).toArray(String[]::new)));
+        return askFor(states).get();
+    }
+
+    Supplier<List<Rollout>> askFor(Name... states) {
+        return transaction.ask(
+                ALL,
+                RolloutTables::rollout,
+                fleet,
+                Arrays.stream(states).map(Name::name).toArray(String[]::new));
     }
 
     List<Rollout> page(Filter filter, int limit) {
-        return rollouts(
-                transaction.rows(PAGE, fleet, filter.after(), filter.state(), filter.product(), filter.month(), limit));
+        return transaction.list(
+                PAGE,
+                RolloutTables::rollout,
+                fleet,
+                filter.after(),
+                filter.state(),
+                filter.product(),
+                filter.month(),
+                limit);
     }
 
     /// Empty, or the one.
     List<Rollout> find(RolloutId id) {
-        return rollouts(transaction.rows(ONE, fleet, id.value()));
+        return transaction.list(ONE, RolloutTables::rollout, fleet, id.value());
     }
 
     List<Newest> newest() {
@@ -238,22 +253,18 @@ final class RolloutTables {
                 .toArray(String[]::new);
     }
 
-    private static List<Rollout> rollouts(Iterable<Row> rows) {
-        List<Rollout> found = new ArrayList<>();
-        for (Row row : rows) {
-            Rollout.Key key = new Rollout.Key(
-                    new RolloutId(row.getString(0)), row.getString(1), YearMonth.parse(row.getString(2)));
-            found.add(new Rollout(
-                    key,
-                    row.getInteger(3),
-                    RolloutState.of(Name.valueOf(row.getString(4)), row.getString(5)),
-                    row.getInteger(6),
-                    row.getInteger(7),
-                    row.getInteger(8),
-                    Arrays.stream(row.getArrayOfIntegers(9))
-                            .mapToInt(Integer::intValue)
-                            .toArray()));
-        }
-        return found;
+    private static Rollout rollout(Row row) {
+        Rollout.Key key =
+                new Rollout.Key(new RolloutId(row.getString(0)), row.getString(1), YearMonth.parse(row.getString(2)));
+        return new Rollout(
+                key,
+                row.getInteger(3),
+                RolloutState.of(Name.valueOf(row.getString(4)), row.getString(5)),
+                row.getInteger(6),
+                row.getInteger(7),
+                row.getInteger(8),
+                Arrays.stream(row.getArrayOfIntegers(9))
+                        .mapToInt(Integer::intValue)
+                        .toArray());
     }
 }

@@ -22,7 +22,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /// Asks for slots under the fleet's lock: all are granted, or none. Who asks again is judged again, and keeps what it
 /// has if the answer is no.
@@ -72,25 +74,34 @@ public record SlotRequest(LiveTransaction in, String holder, MaintenanceWindow.S
                 new Unit(row.getInteger(0), cluster, true, window, 0, List.of()));
     }
 
-    /// Why a machine would be refused; writes nothing.
-    Optional<String> refusal(KnownFleet known, Member member) {
+    /// @param refusal null where it would get a slot
+    /// @param slot null unless it has one
+    record SlotOutlook(String refusal, RestartSlot slot) {}
+
+    /// What a machine would be answered, as the holder of its slot if it has one; writes nothing.
+    static SlotOutlook outlook(LiveTransaction in, KnownFleet known, Member member) {
+        Candidate who = new Candidate(member.name(), known.topology().unitOf(member.number()), member);
+        SlotRules rules = rules(in, known, List.of(who));
+        RestartSlot own = rules.restraints()
+                .slot(who.unit())
+                .filter(slot -> slot.machine().equals(who.name()))
+                .orElse(null);
         try {
-            judge(known, List.of(new Candidate(member.name(), known.topology().unitOf(member.number()), member)));
-            return Optional.empty();
+            now(in, own == null ? "" : own.holder(), Duration.ZERO).judge(rules, List.of(who));
+            return new SlotOutlook(null, own);
         } catch (SlotRefused refused) {
-            return Optional.of(refused.getMessage());
+            return new SlotOutlook(refused.getMessage(), own);
         }
     }
 
     private List<RestartSlot> grant(KnownFleet known, List<Candidate> candidates) {
-        Map<Integer, RestartSlot> slots = judge(known, candidates);
+        Map<Integer, RestartSlot> slots = judge(rules(in, known, candidates), candidates);
         slots.forEach(tables()::put);
         return List.copyOf(slots.values());
     }
 
     /// By unit.
-    private Map<Integer, RestartSlot> judge(KnownFleet known, List<Candidate> candidates) {
-        SlotRules rules = rules(known, candidates.stream().map(Candidate::unit).toList());
+    private Map<Integer, RestartSlot> judge(SlotRules rules, List<Candidate> candidates) {
         Map<Integer, RestartSlot> granted = new LinkedHashMap<>();
         for (Candidate who : candidates) {
             RestartSlot other = granted.get(who.unit().number());
@@ -105,9 +116,8 @@ public record SlotRequest(LiveTransaction in, String holder, MaintenanceWindow.S
                 throw new SlotRefused(who.name(), reason);
             });
         }
-        int budget =
-                Objects.requireNonNullElse(known.plan().definition().policy().slotsMax(), Policy.SLOTS_MAX);
-        int down = tables().besides(granted.keySet()) + granted.size();
+        int budget = Objects.requireNonNullElse(rules.policy().slotsMax(), Policy.SLOTS_MAX);
+        int down = rules.slotsElsewhere() + granted.size();
         if (down > budget) {
             throw new SlotRefused(
                     candidates.getFirst().name(),
@@ -132,24 +142,25 @@ public record SlotRequest(LiveTransaction in, String holder, MaintenanceWindow.S
         return new RestartSlot(who.name(), holder, renews ? before.granted() : in.real(), until);
     }
 
-    private SlotRules rules(KnownFleet known, List<Unit> units) {
-        HaltedMonths halts = new HaltedMonths();
-        Rollouts.halt(in.sql(), in.fleet(), halts);
+    /// All is asked before anything is waited for.
+    private static SlotRules rules(LiveTransaction in, KnownFleet known, List<Candidate> candidates) {
+        List<Unit> units = candidates.stream().map(Candidate::unit).toList();
+        List<Integer> numbers = units.stream().map(Unit::number).toList();
         Integer[] machines = units.stream()
                 .flatMap(unit -> unit.members().stream())
                 .map(Member::number)
                 .toArray(Integer[]::new);
-        return new SlotRules(
+        Supplier<HaltedMonths> halts = Rollouts.halted(in.sql(), in.fleet());
+        Supplier<Restraints> restraints = new HoldTables(in.sql(), in.fleet()).restraints(numbers);
+        Supplier<List<Integer>> silent = Heartbeats.silent(in.sql(), in.live(), machines, in.real());
+        IntSupplier elsewhere = new SlotTables(in.sql(), in.fleet()).besides(numbers);
+        LiveUnits states = LiveUnits.read(
+                in.sql(),
+                in.fleet(),
                 known,
-                LiveUnits.read(
-                        in.sql(),
-                        in.fleet(),
-                        known,
-                        units.stream().filter(unit -> !unit.members().isEmpty()).toList()),
-                new HoldTables(in.sql(), in.fleet())
-                        .restraints(units.stream().map(Unit::number).toList()),
-                halts,
-                Heartbeats.silent(in.sql(), in.live(), machines, in.real()));
+                units.stream().filter(unit -> !unit.members().isEmpty()).toList());
+        return new SlotRules(
+                known, states, restraints.get(), halts.get(), Set.copyOf(silent.get()), elsewhere.getAsInt());
     }
 
     private SlotTables tables() {

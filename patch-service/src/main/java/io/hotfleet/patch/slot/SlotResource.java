@@ -32,9 +32,9 @@ import jakarta.ws.rs.core.MediaType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jboss.resteasy.reactive.RestQuery;
 
 @Path("/api/v1/fleets/{fleet}/slots")
 @Produces(MediaType.APPLICATION_JSON)
@@ -44,6 +44,7 @@ class SlotResource {
 
     private static final int LEASE_SECONDS = 3_600;
     private static final int LEASE_SECONDS_MAX = 86_400;
+    private static final String HOLDER = "[A-Za-z0-9._-]{1,64}";
 
     private final LiveFleets fleets;
 
@@ -55,8 +56,7 @@ class SlotResource {
     /// @param seconds of real time; null for an hour
     @JsonBody
     record SlotBody(
-            @NotNull @Pattern(regexp = "[A-Za-z0-9._-]{1,64}")
-            String holder,
+            @NotNull @Pattern(regexp = HOLDER) String holder,
 
             @Min(1) @Max(LEASE_SECONDS_MAX) Integer seconds) {}
 
@@ -69,23 +69,15 @@ class SlotResource {
                 RestartSlot::machine);
     }
 
-    /// @param refusal null where it would get a slot
-    /// @param slot null unless it has one
-    record SlotOutlook(String refusal, RestartSlot slot) {}
-
     @GET
     @Path("{machine}")
     @Operation(
             summary = "Tells what a machine would be answered now",
             description = "That is no permission: nothing is reserved.")
-    public SlotOutlook outlook(@PathParam("fleet") FleetId fleet, @PathParam("machine") String machine) {
+    public SlotRequest.SlotOutlook outlook(@PathParam("fleet") FleetId fleet, @PathParam("machine") String machine) {
         return fleets.read(fleet, in -> {
             KnownFleet known = in.known();
-            Optional<RestartSlot> slot = new SlotTables(in.sql(), in.fleet()).find(machine);
-            SlotRequest request =
-                    SlotRequest.now(in, slot.map(RestartSlot::holder).orElse(""), Duration.ZERO);
-            return new SlotOutlook(
-                    request.refusal(known, member(known, machine)).orElse(null), slot.orElse(null));
+            return SlotRequest.outlook(in, known, member(known, machine));
         });
     }
 
@@ -114,11 +106,16 @@ class SlotResource {
     @DELETE
     @Audited("slot")
     @Path("{machine}")
-    @Operation(summary = "Says that a machine is back, whoever holds its slot")
+    @Operation(
+            summary = "Says that a machine is back",
+            description = "With holder, a slot that somebody else holds stays.")
     public void release(
-            @PathParam("fleet") FleetId fleet, @PathParam("machine") String machine, @Context RoutingContext http) {
+            @PathParam("fleet") FleetId fleet,
+            @PathParam("machine") String machine,
+            @RestQuery @Pattern(regexp = HOLDER) String holder,
+            @Context RoutingContext http) {
         new FleetCall(fleet, http).requireMachines(List.of(machine), name -> name);
-        fleets.run(fleet, in -> new SlotTables(in.sql(), in.fleet()).remove(machine, null, in.minute()));
+        fleets.run(fleet, in -> new SlotTables(in.sql(), in.fleet()).remove(machine, holder, in.minute()));
     }
 
     private static Member member(KnownFleet known, String machine) {

@@ -25,7 +25,14 @@ import java.util.Set;
 /// Decides whether a machine may go down. Pure.
 ///
 /// @param silent numbers of machines that give no sign of life
-record SlotRules(KnownFleet known, LiveUnits units, Restraints restraints, HaltedMonths halts, Set<Integer> silent) {
+/// @param slotsElsewhere of other units than those that ask
+record SlotRules(
+        KnownFleet known,
+        LiveUnits units,
+        Restraints restraints,
+        HaltedMonths halts,
+        Set<Integer> silent,
+        int slotsElsewhere) {
 
     /// @param member null for a neighbour of a cluster
     record Candidate(String name, Unit unit, Member member) {}
@@ -148,7 +155,7 @@ record SlotRules(KnownFleet known, LiveUnits units, Restraints restraints, Halte
                         .filter(_ -> policy().holds()));
     }
 
-    private Policy policy() {
+    Policy policy() {
         return known.plan().definition().policy();
     }
 }

@@ -51,7 +51,7 @@ class LiveFleetTest {
     @Test
     void reportsMayComeOneALine() {
         String report = "{\"machine\": \"a\", \"seq\": %d, \"outcome\": \"%s\"}";
-        Api.put("fleets/live-lines", "{}").ok();
+        Api.put("fleets/live-lines", "{\"clock\": {\"factor\": 1}}").ok();
         Api.put("fleets/live-lines/machines", "[{\"machine\": \"a\", \"product\": \"windows-server-2025\"}]")
                 .ok();
 

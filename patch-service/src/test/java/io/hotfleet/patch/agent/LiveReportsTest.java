@@ -39,7 +39,8 @@ class LiveReportsTest {
 
     @BeforeEach
     void enter() {
-        Api.put("fleets/" + id, "{\"strategy\": \"CUMULATIVE\"}").ok();
+        Api.put("fleets/" + id, "{\"strategy\": \"CUMULATIVE\", \"clock\": {\"factor\": 1}}")
+                .ok();
         List<String> machines = IntStream.range(0, CALLERS * MACHINES_EACH)
                 .mapToObj(i -> "{\"machine\": \"m-%d\", \"product\": \"windows-server-2025\"}".formatted(i))
                 .toList();

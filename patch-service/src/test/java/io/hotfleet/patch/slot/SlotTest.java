@@ -184,6 +184,43 @@ class SlotTest extends LiveTest {
     }
 
     @Test
+    void failuresOfAnotherInstallerStopTheRollout() {
+        inJanuary("{'installer': 'external', 'failureGate': {'number': 0}}").machines(null, List.of("a", "b"));
+        fail(1, "KB5048667");
+        fleet.slot("b").ok();
+
+        fail(2, "KB5050009");
+
+        assertThat(refusal("b")).contains("is paused or stopped");
+    }
+
+    @Test
+    void whoNamesItselfGivesBackOnlyItsOwnSlot() {
+        String holder = inJanuary(EXTERNAL)
+                .cluster("sql", 2, "null")
+                .slot("sql-1")
+                .body()
+                .get("holder")
+                .asText();
+
+        fleet.delete("/slots/sql-1?holder=another");
+        assertThat(refusal("sql-2")).contains("sql-1 has not given back");
+
+        fleet.delete("/slots/sql-1?holder=" + holder);
+        fleet.slot("sql-2").ok();
+    }
+
+    @Test
+    void theUpdateOfARealMachineIsNotGuessed() {
+        fleet = new LiveFleetDriver("{}");
+
+        Api.Answer answer =
+                Api.put(fleet.path("/machines"), List.of(Map.of("machine", "m", "product", "windows-server-2025")));
+
+        assertThat(answer.body().path("detail").asText()).startsWith("/0/kb");
+    }
+
+    @Test
     void aPausedRolloutGivesNoSlot() {
         inJanuary(EXTERNAL).machines(null, List.of("m"));
         settle(Duration.ZERO);
@@ -230,6 +267,12 @@ class SlotTest extends LiveTest {
                 .header("fleet-lock-protocol", "true")
                 .body(Api.text(Map.of("client_params", Map.of("id", id, "group", group))))
                 .post("/api/v1/" + fleet.path("/fleetlock/v1/" + call));
+    }
+
+    private void fail(int seq, String kb) {
+        Api.post(fleet.path("/reports"), List.of(Map.of("machine", "a", "seq", seq, "kb", kb, "outcome", "FAILED")))
+                .ok();
+        settle(Duration.ofMinutes(1));
     }
 
     private String refusal(String machine) {

@@ -5,6 +5,7 @@ import static io.hotfleet.system.windows.WindowsFleet.DECEMBER;
 import static io.hotfleet.system.windows.WindowsFleet.HOTPATCH;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.system.stack.OwnStack;
 import io.hotfleet.system.stack.SharedStack;
 import io.hotfleet.system.windows.PowerShell.Result;
 import java.io.IOException;
@@ -52,6 +53,20 @@ class ClusterAwareUpdatingTest {
         assertThat(fleet.standing("sql-1")).containsExactly(HOTPATCH, 1, 1);
         assertThat(fleet.slots()).containsExactly("sql-2");
         assertThat(node.calls()).isEmpty();
+    }
+
+    @Test
+    void aFailedInstallationIsToldOnceAndStopsTheRollout() throws IOException {
+        fleet.patch("PUT", "/policy", "{\"installer\": \"external\", \"failureGate\": {\"number\": 0}}");
+        pre(node).succeeded();
+        node.script("Add-FakeHistory KB5050009 4; Save-Fake").succeeded();
+
+        post().succeeded();
+        post().succeeded();
+
+        assertThat(fleet.reports("FAILED")).isOne();
+        OwnStack.await(() ->
+                fleet.patch("GET", "/rollouts", null).findValuesAsText("state").contains("STOPPED"));
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// A machine as it is entered.
 ///
-/// @param kb `unknown` where nobody knows; null: the newest release before the period
+/// @param kb `unknown` where nobody knows; null: the newest release before the period, and refused in real time
 /// @param eligible whether it passes the gates: then that release may be a hotpatch; null where nobody knows
 /// @param window of a stand-alone machine; nodes have their cluster's
 /// @param installed KBs in order of installation, in place of `kb`

@@ -120,6 +120,13 @@ final class MachineImport {
                     "the catalogue knows no product '%s'; it knows %s"
                             .formatted(body.product(), String.join(", ", catalogue.products())));
         }
+        if (plan.definition().live()
+                && plan.definition().clock() == null
+                && !body.told().tells()) {
+            throw refused(
+                    pointer + "/kb",
+                    "what a real machine has installed is not guessed: tell kb or installed, or \"kb\": \"unknown\"");
+        }
         boolean together = plan.definition().policy().coordinated();
         int unit;
         String window;

@@ -1,13 +1,17 @@
 package io.hotfleet.patch.planner.store;
 
 import io.hotfleet.patch.planner.FleetHold;
+import io.hotfleet.patch.planner.RestartSlot;
 import io.hotfleet.patch.planner.Restraints;
 import io.hotfleet.postgres.Sql;
 import io.hotfleet.postgres.Transaction;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /// Holds and approvals of one fleet. Who changes them has the fleet's lock.
 public record HoldTables(Transaction transaction, int fleet) {
@@ -33,7 +37,11 @@ public record HoldTables(Transaction transaction, int fleet) {
 
     /// In order of name.
     public List<FleetHold> all() {
-        return transaction.list(
+        return holds().get();
+    }
+
+    private Supplier<List<FleetHold>> holds() {
+        return transaction.ask(
                 ALL,
                 row -> new FleetHold(
                         row.getString(0),
@@ -64,14 +72,17 @@ public record HoldTables(Transaction transaction, int fleet) {
     }
 
     /// Everything that may be in the way of some units.
-    public Restraints restraints(Collection<Integer> units) {
+    public Supplier<Restraints> restraints(Collection<Integer> units) {
         if (units.isEmpty()) {
-            return Restraints.NONE;
+            return () -> Restraints.NONE;
         }
-        return new Restraints(
-                all(),
-                new SlotTables(transaction, fleet).of(units),
-                Set.copyOf(transaction.list(APPROVED, row -> row.getString(0), fleet)));
+        Supplier<List<FleetHold>> holds = holds();
+        Supplier<List<Map.Entry<Integer, RestartSlot>>> slots = new SlotTables(transaction, fleet).of(units);
+        Supplier<List<String>> approved = transaction.ask(APPROVED, row -> row.getString(0), fleet);
+        return () -> new Restraints(
+                holds.get(),
+                slots.get().stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)),
+                Set.copyOf(approved.get()));
     }
 
     /// Removes holds whose time is over, and such slots if their machine has been heard of since.

@@ -5,10 +5,11 @@ import io.hotfleet.postgres.Sql;
 import io.hotfleet.postgres.Transaction;
 import io.vertx.sqlclient.Row;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /// Slots of one fleet. Who changes them has the fleet's lock.
 public record SlotTables(Transaction transaction, int fleet) {
@@ -29,12 +30,10 @@ public record SlotTables(Transaction transaction, int fleet) {
             update unit set due = least(due, $4), rested_from = greatest(rested_from, $4)
             where fleet = $1 and command is null and unit = any (array(select unit from gone))""";
 
-    Map<Integer, RestartSlot> of(Collection<Integer> units) {
-        Map<Integer, RestartSlot> slots = new HashMap<>();
-        transaction
-                .rows(OF_UNITS, fleet, units.toArray(Integer[]::new))
-                .forEach(row -> slots.put(row.getInteger(4), slot(row)));
-        return slots;
+    /// Each with the number of its unit.
+    Supplier<List<Map.Entry<Integer, RestartSlot>>> of(Collection<Integer> units) {
+        return transaction.ask(
+                OF_UNITS, row -> Map.entry(row.getInteger(4), slot(row)), fleet, units.toArray(Integer[]::new));
     }
 
     public Optional<RestartSlot> find(String machine) {
@@ -47,10 +46,10 @@ public record SlotTables(Transaction transaction, int fleet) {
     }
 
     /// How many there are outside of some units.
-    public int besides(Collection<Integer> units) {
-        return transaction
-                .list(OTHERS, row -> row.getInteger(0), fleet, units.toArray(Integer[]::new))
-                .getFirst();
+    public IntSupplier besides(Collection<Integer> units) {
+        Supplier<List<Integer>> count =
+                transaction.ask(OTHERS, row -> row.getInteger(0), fleet, units.toArray(Integer[]::new));
+        return () -> count.get().getFirst();
     }
 
     public void put(int unit, RestartSlot slot) {

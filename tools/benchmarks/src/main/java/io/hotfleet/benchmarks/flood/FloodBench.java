@@ -78,7 +78,8 @@ public final class FloodBench {
         String machines = IntStream.range(0, MACHINES)
                 .mapToObj("{\"machine\": \"node-%d\", \"product\": \"windows-server-2025\"}"::formatted)
                 .collect(Collectors.joining(",", "[", "]"));
-        require(Wire.request("PUT " + Floods.FLEET, token, "{\"strategy\": \"CUMULATIVE\"}"));
+        require(Wire.request(
+                "PUT " + Floods.FLEET, token, "{\"strategy\": \"CUMULATIVE\", \"clock\": {\"factor\": 1}}"));
         require(Wire.request("PUT " + Floods.FLEET + "/machines", token, machines));
         for (String path : List.of(Floods.FLEET + "/machines/node-1", "/q/health/ready")) {
             questions.computeIfAbsent(Wire.request("GET " + path, token, ""), this::require);

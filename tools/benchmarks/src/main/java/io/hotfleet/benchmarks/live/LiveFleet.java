@@ -2,6 +2,7 @@ package io.hotfleet.benchmarks.live;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.hotfleet.cli.Failure;
 import io.hotfleet.cli.client.ServiceClient;
 import java.io.IOException;
@@ -10,7 +11,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
 /// A live fleet of stand-alone machines.
@@ -31,6 +34,36 @@ record LiveFleet(ServiceClient patch, String id, int machines, String kb) {
     static LiveFleet behind(ServiceClient patch, String id, int machines) {
         return enter(patch, id, machines, "KB5048667", """
            {"strategy": "CUMULATIVE", "clock": {"at": "2025-01-14T17:59:59.999Z", "factor": 0}}""");
+    }
+
+    /// Clusters that lack an update that another tool installs.
+    static LiveFleet clustered(ServiceClient patch, String id, int clusters, int nodes) {
+        String kb = "KB5048667";
+        put(patch, "api/v1/fleets/" + id, """
+                {"clock": {"at": "2025-01-15T00:00:00Z"}, "heartbeatSeconds": 3600, "policy": {"installer": "external"}}""");
+        IntStream.range(0, clusters * nodes)
+                .mapToObj(Requests::name)
+                .gather(Gatherers.windowFixed(nodes))
+                .gather(Gatherers.windowFixed(BATCH / nodes))
+                .forEach(batch -> {
+                    ArrayNode groups = JSON.createArrayNode();
+                    ArrayNode machines = JSON.createArrayNode();
+                    for (List<String> names : batch) {
+                        String cluster = "of-" + names.getFirst();
+                        names.forEach(groups.addObject()
+                                .put("cluster", cluster)
+                                .put("witness", "none")
+                                .putArray("nodes")::add);
+                        names.forEach(name -> machines.addObject()
+                                .put("machine", name)
+                                .put("product", PRODUCT)
+                                .put("kb", kb)
+                                .put("cluster", cluster));
+                    }
+                    put(patch, "api/v1/fleets/" + id + "/clusters", groups.toString());
+                    put(patch, "api/v1/fleets/" + id + "/machines", machines.toString());
+                });
+        return new LiveFleet(patch, id, clusters * nodes, kb);
     }
 
     /// Lets the clock run, and waits for the first commands.

@@ -57,7 +57,7 @@ final class Requests {
                     body.append(i == 0 ? "" : ",");
                     report(body, at, installed);
                 }
-                return post("reports", body.append(']'));
+                return send("POST", "reports", body.append(']'));
             }
 
             @Override
@@ -75,7 +75,8 @@ final class Requests {
     }
 
     Traffic heartbeats() {
-        return () -> post(
+        return () -> send(
+                "POST",
                 "heartbeats",
                 new StringBuilder("[{\"machine\":\"")
                         .append(name(nextMachine()))
@@ -95,6 +96,14 @@ final class Requests {
     /// Reports that a leader has to learn of, all of them.
     Traffic installations(int size) {
         return batch(size, true);
+    }
+
+    ByteBuf slot(int machine) {
+        return send("PUT", "slots/" + name(machine), new StringBuilder("{\"holder\":\"bench\"}"));
+    }
+
+    ByteBuf outlook(int machine) {
+        return get("slots/" + name(machine), "");
     }
 
     private ByteBuf get(String path, String headers) {
@@ -121,9 +130,10 @@ final class Requests {
         return machine;
     }
 
-    private ByteBuf post(String path, StringBuilder body) {
+    private ByteBuf send(String method, String path, StringBuilder body) {
         StringBuilder head = new StringBuilder(800)
-                .append("POST /api/v1/fleets/")
+                .append(method)
+                .append(" /api/v1/fleets/")
                 .append(fleet)
                 .append('/')
                 .append(path)

@@ -35,6 +35,8 @@ import picocli.CommandLine.Parameters;
             "reports    live nodes that report, give signs of life and poll, at 1 to 128 connections, on a stack of its own:"
                     + " rate, times at half that rate, what it costs, beside what the same PostgreSQL does alone; rows and"
                     + " tallies as proof",
+            "slots      how long a node waits for the answer whether it may go down, beside one commit of PostgreSQL; each"
+                    + " answer is checked",
             "crashes    kills patch-service and its database at random while nodes report: what was acknowledged is there,"
                     + " once, and counted",
             "floods     patch-service under ten times its load, forged tokens, idle connections, slow writers and a huge"
@@ -50,7 +52,8 @@ public final class BenchCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "WHAT",
             defaultValue = "rehearsal",
-            description = "rehearsal (default), inventory, kernel, jmh, start, failover, floods, reports or crashes")
+            description =
+                    "rehearsal (default), inventory, kernel, jmh, start, failover, floods, reports, slots or crashes")
     private String what;
 
     @Option(
@@ -75,7 +78,10 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(names = "--runs", defaultValue = "5", description = "of start, for each service (${DEFAULT-VALUE})")
     private int runs;
 
-    @Option(names = "--seconds", defaultValue = "2", description = "of each measurement of reports (${DEFAULT-VALUE})")
+    @Option(
+            names = "--seconds",
+            defaultValue = "2",
+            description = "of each measurement of reports and slots (${DEFAULT-VALUE})")
     private int seconds;
 
     @Option(names = "--kills", defaultValue = "1000", description = "of crashes (${DEFAULT-VALUE})")
@@ -103,10 +109,11 @@ public final class BenchCommand implements Callable<Integer> {
             case "failover" -> new BenchmarkProcess(Home.current()).failover();
             case "reports" -> reports(new BenchmarkProcess(Home.current()));
             case "crashes" -> new BenchmarkProcess(Home.current()).crashes(seed, kills);
+            case "slots" -> new BenchmarkProcess(Home.current()).slots(seconds);
             case "floods" -> new BenchmarkProcess(Home.current()).floods();
             default ->
                 throw Failure.badInput(
-                        "'%s' is not measured here; accepted: rehearsal, inventory, kernel, jmh, start, reports, crashes, failover, floods"
+                        "'%s' is not measured here; accepted: rehearsal, inventory, kernel, jmh, start, reports, crashes, failover, floods, slots"
                                 .formatted(what));
         };
     }

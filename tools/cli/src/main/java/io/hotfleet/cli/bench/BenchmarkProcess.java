@@ -22,6 +22,7 @@ final class BenchmarkProcess {
     private static final String REPORTS = "io.hotfleet.benchmarks.live.ReportBench";
     private static final String REPLICAS = "io.hotfleet.benchmarks.live.ReplicaBench";
     private static final String CRASHES = "io.hotfleet.benchmarks.live.CrashBench";
+    private static final String SLOTS = "io.hotfleet.benchmarks.live.SlotBench";
     private static final String FLOODS = "io.hotfleet.benchmarks.flood.FloodBench";
     private static final List<String> LOAD_OPTIONS = List.of(
             "-Xmx512m",
@@ -81,6 +82,11 @@ final class BenchmarkProcess {
     /// The same while the database's standby takes over.
     int failover() {
         return onOwnStack(FAILOVER, List.of());
+    }
+
+    /// Decisions on who may go down.
+    int slots(int seconds) {
+        return onOwnStack(SLOTS, List.of(Integer.toString(seconds)));
     }
 
     /// patch-service under floods.
