@@ -1,6 +1,8 @@
 package io.hotfleet.patch.slot.maintenance;
 
 import io.hotfleet.patch.fleet.LiveTransaction;
+import io.hotfleet.patch.planner.FleetHold;
+import io.hotfleet.patch.planner.store.HoldTables;
 import io.hotfleet.patch.planner.store.SlotTables;
 import io.hotfleet.patch.slot.maintenance.MaintenanceRun.RunState;
 import io.hotfleet.postgres.Sql;
@@ -56,9 +58,18 @@ record RunTables(LiveTransaction in) {
                             run.outcome());
             if (run.leftMachinesUp()) {
                 new SlotTables(in.sql(), in.fleet()).remove(null, run.run(), in.minute());
+            } else if (run.state() == RunState.MISSED) {
+                holdAfter(run);
             }
         }
         return run;
+    }
+
+    /// Its machines go down without slots, and may not even be known: nobody else may until a person has looked.
+    private void holdAfter(MaintenanceRun run) {
+        new HoldTables(in.sql(), in.fleet())
+                .put(new FleetHold(
+                        "run-not-stopped", null, null, null, run.run() + " went on without a yes", in.real(), null));
     }
 
     private MaintenanceRun run(Row row) {

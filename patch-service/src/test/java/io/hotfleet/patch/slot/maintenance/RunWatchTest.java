@@ -126,6 +126,20 @@ class RunWatchTest extends LiveTest {
         assertThat(verdicts().get(run)).startsWith("MISSED").contains("the fleet has 0 machines of this name");
     }
 
+    @Test
+    void aRunThatGoesOnWithoutAYesHoldsTheFleet() {
+        clock.move(Schedules.TO_CUT_OFF);
+        judged("stranger");
+
+        clock.move(Duration.ofMinutes(61));
+        watch.look();
+        assertThat(fleet.slot("SQL-2").body().path("detail").asText()).contains("went on without a yes");
+
+        fleet.delete("/holds/run-not-stopped");
+        watch.look();
+        fleet.slot("SQL-2").ok();
+    }
+
     @ParameterizedTest
     @MethodSource("seeds")
     void underDisturbancesEachRunHasAYesOrIsCancelledWithAReason(int seed) {
