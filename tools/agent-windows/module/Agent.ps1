@@ -43,6 +43,7 @@ function Invoke-HotfleetRun {
         $lock = Open-Lock
         if ($lock) {
             $state = Read-State
+            try { Resume-OwnPause } catch { Write-AgentLog WARN "The node is still paused: $_" }
             if ($state.work) { Invoke-Work $state }
             elseif ($unheard) { throw $unheard }
             elseif (-not $state.cau) { Invoke-NextCommand $state }

@@ -6,9 +6,8 @@ $CauAskEverySeconds = 10
 function Request-CauSlot {
     Send-Heartbeat
     # A paused node still sends heartbeats, so patch-service takes it for up.
-    foreach ($node in Get-Node) {
-        if (-not $node.IsLocal -and $node.State -ne 'Up') { return "node $($node.Name) is $($node.State)" }
-    }
+    $obstacle = Get-ClusterObstacle $true
+    if ($obstacle) { return $obstacle }
     $lock = Wait-Lock
     try {
         $state = Read-State

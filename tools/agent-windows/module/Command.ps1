@@ -27,26 +27,28 @@ function Test-WaitOver($Work) {
     (Get-NowMs) - $Work.stepMs -gt $WaitMinutesMax * $MinuteMs
 }
 
-# The cluster knows what patch-service does not: a node that somebody paused, storage that is being repaired.
-function Get-ClusterObstacle($Work) {
+# The cluster knows what patch-service does not: a node that somebody paused, a failed witness, storage that is being repaired.
+function Get-ClusterObstacle([bool] $MayBePaused) {
     $nodes = @(Get-Node)
     foreach ($node in $nodes) {
-        if ($node.State -ne 'Up' -and -not ($node.IsLocal -and $Work.paused)) { return "node $($node.Name) is $($node.State)" }
+        if ($node.State -ne 'Up' -and -not ($node.IsLocal -and $MayBePaused)) { return "node $($node.Name) is $($node.State)" }
     }
+    if ($nodes.Count -le 1) { return }
+    foreach ($witness in Get-FailedWitness) { return "the witness $witness is not online" }
     # Pausing a node of Storage Spaces Direct degrades its disks by itself.
-    if ($nodes.Count -gt 1 -and -not $Work.paused) {
-        foreach ($disk in Get-UnhealthyDisk) { return "virtual disk $disk is not healthy" }
-    }
+    $statuses = if ($nodes.State -contains 'Paused') { 'Unhealthy' } else { 'Warning', 'Unhealthy' }
+    foreach ($disk in Get-UnhealthyDisk $statuses) { return "virtual disk $disk is not healthy" }
 }
 
 # Why the machine must not be changed now; nothing if it may be. No answer is a no.
 function Get-Obstacle($State, $Work) {
+    if ((Get-Setting).reportOnly) { return 'the agent only reports' }
     # patch-service judges the window when it gives a command, and does so again for one that is given back.
     if ((Get-NowMs) - $Work.activeMs -gt $LateMinutesMax * $MinuteMs) {
         return "it has waited since $(Format-Time $Work.activeMs), and the window may be over"
     }
     try {
-        $obstacle = if ($Work.restart) { Get-ClusterObstacle $Work }
+        $obstacle = if ($Work.restart) { Get-ClusterObstacle $Work.paused }
         if ($obstacle) { return $obstacle }
         # A request whose answer is lost may have been granted.
         $held = $Work.slot
@@ -78,7 +80,10 @@ function Invoke-Download($Work) {
     if (-not $Work.restart -and (Test-RestartPredicted $update)) {
         return Stop-Work $Work FAILED 'it would need a restart, which the command does not allow'
     }
+    $beginMs = Get-NowMs
     Save-Update $update
+    # Windows keeps what it has fetched for the next time.
+    if ((Get-NowMs) - $beginMs -gt $LateMinutesMax * $MinuteMs) { return Stop-Work $Work DEFERRED 'the download was slow, and the window may be over' }
     'drain'
 }
 
@@ -111,7 +116,8 @@ function Invoke-Installation($Work) {
 
 # The next step is saved first, so that no command ever restarts a machine twice.
 function Invoke-Restart($State, $Work) {
-    if ($Work.paused -and (Get-LocalNode).State -ne 'Paused') { return Stop-Work $Work DEFERRED 'somebody resumed the node' }
+    $node = if ($Work.paused) { Get-LocalNode }
+    if ($node -and ($node.State -ne 'Paused' -or -not $node.Drained)) { return Stop-Work $Work DEFERRED 'somebody resumed the node' }
     $Work.restartMs = Get-NowMs
     Set-Step $State 'boot'
     Restart-Windows
@@ -133,7 +139,7 @@ function Invoke-Resume($Work) {
     if ($Work.paused) {
         try { $node = Get-LocalNode } catch { $node = $null }
         if ($node.State -notin 'Up', 'Paused') {
-            if (Test-WaitOver $Work) { return Stop-Work $Work FAILED 'the node has not rejoined its cluster, and stays paused' }
+            if (Test-WaitOver $Work) { return Stop-Work $Work FAILED 'the node has not rejoined its cluster' }
             return 'resume'
         }
         if ($node.State -eq 'Paused') { Resume-Node $node.Name }
@@ -142,11 +148,26 @@ function Invoke-Resume($Work) {
     if ($Work.outcome) { 'report' } else { 'verify' }
 }
 
+# A command may end before its node can be resumed; every later run tries again.
+function Resume-OwnPause {
+    if (-not (Read-Document 'paused')) { return }
+    $node = if (Test-Clustered) { Get-LocalNode }
+    if ($node -and $node.State -notin 'Up', 'Paused') { return }
+    if ($node.State -eq 'Paused') { Resume-Node $node.Name }
+    [IO.File]::Delete((Join-Path $StateFolder 'paused.json'))
+}
+
 # The installer's word is not enough: Windows may roll an update back while it starts.
 function Confirm-Installation($Work) {
-    if ($Work.kb -and (-not (Test-Listed $Work.kb) -or (Find-Update $Work.kb))) {
-        return Stop-Work $Work FAILED 'Windows does not have it after the installation'
+    try {
+        $lacks = $Work.kb -and (-not (Test-Listed $Work.kb) -or (Find-Update $Work.kb))
+    } catch {
+        # The update source may be restarting in the same night.
+        if (Test-WaitOver $Work) { throw }
+        Write-AgentLog WARN "The installation cannot be verified yet: $_"
+        return 'verify'
     }
+    if ($lacks) { return Stop-Work $Work FAILED 'Windows does not have it after the installation' }
     $Work.outcome = if ($Work.restartMs) { 'RESTARTED' } else { 'INSTALLED' }
     'report'
 }
@@ -196,6 +217,7 @@ function Invoke-Attempt($State, $Work) {
 
 # The slot goes back first: the report lets the next node begin.
 function Complete-Work($State, $Work) {
+    if ($Work.paused) { Write-Document 'paused' @{ command = $Work.command } }
     if ($Work.slot) { Remove-Slot 'agent' }
     $fields = @{ state = $Work.reason }
     foreach ($name in 'command', 'kb', 'outcome', 'drainSeconds', 'installSeconds', 'downSeconds') { $fields[$name] = $Work.$name }

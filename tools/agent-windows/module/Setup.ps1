@@ -60,6 +60,7 @@ function Assert-Idle {
     $state = Read-Document 'state'
     $busy =
         if ($state.work) { "is carrying out $(Format-Work $state.work)" }
+        elseif (Read-Document 'paused') { 'has yet to resume its node' }
         elseif ($state.cau) { 'holds a slot for Cluster-Aware Updating' }
         elseif (@($state.outbox | Where-Object { $_ -and -not $_.dueMs }).Count) { 'has reports to send' }
     if ($busy) { throw "The agent $busy. Wait, or use -Force; a paused node stays paused then." }

@@ -75,7 +75,7 @@ function New-State {
         work       = $null   # the command under way
         cau        = $null   # the update by Cluster-Aware Updating under way
         vbs        = $null   # as last reported
-        known      = @(Get-InstalledUpdate | ForEach-Object { $_.Kb })
+        known      = @(Select-ConfirmedUpdate @(Get-InstalledUpdate) | ForEach-Object { $_.Kb })
         surveyedMs = Get-NowMs
     }
 }

@@ -166,8 +166,14 @@ function Get-Node {
     }
 }
 
-function Get-UnhealthyDisk {
-    Get-VirtualDisk -ErrorAction Stop | Where-Object { "$($_.HealthStatus)" -in 'Warning', 'Unhealthy' } |
+# Its name, where the cluster has a witness that is not online (ClusterResourceState 2).
+function Get-FailedWitness {
+    $witness = (Get-ClusterQuorum -ErrorAction Stop).QuorumResource
+    if ($witness -and "$($witness.State)" -notin 'Online', '2') { $witness.Name }
+}
+
+function Get-UnhealthyDisk([string[]] $Statuses) {
+    Get-VirtualDisk -ErrorAction Stop | Where-Object { "$($_.HealthStatus)" -in $Statuses } |
         ForEach-Object { $_.FriendlyName }
 }
 
@@ -187,7 +193,7 @@ function Protect-Folder([string] $Path) {
 
 # Runs may overlap: while one installs, the following ones send the heartbeats.
 function Register-Task([string] $Script) {
-    $policy = if ((Get-ExecutionPolicy) -eq 'AllSigned') { 'AllSigned' } else { 'RemoteSigned' }
+    $policy = if ('AllSigned' -in (Get-ExecutionPolicy), (Get-ExecutionPolicy -Scope LocalMachine)) { 'AllSigned' } else { 'RemoteSigned' }
     $action = New-ScheduledTaskAction -Execute "$env:SystemRoot\System32\WindowsPowerShell\v1.0\powershell.exe" `
         -Argument "-NoProfile -NonInteractive -ExecutionPolicy $policy -File `"$Script`""
     $trigger = New-ScheduledTaskTrigger -Once -At (Get-Date) -RepetitionInterval (New-TimeSpan -Minutes 1)

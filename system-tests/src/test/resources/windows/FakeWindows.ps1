@@ -76,7 +76,7 @@ function Invoke-Command($ComputerName, $ScriptBlock) {
 
 function Get-Cluster { @{ Name = 'sql' } }
 function Get-ClusterGroup { @{ Name = 'SQL Server (A)'; IsCoreGroup = $false; GroupType = 9999 } }
-function Get-ClusterQuorum { @{ QuorumType = 1; QuorumResource = @{ Name = 'Witness'; State = 2; ResourceType = 'Cloud Witness' } } }
+function Get-ClusterQuorum { @{ QuorumType = 1; QuorumResource = @{ Name = 'Witness'; State = $Fake.witness; ResourceType = 'Cloud Witness' } } }
 function Suspend-ClusterNode($Name) { Invoke-Change drain { $Fake.nodes[$Name] = 'Paused' } }
 function Resume-ClusterNode($Name) { Invoke-Change resume { $Fake.nodes[$Name] = 'Up' } }
 
@@ -117,7 +117,7 @@ function New-FakeUpdate([string] $Kb) {
 
 function New-FakeSearcher {
     New-FakeObject @{
-        Search = { @{ ResultCode = 2; Updates = @($Fake.offers.Keys | ForEach-Object { New-FakeUpdate $_ }) } }
+        Search = { @{ ResultCode = $(if ($Fake.sourceAway) { 4 } else { 2 }); Updates = @($Fake.offers.Keys | ForEach-Object { New-FakeUpdate $_ }) } }
         GetTotalHistoryCount = { $Fake.history.Count }
         QueryHistory = {
             foreach ($entry in $Fake.history) {
@@ -147,7 +147,7 @@ function New-Object($ComObject) {
                 ClientApplicationID = $null
                 CreateUpdateSearcher = { New-FakeSearcher }
                 CreateUpdateInstaller = { New-FakeInstaller }
-                CreateUpdateDownloader = { New-FakeObject @{ Updates = $null; Download = { New-FakeResult 2 }; Download2 = { New-FakeResult 2 } } }
+                CreateUpdateDownloader = { New-FakeObject @{ Updates = $null; Download = { $Fake.nowMs += $Fake.downloadMs; New-FakeResult 2 }; Download2 = { New-FakeResult 2 } } }
             }
         }
         default { throw "No COM class $ComObject" }

@@ -142,6 +142,8 @@ class AgentCommandTest {
         $Fake.nodes['sql-1'] = 'Down'    | DEFERRED  | cluster service is not running
         $Fake.disk = 'Warning'           | DEFERRED  | csv-1 is not healthy
         $Fake.nowMs += 7 * 86400000      | DEFERRED  | the window may be over
+        $Fake.downloadMs = 3600000       | DEFERRED  | the download was slow
+        $Fake.witness = 4                | DEFERRED  | Witness is not online
         $Fake.offers.Clear()             | FAILED    | does not offer it
         Add-FakeHistory KB5050009 2      | INSTALLED | KB5050009""")
     void aMachineIsLeftAsItIs(String when, String outcome, String reason) throws IOException {
@@ -192,6 +194,38 @@ class AgentCommandTest {
 
         assertEnded(server, "FAILED", "does not have it", "drain install restart resume");
         assertThat(fleet.standing("sql-1")).startsWith(DECEMBER);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        $Fake.disk = 'Unhealthy'                                             | csv-1 is not healthy
+        $Fake.roleStays = $true                                              | somebody resumed
+        $s = Get-Setting; $s.reportOnly = $true; Write-Document settings $s  | only reports""")
+    void whatHappensDuringTheInstallationPutsOffTheRestart(String what, String reason) throws IOException {
+        Server server = node();
+        server.set("after", "install", "& (Get-Module Hotfleet) { " + what + " }");
+
+        server.run().succeeded();
+
+        assertEnded(server, "DEFERRED", reason, "drain install resume");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, RESTARTED", "61, FAILED"})
+    void aNodeIsResumedHoweverLateItRejoinsAndVerifyingWaitsForTheSource(int minutes, String outcome)
+            throws IOException {
+        Server server = node();
+        server.set("after", "restart", "$Fake.nodes['sql-1'] = 'Down'; $Fake.sourceAway = $true");
+        cycle(server);
+        server.pass(Duration.ofMinutes(minutes));
+        server.run().succeeded();
+
+        server.set("nodes", "sql-1", "Paused");
+        server.run().succeeded();
+        server.change(windows -> windows.put("sourceAway", false));
+        server.run().succeeded();
+
+        assertEnded(server, outcome, BASELINE, "drain install restart resume");
     }
 
     @Test

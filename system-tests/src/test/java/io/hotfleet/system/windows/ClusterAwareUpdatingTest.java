@@ -5,10 +5,13 @@ import static io.hotfleet.system.windows.WindowsFleet.DECEMBER;
 import static io.hotfleet.system.windows.WindowsFleet.HOTPATCH;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.OwnStack;
 import io.hotfleet.system.stack.SharedStack;
 import io.hotfleet.system.windows.PowerShell.Result;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,6 +70,24 @@ class ClusterAwareUpdatingTest {
         assertThat(fleet.reports("FAILED")).isOne();
         OwnStack.await(() ->
                 fleet.patch("GET", "/rollouts", null).findValuesAsText("state").contains("STOPPED"));
+    }
+
+    @Test
+    void theExportedHistoryIsHeldAgainstARehearsal() throws IOException {
+        Path folder = node.folder();
+        Path servers = Files.writeString(folder.resolve("fleet.csv"), "name,kb\nsql-1," + DECEMBER);
+        String report = folder.resolve("predicted.json").toString();
+        SharedStack.CLI.run("rehearse", servers.toString(), "--to=2025-01", "--detail", "--json=" + report);
+        node.pass(Duration.ofDays(25));
+        node.script("Install-Fake KB5050009; Start-Fake").succeeded();
+
+        node.call("Export-HotfleetInventory.ps1", "-Path '%s/inventory' -HistoryPath '%<s'".formatted(folder))
+                .succeeded();
+        Cli.Result result = SharedStack.CLI.run("actuals", report, folder + "/sql-1.history.json", "--csv=-");
+
+        assertThat(result.out())
+                .as("%s", result.err())
+                .contains("sql-1,2025-01,LATE", "installed 2025-02-08T19:00:00Z");
     }
 
     @Test
