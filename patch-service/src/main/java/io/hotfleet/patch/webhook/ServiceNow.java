@@ -10,6 +10,7 @@ record ServiceNow(Endpoint endpoint) implements Tickets {
 
     private static final String CHANGES = "/api/sn_chg_rest/change/normal";
     private static final String FILES = "/api/now/attachment";
+    private static final int SCHEDULED = -2;
     private static final int IMPLEMENT = -1;
     private static final int REVIEW = 0;
     private static final int CLOSED = 3;
@@ -53,15 +54,20 @@ record ServiceNow(Endpoint endpoint) implements Tickets {
                 Attachments.mediaType(name));
     }
 
-    /// The model lets no state be left out.
+    /// The model lets no state be left out. Those before Scheduled are the change board's.
     @Override
     public void close(String ticket, Notice notice) {
         String path = CHANGES + "/" + ticket;
-        double now = endpoint.call("GET", path, null).at("/result/state/value").asDouble(IMPLEMENT - 1);
-        String code = notice.isAborted()
+        double now = endpoint.call("GET", path, null).at("/result/state/value").asDouble(SCHEDULED - 1);
+        boolean cancels = notice.isAborted() || notice.totals().machines() == 0;
+        if (!cancels && now < SCHEDULED) {
+            throw new DeliveryFailed(
+                    "the rollout has ended, but its change was never scheduled; approve or close it by hand");
+        }
+        String code = cancels || notice.totals().done() == 0
                 ? "unsuccessful"
                 : notice.totals().done() == notice.totals().machines() ? "successful" : "successful_issues";
-        for (int state : notice.isAborted() ? List.of(CANCELED) : List.of(IMPLEMENT, REVIEW, CLOSED)) {
+        for (int state : cancels ? List.of(CANCELED) : List.of(IMPLEMENT, REVIEW, CLOSED)) {
             if (now < Math.min(state, CLOSED)) {
                 endpoint.call(
                         "PATCH",

@@ -61,6 +61,9 @@ record Target(
         if (kind == ReceiverKind.JIRA && !fields.containsKey(Jira.PROJECT)) {
             faults.add("/fields/project", "Jira needs the key of a project");
         }
+        if (kind == ReceiverKind.SERVICENOW && (fields.containsKey("state") || fields.containsKey("approval"))) {
+            faults.add("/fields", "state and approval are for the change board to set");
+        }
         if (kind != ReceiverKind.CLOUDEVENTS && signingSecret != null) {
             faults.add("/signingSecret", "only CloudEvents are signed");
         }

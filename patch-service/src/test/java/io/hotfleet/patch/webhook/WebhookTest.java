@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -124,6 +126,45 @@ class WebhookTest extends LiveTest {
                 .map(call -> call.headers().getFirst("Authorization"))
                 .containsOnly(secret);
         assertThat(Api.get(fleet.path("/webhooks")).toString()).doesNotContain(secret);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "RESTARTED, -3, ''",
+        "RESTARTED, 0, 3 successful",
+        "FAILED, 0, 3 unsuccessful",
+        "gone, -3, 4 unsuccessful"
+    })
+    void aChangeEndsAsItsMachinesDidAndIsNeverTakenPastItsBoard(String outcome, int state, String closed)
+            throws IOException {
+        receiver =
+                new Receiver(_ -> "{'result': {'sys_id': {'value': 'c1'}, 'state': {'value': %d}}}".formatted(state));
+        Api.put(fleet.path("/policy"), Map.of("installer", "external")).ok();
+        assertThat(hook("'kind': 'servicenow', 'fields': {'approval': 'approved'}")
+                        .status())
+                .isEqualTo(400);
+        hook("'kind': 'servicenow'").ok();
+        settle(Duration.ZERO);
+        if (outcome.equals("gone")) {
+            fleet.leave("web.1");
+        } else {
+            Api.post(
+                            fleet.path("/reports"),
+                            IntStream.rangeClosed(1, 4)
+                                    .mapToObj(seq -> Map.of(
+                                            "machine", "web.1", "seq", seq, "kb", "KB5050009", "outcome", outcome))
+                                    .toList())
+                    .ok();
+        }
+        settle(Duration.ofMinutes(2));
+
+        dispatch(2);
+
+        assertThat(receiver.of("PATCH").stream()
+                        .map(call -> call.at("/state") + " " + call.at("/close_code"))
+                        .collect(Collectors.joining()))
+                .isEqualTo(closed);
+        assertThat(states()).containsExactly(closed.isEmpty() ? "PENDING" : "DELIVERED", "DELIVERED");
     }
 
     @Test
