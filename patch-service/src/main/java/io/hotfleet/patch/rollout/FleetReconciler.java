@@ -68,12 +68,10 @@ final class FleetReconciler {
     }
 
     private void advance(long minute) {
-        for (Rollout rollout : tables.in(RolloutState.names(state -> !state.ended()))) {
+        for (Rollout rollout : Rollouts.movable(tables, plan(), minute)) {
             RolloutProgress progress = counts.progress(tables, rollout.key(), rollout.appeared());
             tables.keep(rollout.key().id(), progress);
-            RolloutState state =
-                    rollout.state().next(progress, plan().definition().policy().failureGate(), rollout.accepted());
-            Rollout now = rollout.with(state, minute);
+            Rollout now = rollout.with(rollout.next(progress, plan(), minute), minute);
             if (now != rollout) {
                 tables.write(now);
                 events.add(RolloutEvent.changed(fleet.id(), now));

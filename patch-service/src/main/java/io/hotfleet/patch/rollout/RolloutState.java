@@ -112,27 +112,31 @@ sealed interface RolloutState {
     }
 
     /// The state that the progress of its machines asks for.
-    default RolloutState next(RolloutProgress progress, FailureGate gate, int[] accepted) {
+    ///
+    /// @param outOfBand whether its month has such releases on offer: they are not counted, so that there may be
+    ///     something to stop though all machines are done
+    default RolloutState next(RolloutProgress progress, FailureGate gate, int[] accepted, boolean outOfBand) {
+        boolean isOver = progress.outstanding() == 0 && !outOfBand;
+        Optional<RolloutState> stopped = progress.breach(gate, accepted).map(Stopped::new);
         return switch (this) {
-            case Running _, Held _ -> running(progress, gate, accepted);
-            case Paused _, Stopped _ -> progress.outstanding() == 0 ? new Finished(progress.givenUpInWords()) : this;
-            case Finished _, Aborted _ -> this;
+            case Running _, Held _ -> stopped.filter(_ -> !isOver).orElseGet(() -> running(progress));
+            case Paused _, Stopped _ -> isOver ? new Finished(progress.givenUpInWords()) : this;
+            case Finished _ -> stopped.filter(_ -> outOfBand).orElse(this);
+            case Aborted _ -> this;
         };
     }
 
-    private static RolloutState running(RolloutProgress progress, FailureGate gate, int[] accepted) {
+    private static RolloutState running(RolloutProgress progress) {
         if (progress.outstanding() == 0) {
             return new Finished(progress.givenUpInWords());
-        }
-        Optional<String> breach = progress.breach(gate, accepted);
-        if (breach.isPresent()) {
-            return new Stopped(breach.get());
         }
         return progress.held() ? new Held(progress.holdInWords()) : new Running();
     }
 
     private ProblemException over(String what) {
         return new ProblemException(
-                ProblemType.ROLLOUT_ENDED, "The rollout is %s; it cannot be %s any more.".formatted(name(), what));
+                ProblemType.ROLLOUT_ENDED,
+                "The rollout is %s; it cannot be %s any more. A hold keeps machines from whatever else is offered."
+                        .formatted(name(), what));
     }
 }

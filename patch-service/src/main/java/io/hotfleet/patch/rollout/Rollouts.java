@@ -1,8 +1,12 @@
 package io.hotfleet.patch.rollout;
 
+import io.hotfleet.patch.fleet.LiveTransaction;
+import io.hotfleet.patch.planner.store.PendingReports;
+import io.hotfleet.patch.policy.FleetPlan;
 import io.hotfleet.patch.policy.HaltedMonths;
 import io.hotfleet.postgres.Transaction;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// What other features need to know of rollouts.
@@ -18,6 +22,40 @@ public final class Rollouts {
         Supplier<List<Rollout>> rollouts =
                 new RolloutTables(transaction, fleet).askFor(RolloutState.names(RolloutState::halted));
         return () -> months(rollouts.get());
+    }
+
+    /// The same between two rounds of the leader, with the months that its next one is going to stop: whoever has
+    /// reported a failure may ask for the next machine's slot at once.
+    public static Supplier<HaltedMonths> halted(LiveTransaction in, FleetPlan plan) {
+        Supplier<HaltedMonths> stored = halted(in.sql(), in.fleet());
+        if (plan.definition().policy().failureGate() == null) {
+            return stored;
+        }
+        BooleanSupplier unjudged = PendingReports.hasFailure(in.sql(), in.fleet());
+        return () -> {
+            HaltedMonths halts = stored.get();
+            if (unjudged.getAsBoolean()) {
+                halts.addAll(months(stopping(new RolloutTables(in.sql(), in.fleet()), plan, in.minute())));
+            }
+            return halts;
+        };
+    }
+
+    /// Those that the progress of their machines may move to another state.
+    static List<Rollout> movable(RolloutTables tables, FleetPlan plan, long minute) {
+        boolean gated = plan.definition().policy().failureGate() != null;
+        return tables.in(RolloutState.names(state -> !state.ended() || gated && !state.halted())).stream()
+                .filter(rollout -> !rollout.state().ended() || rollout.offersOutOfBand(plan, minute))
+                .toList();
+    }
+
+    /// Counts all machines.
+    private static List<Rollout> stopping(RolloutTables tables, FleetPlan plan, long minute) {
+        return movable(tables, plan, minute).stream()
+                .map(rollout -> rollout.with(
+                        rollout.next(tables.progress(plan, rollout.key(), rollout.appeared()), plan, minute), minute))
+                .filter(rollout -> rollout.state().halted())
+                .toList();
     }
 
     private static HaltedMonths months(List<Rollout> halted) {

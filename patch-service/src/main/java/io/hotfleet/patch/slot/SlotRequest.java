@@ -150,7 +150,7 @@ public record SlotRequest(LiveTransaction in, String holder, MaintenanceWindow.S
                 .flatMap(unit -> unit.members().stream())
                 .map(Member::number)
                 .toArray(Integer[]::new);
-        Supplier<HaltedMonths> halts = Rollouts.halted(in.sql(), in.fleet());
+        Supplier<HaltedMonths> halts = Rollouts.halted(in, known.plan());
         Supplier<Restraints> restraints = new HoldTables(in.sql(), in.fleet()).restraints(numbers);
         Supplier<List<Integer>> silent = Heartbeats.silent(in.sql(), in.live(), machines, in.real());
         IntSupplier elsewhere = new SlotTables(in.sql(), in.fleet()).besides(numbers);

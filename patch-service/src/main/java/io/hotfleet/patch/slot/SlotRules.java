@@ -108,7 +108,7 @@ record SlotRules(
                 || Minutes.of(Release.appears(
                                 Cadence.patchTuesday(newest.month().plusMonths(1))))
                         <= minute;
-        if (isUnknown && (ring > 0 || policy().needsApproval() || policy().holdsKnownIssues() || policy().holds())) {
+        if (isUnknown && (ring > 0 || judgesMonths())) {
             return Optional.of(
                     "the catalogue lacks the last Patch Tuesday of %s, which the policy has to judge; import it"
                             .formatted(member.product()));
@@ -128,6 +128,14 @@ record SlotRules(
         }
         return closed(newest, ring, minute)
                 .or(() -> next.equals(Optional.of(newest)) ? Optional.empty() : withheld(newest, member));
+    }
+
+    /// A failure of an unknown release belongs to no rollout, and would pass the failure gate.
+    private boolean judgesMonths() {
+        return policy().needsApproval()
+                || policy().holdsKnownIssues()
+                || policy().holds()
+                || policy().failureGate() != null;
     }
 
     private Optional<String> closed(Offer offer, int ring, long minute) {

@@ -53,9 +53,25 @@ class RolloutStateTest {
                 "ABORTED,  done,      ABORTED,  -",
             })
     void progressMovesIt(Name from, String progress, Name to, String reason) {
-        RolloutState next = RolloutState.of(from, "why").next(progress(progress), GATE, new int[0]);
+        RolloutState next = RolloutState.of(from, "why").next(progress(progress), GATE, new int[0], false);
 
         assertThat(next).isEqualTo(RolloutState.of(to, reason));
+    }
+
+    @ParameterizedTest(name = "{0}, {1} accepted")
+    @CsvSource({
+        "RUNNING,  0, STOPPED",
+        "RUNNING,  2, FINISHED",
+        "FINISHED, 0, STOPPED",
+        "FINISHED, 2, FINISHED",
+        "PAUSED,   0, PAUSED",
+        "STOPPED,  0, STOPPED",
+        "ABORTED,  0, ABORTED",
+    })
+    void whileOutOfBandReleasesAreOfferedItCanBeHaltedThoughAllAreDone(Name from, int accepted, Name to) {
+        RolloutState next = RolloutState.of(from, "why").next(progress("done"), GATE, new int[] {accepted}, true);
+
+        assertThat(next.name()).isEqualTo(to);
     }
 
     @ParameterizedTest

@@ -164,6 +164,7 @@ class SlotTest extends LiveTest {
             2025-02-15 | "ifRestartNeeded": "hold" | the policy holds restarts
             2025-09-15 | "knownIssues": "hold"     | PowerShell Direct fails
             2040-01-15 | "approvalRequired": true  | the catalogue lacks the last Patch Tuesday
+            2040-01-15 | "failureGate": {"number": 0} | the catalogue lacks the last Patch Tuesday
             """)
     void thePolicyHoldsForOthersToo(String day, String policy, String reason) {
         fleet = new LiveFleetDriver("{\"clock\": {\"at\": \"%sT00:00:00Z\"}, \"policy\": {%s}}".formatted(day, policy));
@@ -192,6 +193,41 @@ class SlotTest extends LiveTest {
         fail(2, "KB5050009");
 
         assertThat(refusal("b")).contains("is paused or stopped");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 409", "1, 200"})
+    void aFailureCountsBeforeTheLeaderKnowsOfIt(int borne, int status) {
+        inJanuary("{'installer': 'external', 'failureGate': {'number': %d}}".formatted(borne))
+                .machines(null, List.of("a", "b"));
+        settle(Duration.ZERO);
+
+        report("a", 1, "KB5050009", "FAILED");
+
+        assertThat(fleet.slot("b").status()).isEqualTo(status);
+    }
+
+    @Test
+    void aFailedOutOfBandReleaseStopsAMonthThatHadFinished() {
+        fleet = new LiveFleetDriver("""
+                {"clock": {"at": "2025-10-15T00:00:00Z"},
+                 "policy": {"installer": "external", "outOfBand": "all", "failureGate": {"number": 0}}}""");
+        fleet.machines(null, List.of("a", "b"));
+        report("a", 1, "KB5066835", "RESTARTED");
+        report("b", 1, "KB5066835", "RESTARTED");
+        settle(Duration.ofDays(10));
+        assertThat(fleet.rollouts().findValuesAsText("state")).containsExactly("FINISHED");
+
+        report("a", 2, "KB5070773", "FAILED");
+        assertThat(refusal("b")).contains("is paused or stopped");
+        settle(Duration.ofMinutes(1));
+        assertThat(fleet.rollouts().findValuesAsText("state")).containsExactly("STOPPED");
+        assertThat(refusal("b")).contains("is paused or stopped");
+
+        Api.post(fleet.path("/rollouts/2025-10-windows-server-2025/resume"), "").ok();
+        settle(Duration.ZERO);
+        assertThat(fleet.rollouts().findValuesAsText("state")).containsExactly("FINISHED");
+        fleet.slot("b").ok();
     }
 
     @Test
@@ -270,9 +306,13 @@ class SlotTest extends LiveTest {
     }
 
     private void fail(int seq, String kb) {
-        Api.post(fleet.path("/reports"), List.of(Map.of("machine", "a", "seq", seq, "kb", kb, "outcome", "FAILED")))
-                .ok();
+        report("a", seq, kb, "FAILED");
         settle(Duration.ofMinutes(1));
+    }
+
+    private void report(String machine, int seq, String kb, String outcome) {
+        Api.post(fleet.path("/reports"), List.of(Map.of("machine", machine, "seq", seq, "kb", kb, "outcome", outcome)))
+                .ok();
     }
 
     private String refusal(String machine) {

@@ -6,6 +6,8 @@ import io.hotfleet.postgres.Transaction;
 import io.vertx.sqlclient.Row;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /// Reports of live nodes that their units have yet to learn of. Whoever takes them holds the fleet's lock, and makes
 /// the units learn of them in the same transaction.
@@ -26,6 +28,10 @@ public final class PendingReports {
     private static final String TAKE = "with taken as (" + FIRST + HISTORY;
     private static final String TAKE_OF_MACHINE = "with taken as (" + OF_MACHINE + HISTORY;
 
+    private static final String WITH_OUTCOME = """
+            select from pending_report p cross join lateral (
+              select outcome from history h where h.fleet = $1 and h.machine = p.machine and h.seq = p.seq offset 0) h
+            where p.fleet = $1 and h.outcome = $2 limit 1""";
     private static final Outcome[] OUTCOMES = Outcome.values();
 
     private PendingReports() {}
@@ -42,6 +48,12 @@ public final class PendingReports {
 
     public static List<NodeReport> takeOf(Transaction transaction, int fleet, int machine) {
         return reports(transaction.rows(TAKE_OF_MACHINE, fleet, machine));
+    }
+
+    /// Asks whether one of them tells of a failure.
+    public static BooleanSupplier hasFailure(Transaction transaction, int fleet) {
+        Supplier<List<Row>> found = transaction.ask(WITH_OUTCOME, row -> row, fleet, (short) Outcome.FAILED.ordinal());
+        return () -> !found.get().isEmpty();
     }
 
     private static List<NodeReport> reports(Iterable<Row> rows) {
