@@ -25,6 +25,18 @@ class PolicyEditTest extends LiveTest {
     }
 
     @Test
+    void anotherInstallerAndApprovalsAreNotGivenUpByLeavingThemOut() {
+        inJanuary("{'installer': 'external', 'approvalRequired': true}");
+
+        Api.Answer forgetful = Api.put(fleet.path("/policy"), "{\"slotsMax\": 5}");
+
+        assertThat(forgetful.status()).isEqualTo(400);
+        assertThat(forgetful.body().toString()).contains("/installer", "/approvalRequired");
+        Api.put(fleet.path("/policy"), "{\"installer\": \"hotfleet\", \"approvalRequired\": false}")
+                .ok();
+    }
+
+    @Test
     void ringsThatAreDealtLaterAreKeptTo() {
         Api.put(fleet.path("/policy"), RINGS).ok();
         clock.move(Duration.ofHours(1));

@@ -25,8 +25,15 @@ final class ClusterImport {
 
     private ClusterImport() {}
 
-    static ImportResult enter(Transaction transaction, FleetRow fleet, List<ClusterBody> bodies) {
+    static ImportResult enter(Transaction transaction, FleetRow fleet, boolean live, List<ClusterBody> bodies) {
         Map<String, String> known = known(transaction, fleet, bodies);
+        if (live) {
+            new ListedNodes(transaction, fleet)
+                    .requireNoMachineOf(bodies.stream()
+                            .filter(body -> !known.containsKey(body.cluster()))
+                            .flatMap(body -> body.nodes().stream())
+                            .toList());
+        }
         int created = 0;
         for (ClusterBody body : bodies) {
             String before = known.putIfAbsent(body.cluster(), body.toString());

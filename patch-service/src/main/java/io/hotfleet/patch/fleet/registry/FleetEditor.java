@@ -65,6 +65,15 @@ class FleetEditor {
                     ProblemType.FLEET_DIFFERS,
                     "The coordination of fleet '%s' stays as it was made.".formatted(fleet.id));
         }
+        // a policy is replaced whole, and who forgets one of these would have machines restarted
+        Faults faults = new Faults();
+        if (before.policy().installer() == Policy.Installer.EXTERNAL && policy.installer() == null) {
+            faults.add("/installer", "is external so far; repeat that, or name hotfleet");
+        }
+        if (before.policy().needsApproval() && policy.approvalRequired() == null) {
+            faults.add("/approvalRequired", "is true so far; repeat that, or say false");
+        }
+        faults.throwIfAny();
         fleet.edited = text(before.with(policy));
     }
 

@@ -100,8 +100,11 @@ class FleetService {
     }
 
     ImportResult clusters(FleetId id, List<ClusterBody> bodies) {
-        return database.inTransaction(
-                transaction -> ClusterImport.enter(transaction, fleets.lock(transaction, id), bodies));
+        return database.inTransaction(transaction -> {
+            FleetRow fleet = fleets.lock(transaction, id);
+            boolean live = fleets.plan(transaction, fleet).definition().live();
+            return ClusterImport.enter(transaction, fleet, live, bodies);
+        });
     }
 
     ImportResult machines(FleetId id, List<MachineBody> bodies) {

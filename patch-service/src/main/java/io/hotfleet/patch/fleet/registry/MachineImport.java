@@ -53,6 +53,7 @@ final class MachineImport {
     private final Map<String, Catalogue> untilNow = new HashMap<>();
     private final List<Entered> entered = new ArrayList<>();
     private final Map<Integer, List<String>> joining = new HashMap<>();
+    private final List<String> unlisted = new ArrayList<>();
     private int units;
 
     /// What a machine has at the start.
@@ -88,6 +89,9 @@ final class MachineImport {
                         ProblemType.MACHINE_DIFFERS,
                         "Machine '%s' was entered with another body.".formatted(body.machine()));
             }
+        }
+        if (plan.definition().live()) {
+            new ListedNodes(transaction, fleet).requireNoneOf(unlisted);
         }
         if (!entered.isEmpty()) {
             write();
@@ -133,6 +137,7 @@ final class MachineImport {
         if (body.cluster() == null) {
             unit = fleet.units() + ++units;
             window = WindowBody.stored(body.window());
+            unlisted.add(body.machine());
         } else {
             Cluster cluster = cluster(body, clusters, pointer + "/cluster");
             unit = together ? cluster.unit() : fleet.units() + ++units;
@@ -160,6 +165,7 @@ final class MachineImport {
             throw refused(pointer, "cluster '%s' has %d nodes, the most".formatted(body.cluster(), Quorum.NODES_MAX));
         }
         cluster.nodes().add(body.machine());
+        unlisted.add(body.machine());
         joining.computeIfAbsent(cluster.unit(), _ -> new ArrayList<>()).add(body.machine());
         return cluster;
     }
