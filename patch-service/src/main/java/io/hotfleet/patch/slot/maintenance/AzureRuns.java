@@ -3,6 +3,7 @@ package io.hotfleet.patch.slot.maintenance;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.azure.ArmClient;
+import io.hotfleet.azure.AzureFailure;
 import io.hotfleet.azure.ResourceGraph;
 import io.hotfleet.patch.slot.maintenance.MaintenanceRun.RunState;
 import io.quarkus.logging.Log;
@@ -54,7 +55,13 @@ record AzureRuns(ArmClient arm, ResourceGraph graph) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.putObject("properties").put("status", "Cancel");
         try {
-            arm.put(URI.create(run.run()).toASCIIString() + VERSION, body);
+            String status = arm.put(URI.create(run.run()).toASCIIString() + VERSION, body)
+                    .body()
+                    .at("/properties/status")
+                    .asText("");
+            if (!status.isEmpty() && !MaintenanceRun.isCancellation(status)) {
+                throw new AzureFailure("Azure has taken the request, but does not call the run cancelled");
+            }
             Log.infof("%s is cancelled: %s", run.run(), run.reason());
             return run.with(RunState.CANCELLED, run.reason());
         } catch (RuntimeException e) {

@@ -7,6 +7,7 @@ import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Periodic;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
+import io.quarkus.logging.Log;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.runtime.configuration.ConfigurationException;
@@ -80,9 +81,11 @@ final class MaintenanceGate {
                 events.stream().map(event -> event.run(fleet, clock.instant())).toList();
         for (MaintenanceRun run : runs) {
             if (scopes.get(fleet).stream().noneMatch(run.run()::startsWith)) {
-                throw new ProblemException(
-                        ProblemType.FORBIDDEN,
-                        "%s is outside of what hotfleet.update-manager.scopes gives this fleet.".formatted(run.run()));
+                String why = "%s is outside of what hotfleet.update-manager.scopes gives fleet %s, and goes unchecked."
+                        .formatted(run.run(), fleet);
+                // the answer reaches nobody but Event Grid
+                Log.error(why);
+                throw new ProblemException(ProblemType.FORBIDDEN, why);
             }
         }
         watches.get(fleet).hear(runs);

@@ -71,7 +71,7 @@ record MaintenanceRun(
                 || outcome != null && (outcome.equalsIgnoreCase("Succeeded") || isCancellation(outcome));
     }
 
-    private static boolean isCancellation(String outcome) {
+    static boolean isCancellation(String outcome) {
         return outcome.matches("(?i)cancel.*");
     }
 
@@ -88,8 +88,12 @@ record MaintenanceRun(
         if (state != RunState.PENDING) {
             return this;
         }
-        boolean mayWait = now.isBefore(cutOff.minus(MARGIN)) && now.isBefore(heard.plus(PATIENCE));
-        return mayWait ? with(state, why) : with(RunState.REFUSED, "no verdict in time: " + why);
+        return isUrgent(now) ? with(RunState.REFUSED, "no verdict in time: " + why) : with(state, why);
+    }
+
+    /// Whether its cut-off may be near, or past.
+    boolean isUrgent(Instant now) {
+        return !now.isBefore(cutOff.minus(MARGIN)) || !now.isBefore(heard.plus(PATIENCE));
     }
 
     MaintenanceRun notCancelled(String why, Instant now) {

@@ -22,6 +22,8 @@ record RunTables(LiveTransaction in) {
     private static final String PAGE = SELECT + " and number < $2 order by number desc limit $3";
     private static final String OPEN = SELECT
             + " and outcome is null and (state in ('PENDING', 'REFUSED') or state = 'ALLOWED' and cut_off > $2) limit $3";
+    private static final String ANY_REFUSED = SELECT + " and state = 'REFUSED' limit 1";
+    private static final String NOT_CANCELLED = "run-not-cancelled";
     private static final String WRITE = """
             insert into maintenance_run (fleet, run, starts, ends, cut_off, subscriptions, heard, state, reason, outcome)
             values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)
@@ -63,6 +65,28 @@ record RunTables(LiveTransaction in) {
             }
         }
         return run;
+    }
+
+    /// A refused run has no slots, and Azure will restart its machines unless the cancellation gets through. Until
+    /// then nobody else may go down.
+    ///
+    /// @param uncancelled an urgent one that this instance has failed to cancel
+    /// @return whether the hold stands
+    boolean holdUntilCancelled(Optional<MaintenanceRun> uncancelled) {
+        HoldTables holds = new HoldTables(in.sql(), in.fleet());
+        boolean stood = holds.all().stream().anyMatch(hold -> hold.hold().equals(NOT_CANCELLED));
+        if (!stood && uncancelled.isEmpty()) {
+            return false;
+        }
+        boolean stands = in.sql().rows(ANY_REFUSED, in.fleet()).size() > 0;
+        if (stands && !stood) {
+            String why = uncancelled.orElseThrow().run() + " has no yes, and is not cancelled yet";
+            holds.put(new FleetHold(NOT_CANCELLED, null, null, null, why, in.real(), null));
+        } else if (stood && !stands) {
+            holds.remove(NOT_CANCELLED);
+            holds.wake(in.minute());
+        }
+        return stands;
     }
 
     /// Its machines go down without slots, and may not even be known: nobody else may until a person has looked.

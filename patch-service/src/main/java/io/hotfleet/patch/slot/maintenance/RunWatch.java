@@ -65,10 +65,11 @@ final class RunWatch {
                     .orElseGet(
                             () -> run.undecided("the fleet cannot be read: " + failure.getMessage(), clock.instant())));
         }
+        List<MaintenanceRun> refused = watched.values().stream()
+                .filter(run -> run.state() == RunState.REFUSED)
+                .toList();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            watched.values().stream()
-                    .filter(run -> run.state() == RunState.REFUSED)
-                    .forEach(run -> threads.execute(() -> learn(azure.cancel(run, clock.instant()))));
+            refused.forEach(run -> threads.execute(() -> learn(azure.cancel(run, clock.instant()))));
         }
         for (MaintenanceRun run : List.copyOf(watched.values())) {
             if (!run.needsVerdict(clock.instant())) {
@@ -77,6 +78,11 @@ final class RunWatch {
                         .ifPresent(_ -> watched.remove(run.run(), run));
             }
         }
+        Optional<MaintenanceRun> uncancelled = refused.stream()
+                .map(run -> watched.get(run.run()))
+                .filter(run -> run != null && run.state() == RunState.REFUSED && run.isUrgent(clock.instant()))
+                .findFirst();
+        stored(in -> new RunTables(in).holdUntilCancelled(uncancelled));
     }
 
     private MaintenanceRun judged(LiveTransaction in, MaintenanceRun run, RunMachines machines) {

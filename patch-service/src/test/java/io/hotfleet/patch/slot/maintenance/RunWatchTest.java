@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @QuarkusTest
@@ -137,6 +138,26 @@ class RunWatchTest extends LiveTest {
 
         fleet.delete("/holds/run-not-stopped");
         watch.look();
+        fleet.slot("SQL-2").ok();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"403, {}", "200, {\"properties\": {\"status\": \"InProgress\"}}"})
+    void nobodyElseGoesDownWhileAnUrgentRunIsNotCancelled(int status, String answer) {
+        schedules.arm.fault(
+                call -> call.method().equals("PUT"), Integer.MAX_VALUE, new ArmDouble.Reply(status, Map.of(), answer));
+        String run = schedules.run(1, List.of("sql-1", "stranger"));
+        send(MaintenanceEvent.PRE, run);
+        watch.look();
+        assertThat(Api.get(fleet.path("/holds")).get("items")).isEmpty();
+
+        clock.move(Duration.ofMinutes(10));
+        watch.look();
+        assertThat(fleet.slot("SQL-2").body().path("detail").asText()).contains("is not cancelled yet");
+
+        schedules.arm.reset();
+        watch.look();
+        assertThat(verdicts().get(run)).startsWith("CANCELLED");
         fleet.slot("SQL-2").ok();
     }
 
