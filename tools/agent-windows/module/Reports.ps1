@@ -84,9 +84,21 @@ function Test-SurveyDue($State) {
     [Math]::Abs((Get-NowMs) - $State.surveyedMs) -ge $SurveyEveryMs -or (Test-RestartedSince $State.surveyedMs)
 }
 
-# Notes what others have installed. While a restart is pending, a listed update may not be in effect yet.
+# An agent that takes commands has told of its failures in its answers.
+function Add-FailureReport($State) {
+    $nowMs = Get-NowMs
+    $failures = if ((Get-Setting).reportOnly) { Get-FailedUpdate $State.failuresMs }
+    foreach ($kb in $failures) {
+        if (@($State.outbox).Count -lt $OutboxMax) { Add-Report $State @{ kb = $kb; outcome = 'FAILED' } $nowMs }
+    }
+    $State.failuresMs = $nowMs
+    Save-State $State
+}
+
+# Notes what others have installed. While a restart is pending, a listed update may not be in effect yet;
+# a failure cannot wait for it, or the next node would get its slot.
 function Invoke-Survey($State) {
-    if (Test-RestartPending) { return }
+    if (Test-RestartPending) { return Add-FailureReport $State }
     $nowMs = Get-NowMs
     $outcome = if (Test-RestartedSince $State.surveyedMs) { 'RESTARTED' } else { 'INSTALLED' }
     $new = @(Get-InstalledUpdate | Where-Object { $_.Kb -notin $State.known })
@@ -95,11 +107,7 @@ function Invoke-Survey($State) {
         Add-Report $State @{ kb = $update.Kb; outcome = $outcome } $nowMs
         Add-KnownUpdate $State $update.Kb
     }
-    # An agent that takes commands has told of its failures in its answers.
-    $failures = if ((Get-Setting).reportOnly) { Get-FailedUpdate $State.surveyedMs }
-    foreach ($kb in $failures) {
-        if (@($State.outbox).Count -lt $OutboxMax) { Add-Report $State @{ kb = $kb; outcome = 'FAILED' } $nowMs }
-    }
+    Add-FailureReport $State
     $State.surveyedMs = $nowMs
     Save-State $State
 }

@@ -77,6 +77,7 @@ function New-State {
         vbs        = $null   # as last reported
         known      = @(Select-ConfirmedUpdate @(Get-InstalledUpdate) | ForEach-Object { $_.Kb })
         surveyedMs = Get-NowMs
+        failuresMs = Get-NowMs # until when failures of other installers are reported
     }
 }
 

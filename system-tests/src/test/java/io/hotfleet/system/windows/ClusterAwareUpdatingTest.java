@@ -19,6 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The test does what Cluster-Aware Updating does: pre-update script, installation, restart, post-update script.
 @ExtendWith(SharedStack.class)
@@ -58,11 +60,12 @@ class ClusterAwareUpdatingTest {
         assertThat(node.calls()).isEmpty();
     }
 
-    @Test
-    void aFailedInstallationIsToldOnceAndStopsTheRollout() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"", "Install-Fake KB5049622;"})
+    void aFailedInstallationIsToldOnceAndStopsTheRolloutThoughARestartIsPending(String before) throws IOException {
         fleet.patch("PUT", "/policy", "{\"installer\": \"external\", \"failureGate\": {\"number\": 0}}");
         pre(node).succeeded();
-        node.script("Add-FakeHistory KB5050009 4; Save-Fake").succeeded();
+        node.script(before + "Add-FakeHistory KB5050009 4; Save-Fake").succeeded();
 
         post().succeeded();
         post().succeeded();
