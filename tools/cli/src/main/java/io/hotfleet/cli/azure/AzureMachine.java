@@ -14,10 +14,11 @@ import java.util.TreeMap;
 
 /// An Arc machine or a virtual machine, as far as writes and waves need it.
 ///
+/// @param host what its Windows is called; empty if that is not told
 /// @param group the id of its Azure Local cluster or its availability set; empty if it has none
 /// @param wave the value of its tag [#WAVE_TAG]; empty if it has none
 /// @param takesSchedules false for a virtual machine that is not set to customer managed schedules
-public record AzureMachine(String id, String group, String wave, boolean takesSchedules) {
+public record AzureMachine(String id, String host, String group, String wave, boolean takesSchedules) {
     public static final String WAVE_TAG = "hotfleet-wave";
     static final String PATCH_SETTINGS = "/properties/osProfile/windowsConfiguration/patchSettings";
     private static final String ARC = "microsoft.hybridcompute/machines";
@@ -29,12 +30,15 @@ public record AzureMachine(String id, String group, String wave, boolean takesSc
                 .toList();
     }
 
-    /// The machines that a person named, each by the name or the id of its resource.
+    /// The machines that a person named, each by its host's name, or the name or the id of its resource.
     public static List<AzureMachine> named(Collection<String> names, List<AzureMachine> all) {
         Map<String, List<AzureMachine>> known = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (AzureMachine machine : all) {
             known.put(machine.id, List.of(machine));
             known.computeIfAbsent(machine.name(), _ -> new ArrayList<>()).add(machine);
+            if (!machine.host.isEmpty() && !machine.host.equalsIgnoreCase(machine.name())) {
+                known.computeIfAbsent(machine.host, _ -> new ArrayList<>()).add(machine);
+            }
         }
         return names.stream()
                 .map(name -> only(name, known.getOrDefault(name, List.of())))
@@ -55,7 +59,7 @@ public record AzureMachine(String id, String group, String wave, boolean takesSc
             throw Failure.badInput(
                     found.isEmpty()
                             ? name
-                                    + " is no machine of these subscriptions; accepted is the name or the id of its resource"
+                                    + " is no machine of these subscriptions; accepted is the name or the id of its resource, or its host's name"
                             : name + " may be any of "
                                     + found.stream().map(AzureMachine::id).toList() + "; give the id");
         }
@@ -71,6 +75,7 @@ public record AzureMachine(String id, String group, String wave, boolean takesSc
                 row.at(PATCH_SETTINGS + "/automaticByPlatformSettings/bypassPlatformSafetyChecksOnUserSchedule");
         return Optional.of(new AzureMachine(
                 row.path("id").asText(),
+                row.at("/properties/osProfile/computerName").asText(""),
                 row.at(arc ? "/properties/parentClusterResourceId" : "/properties/availabilitySet/id")
                         .asText(""),
                 row.path("tags").path(WAVE_TAG).asText(""),

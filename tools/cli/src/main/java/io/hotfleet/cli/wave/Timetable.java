@@ -19,6 +19,9 @@ public record Timetable(int firstDay, LocalTime start, int hoursApart, String zo
     private static final int HOURS_APART_MIN = 5;
     /// The fourth Tuesday: a later day may lie in the next month.
     private static final int DAY_MAX = 14;
+    /// The forms that Windows' names of zones have.
+    private static final String ZONE = "UTC([+-]\\d\\d)?|[\\w. -]+ Standard Time( \\(Mexico\\))?|Russia Time Zone \\d+";
+
     private static final List<String> WEEKS = List.of("Second", "Third", "Fourth");
 
     public Timetable {
@@ -29,7 +32,7 @@ public record Timetable(int firstDay, LocalTime start, int hoursApart, String zo
             throw Failure.badInput("--hours-apart %d lets waves overlap; accepted are %d or more"
                     .formatted(hoursApart, HOURS_APART_MIN));
         }
-        if (zone.contains("/")) {
+        if (!zone.matches(ZONE)) {
             throw Failure.badInput(
                     "--time-zone " + zone + " is no name of Windows, such as \"W. Europe Standard Time\"");
         }
@@ -46,6 +49,11 @@ public record Timetable(int firstDay, LocalTime start, int hoursApart, String zo
                 .put(
                         "recurEvery",
                         "Month " + WEEKS.get(day / 7) + " Tuesday" + (day % 7 == 0 ? "" : " Offset" + day % 7));
+    }
+
+    /// All that decides when a wave begins.
+    String times() {
+        return firstDay + " " + start + " " + hoursApart + " " + zone;
     }
 
     String describe(int wave) {

@@ -6,6 +6,7 @@ import io.hotfleet.azure.Subscriptions;
 import io.hotfleet.cli.Failure;
 import io.hotfleet.cli.azure.AzureMachine;
 import io.hotfleet.windows.HostNames;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The machines that Update Manager can patch, and which of them must not be down together.
 public final class Topology {
@@ -25,10 +27,12 @@ public final class Topology {
     private final Map<String, String> machineById = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, Set<String>> groups = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, Set<String>> doubts = new LinkedHashMap<>();
+    private final List<String> ofFiles = new ArrayList<>();
+    private boolean toldClusters;
 
     /// @param inventory as node-simulator answers it
     public Topology(JsonNode inventory) {
-        inventory.path("warnings").forEach(line -> doubt("of the files", line.asText()));
+        inventory.path("warnings").forEach(line -> ofFiles.add("of the files: " + line.asText()));
         inventory
                 .path("leftOut")
                 .forEach(name -> doubt("in no wave, as ./hotfleet check leaves them out", name.asText()));
@@ -50,13 +54,14 @@ public final class Topology {
             }
             machineById.put(ids.get(0).asText(), name);
             join(machine.path("cluster").asText(""), ids.get(0).asText());
+            toldClusters |= machine.has("cluster");
             if (machine.has("window")) {
                 doubt("the waves do not follow the windows that the files give", name);
             }
         }
     }
 
-    /// Availability sets, and the availability groups of SQL Server.
+    /// Availability sets, and the availability groups and failover cluster instances of SQL Server.
     ///
     /// @param partly whether a group may have replicas that the plan cannot keep apart
     public void addGroupsOfAzure(Subscriptions subscriptions, boolean partly) {
@@ -81,24 +86,29 @@ public final class Topology {
     private Set<String> addSqlGroups(List<SqlResource> resources) {
         Map<String, String> hosts = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         resources.forEach(resource -> hosts.put(resource.id, resource.host));
+        Map<String, List<String>> nodes = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        resources.stream()
+                .filter(resource -> !resource.networkName.isEmpty() && !resource.replicas.isEmpty())
+                .forEach(resource -> nodes.put(resource.networkName, resource.replicas));
         HostNames names = new HostNames(machineById.values());
         Set<String> partial = new TreeSet<>();
         for (SqlResource resource : resources) {
             String host = hosts.getOrDefault(resource.instance(), "");
-            if (resource.instance().equals(resource.id)) {
+            if (resource.instance().equals(resource.id) && resource.replicas.isEmpty()) {
                 join(resource.group, host);
                 continue;
             }
             String group = resource.group.isEmpty() ? resource.id : resource.group;
             join(group, host);
-            List<String> found = resource.replicas.stream()
-                    .map(names::find)
-                    .flatMap(Optional::stream)
+            List<String> members = resource.replicas.stream()
+                    .flatMap(name -> nodes.getOrDefault(name, List.of(name)).stream())
                     .toList();
+            List<String> found =
+                    members.stream().map(names::find).flatMap(Optional::stream).toList();
             groups.computeIfAbsent(group, _ -> new TreeSet<>()).addAll(found);
             if (resource.replicas.isEmpty()
                     ? host.isEmpty() || resource.group.isEmpty()
-                    : found.size() < resource.replicas.size()) {
+                    : found.size() < members.size()) {
                 partial.add(resource.id.substring(resource.id.lastIndexOf('/') + 1) + " " + resource.replicas);
             }
         }
@@ -117,6 +127,7 @@ public final class Topology {
                                         .formatted(list, member))));
             }
             groups.put("--group " + list, members);
+            toldClusters = true;
         }
     }
 
@@ -138,9 +149,15 @@ public final class Topology {
     }
 
     List<String> warnings() {
-        return doubts.entrySet().stream()
-                .map(doubt -> doubt.getKey() + ": " + some(doubt.getValue()))
+        return Stream.concat(
+                        ofFiles.stream(),
+                        doubts.entrySet().stream().map(doubt -> doubt.getKey() + ": " + some(doubt.getValue())))
                 .toList();
+    }
+
+    /// Whether a file or a person has named any.
+    boolean toldClusters() {
+        return toldClusters;
     }
 
     static String some(Collection<String> names) {
@@ -171,8 +188,9 @@ public final class Topology {
 
     /// An instance with its host, a replica below an instance with its group, or a SQL virtual machine with both.
     ///
-    /// @param replicas names of the hosts that a replica knows in its group
-    private record SqlResource(String id, String host, String group, List<String> replicas) {
+    /// @param replicas names of the hosts in the group of a replica, or in the cluster of an instance
+    /// @param networkName what a failover cluster instance is called as a replica; else empty
+    private record SqlResource(String id, String host, String group, List<String> replicas, String networkName) {
         String instance() {
             return id.replaceFirst("(?i)/availabilityGroups/[^/]+$", "");
         }
@@ -186,10 +204,15 @@ public final class Topology {
                     told.path("availabilityGroupId")
                             .asText(told.path("sqlVirtualMachineGroupResourceId")
                                     .asText("")),
-                    told.path("replicas").findValuesAsText("replicaName").stream()
+                    Stream.concat(
+                                    told.path("replicas").findValuesAsText("replicaName").stream(),
+                                    told.at("/failoverCluster/hostNames")
+                                            .valueStream()
+                                            .map(JsonNode::asText))
                             .map(name -> name.replaceFirst("\\\\.*", ""))
                             .sorted()
-                            .toList());
+                            .toList(),
+                    told.at("/failoverCluster/networkName").asText(""));
         }
     }
 }

@@ -46,6 +46,8 @@ public final class WavePlan {
         if (waves.members().size() == 1) {
             warnings.add(
                     "no group is known, so all machines go together; Azure does not know failover clusters: give their files, or --group");
+        } else if (!topology.toldClusters()) {
+            warnings.add("only groups that Azure knows are kept apart; give the files of other failover clusters");
         }
         cutIntoSchedules();
     }
@@ -139,7 +141,7 @@ public final class WavePlan {
     }
 
     private void cutIntoSchedules() {
-        String digest = UUID.nameUUIDFromBytes(waves.members().toString().getBytes(UTF_8))
+        String digest = UUID.nameUUIDFromBytes((waves.members() + timetable.times()).getBytes(UTF_8))
                 .toString()
                 .substring(0, DIGEST_CHARS);
         Map<String, String> ids = new HashMap<>();

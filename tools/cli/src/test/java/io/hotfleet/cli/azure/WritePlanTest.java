@@ -43,6 +43,16 @@ class WritePlanTest {
     }
 
     @Test
+    void aMachineIsFoundByItsHostsNameUnlessAnotherResourceHasThat() {
+        AzureMachine app = new AzureMachine("/vm-app-001", "app1", "", "", true);
+        AzureMachine other = new AzureMachine("/APP1", "web", "", "", true);
+
+        assertThat(AzureMachine.named(List.of("APP1"), List.of(app))).containsExactly(app);
+        assertThatThrownBy(() -> AzureMachine.named(List.of("app1"), List.of(app, other)))
+                .hasMessageContaining("give the id");
+    }
+
+    @Test
     void sendsWhatThePlanNamedAndJournalsIt() throws IOException {
         WritePlan plan = plan("enabled", "A");
         List<String> named = new ArrayList<>();

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,45 @@ class WavePlanTest {
         assertThat(both.groups()).containsExactly(Set.of("m0", "m1"));
         assertThat(one.warnings()).containsExactly("not all replicas are kept apart: sales [M0, M1]");
         assertThatThrownBy(() -> topology(1).addGroupsOfAzure(all, false)).hasMessageContaining("sales [M0, M1]");
+    }
+
+    @Test
+    void theNodesOfAFailoverClusterInstanceAreKeptApartAlsoFromItsReplicas() {
+        String instances = PROVIDERS + "Microsoft.AzureArcData/sqlServerInstances/";
+        subscription.add(instances + "f", """
+                {"failoverCluster": {"networkName": "FCI", "hostNames": ["M0", "M1"]}}""");
+        subscription.add(instances + "s/availabilityGroups/sales", """
+                {"replicas": {"value": [{"replicaName": "fci\\\\SHOP"}, {"replicaName": "M2"}]}}""");
+        Subscriptions all = Subscriptions.of(arm, List.of());
+        Topology topology = topology(4);
+
+        topology.addGroupsOfAzure(all, false);
+
+        assertThat(topology.groups()).containsExactlyInAnyOrder(Set.of("m0", "m1"), Set.of("m0", "m1", "m2"));
+        assertThat(new WavePlan(topology, DAILY).lines().getLast()).contains("only groups that Azure knows");
+        assertThatThrownBy(() -> topology(1).addGroupsOfAzure(all, false)).hasMessageContaining("f [M0, M1]");
+    }
+
+    @Test
+    void otherTimesMakeOtherTagsAndAnotherDayOfPlanningDoesNot() {
+        List<List<String>> tags = Stream.of(
+                        DAILY,
+                        new Timetable(4, DAILY.start(), 24, "UTC", DAILY.since().plusDays(1)),
+                        new Timetable(5, DAILY.start(), 24, "UTC", DAILY.since()))
+                .map(times -> new WavePlan(topology(1), times)
+                        .files()
+                        .get("waves.json")
+                        .findValuesAsText("tag"))
+                .toList();
+
+        assertThat(tags.getFirst()).isEqualTo(tags.get(1)).isNotEqualTo(tags.getLast());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Europe/Berlin", "W Europe", "CET"})
+    void refusesAZoneThatWindowsDoesNotName(String zone) {
+        assertThatThrownBy(() -> new Timetable(4, DAILY.start(), 24, zone, DAILY.since()))
+                .hasMessageContaining("no name of Windows");
     }
 
     @Test
