@@ -41,6 +41,8 @@ record Histories(Map<String, List<HistoryEntry>> byMachine, List<String> warning
             file.restarts.forEach(restarts::putIfAbsent);
         }
         TreeSet<String> strangers = new TreeSet<>();
+        TreeSet<String> twins = new TreeSet<>();
+        Map<String, String> resources = new HashMap<>();
         for (HistoryFile file : files) {
             for (HistoryFile.Told told : file.told) {
                 String host = Objects.requireNonNullElse(
@@ -48,19 +50,31 @@ record Histories(Map<String, List<HistoryEntry>> byMachine, List<String> warning
                         told.machine().substring(told.machine().lastIndexOf('/') + 1));
                 HistoryEntry.Run run =
                         told.run().isEmpty() ? null : new HistoryEntry.Run(told.run(), restarts.get(told.run()));
-                HistoryEntry entry = new HistoryEntry(told.kb(), told.dotNet(), told.result(), file.moment(told), run);
-                names.find(host)
-                        .ifPresentOrElse(
-                                machine -> byMachine
-                                        .computeIfAbsent(machine, _ -> new ArrayList<>())
-                                        .add(entry),
-                                () -> strangers.add(host));
+                HistoryEntry entry = new HistoryEntry(told.kb(), told.subject(), told.result(), file.moment(told), run);
+                String machine = names.find(host).orElse(null);
+                if (machine == null) {
+                    strangers.add(host);
+                    continue;
+                }
+                byMachine.computeIfAbsent(machine, _ -> new ArrayList<>()).add(entry);
+                if (told.machine().startsWith("/")
+                        && !resources
+                                .computeIfAbsent(machine, _ -> told.machine())
+                                .equals(told.machine())) {
+                    twins.add(machine);
+                }
             }
             inputs.add(file.summary());
         }
-        if (!strangers.isEmpty()) {
-            warnings.add("Names of the history that fit no machine of the rehearsal, or several: %d, such as %s."
-                    .formatted(strangers.size(), strangers.first()));
+        // the success of one would hide the failure of the other
+        twins.forEach(machine -> byMachine.put(machine, List.of()));
+        warn("Names of the history that fit no machine of the rehearsal, or several", strangers);
+        warn("Machines without a history, as several resources of Azure have their name", twins);
+    }
+
+    private void warn(String what, TreeSet<String> names) {
+        if (!names.isEmpty()) {
+            warnings.add("%s: %d, such as %s.".formatted(what, names.size(), names.first()));
         }
     }
 }

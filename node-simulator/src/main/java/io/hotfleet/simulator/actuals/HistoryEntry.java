@@ -7,18 +7,38 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// What one row of a history tells of one update on one machine.
 ///
 /// @param kb empty where the update has none
 /// @param run null where the source knows no runs
-record HistoryEntry(String kb, boolean dotNet, Result result, Optional<Moment> at, Run run) {
+record HistoryEntry(String kb, Subject subject, Result result, Optional<Moment> at, Run run) {
     enum Result {
         INSTALLED,
         FAILED,
         REMOVED,
         /// An assessment found that the machine lacks it.
-        MISSING
+        MISSING,
+        /// The row is that of a run which needed a restart, whatever it installed.
+        RESTARTED
+    }
+
+    /// What is updated, as far as a title in English or German tells.
+    enum Subject {
+        WINDOWS,
+        DOT_NET,
+        OTHER;
+
+        private static final Pattern OF_WINDOWS =
+                Pattern.compile("[ck]umulatives? update (for|für) (microsoft server|windows)|\\([0-9]{5}[.][0-9]+\\)");
+
+        static Subject of(String lowerTitle) {
+            if (lowerTitle.contains(".net")) {
+                return DOT_NET;
+            }
+            return OF_WINDOWS.matcher(lowerTitle).find() ? WINDOWS : OTHER;
+        }
     }
 
     /// Updates that were installed together. A restart is the run's; no source tells which update asked for it.

@@ -3,6 +3,7 @@ package io.hotfleet.simulator.actuals;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.simulator.actuals.HistoryEntry.Moment;
 import io.hotfleet.simulator.actuals.HistoryEntry.Result;
+import io.hotfleet.simulator.actuals.HistoryEntry.Subject;
 import io.hotfleet.simulator.inventory.azure.GraphRows;
 import io.hotfleet.simulator.inventory.azure.ResourceRow;
 import io.hotfleet.simulator.inventory.azure.ResourceType;
@@ -48,7 +49,7 @@ final class HistoryFile {
     /// @param machine its name, or the id of its resource
     /// @param date as it is written; empty where there is none
     /// @param run empty where there is none
-    record Told(String machine, String kb, boolean dotNet, Result result, String date, String run) {}
+    record Told(String machine, String kb, Subject subject, Result result, String date, String run) {}
 
     final List<Told> told = new ArrayList<>();
     /// Names of hosts by the id of their resource.
@@ -94,8 +95,10 @@ final class HistoryFile {
     }
 
     String summary() {
+        long updates =
+                told.stream().filter(one -> one.result != Result.RESTARTED).count();
         StringBuilder line =
-                new StringBuilder("%s: updates %d, names of hosts %d".formatted(name, told.size(), hosts.size()));
+                new StringBuilder("%s: updates %d, names of hosts %d".formatted(name, updates, hosts.size()));
         passedOver.forEach((why, rows) -> line.append("; passed over: " + rows + " " + why));
         dates.remark().ifPresent(_ -> line.append("; some dates cannot be read for certain, write them as ISO 8601"));
         return line.toString();
@@ -109,20 +112,33 @@ final class HistoryFile {
         } else if (ResourceType.of(row) == ResourceType.VIRTUAL_MACHINE) {
             hosts.put(id, VirtualMachineRows.name(ResourceRow.of(row)));
         } else if (type.endsWith("/patchinstallationresults")) {
-            restarts.put(id, RESTARTS.get(lower(row, "properties", "rebootStatus")));
+            run(id, row);
         } else if (type.endsWith("/softwarepatches")) {
             Matcher run = RUN.matcher(id);
             boolean installation = run.lookingAt();
             add(new Told(
-                    GraphRows.machineId(row).toLowerCase(Locale.ROOT).intern(),
+                    machineId(row),
                     kb(lower(row, "properties", "kbId")),
-                    isDotNet(lower(row, "properties", "patchName")),
+                    Subject.of(lower(row, "properties", "patchName")),
                     installation ? RESULTS.get(lower(row, "properties", "installationState")) : Result.MISSING,
                     text(row, "properties", "lastModifiedDateTime"),
                     installation ? run.group().intern() : ""));
         } else {
             passOver("of another kind");
         }
+    }
+
+    private void run(String id, Row row) {
+        Boolean restart = RESTARTS.get(lower(row, "properties", "rebootStatus"));
+        restarts.put(id, restart);
+        if (Boolean.TRUE.equals(restart)) {
+            String date = text(row, "properties", "lastModifiedDateTime");
+            add(new Told(machineId(row), "", Subject.OTHER, Result.RESTARTED, date, id));
+        }
+    }
+
+    private static String machineId(Row row) {
+        return GraphRows.machineId(row).toLowerCase(Locale.ROOT).intern();
     }
 
     private void clusterNode(Row node) {
@@ -138,7 +154,7 @@ final class HistoryFile {
         add(new Told(
                 machine,
                 kb(title),
-                isDotNet(title),
+                Subject.of(title),
                 RESULTS.get(lower(update, "UpdateResultCode")),
                 text(update, "UpdateTimestamp"),
                 run));
@@ -151,7 +167,7 @@ final class HistoryFile {
                 .map(midnight -> LocalDate.ofInstant(midnight.plus(Duration.ofHours(12)), ZoneOffset.UTC)
                         .toString())
                 .orElse(date);
-        add(new Told(machine(row, "hotfix"), kb(text(row, "HotFixID")), false, Result.INSTALLED, day, ""));
+        add(new Told(machine(row, "hotfix"), kb(text(row, "HotFixID")), Subject.OTHER, Result.INSTALLED, day, ""));
     }
 
     private void windowsUpdate(Row row) {
@@ -161,13 +177,13 @@ final class HistoryFile {
         if (lower(row, "Operation").matches("2|.*uninstallation")) {
             result = result == Result.INSTALLED ? Result.REMOVED : null;
         }
-        add(new Told(machine(row, "history"), kb(title), isDotNet(title), result, text(row, "Date"), ""));
+        add(new Told(machine(row, "history"), kb(title), Subject.of(title), result, text(row, "Date"), ""));
     }
 
     private void add(Told entry) {
         if (entry.result == null) {
             passOver("not told as installed or failed");
-        } else if (entry.kb.isEmpty()) {
+        } else if (entry.kb.isEmpty() && entry.result != Result.RESTARTED) {
             passOver("without a KB");
         } else if (told.size() == entriesMax) {
             throw ProblemException.invalid(
@@ -186,10 +202,6 @@ final class HistoryFile {
     private String machine(Row row, String kind) {
         return Objects.requireNonNullElseGet(
                 row.machine("NodeName", "CSName"), () -> FileName.require(name, kind, "machine"));
-    }
-
-    private static boolean isDotNet(String lowerTitle) {
-        return lowerTitle.contains(".net");
     }
 
     private static String kb(String text) {

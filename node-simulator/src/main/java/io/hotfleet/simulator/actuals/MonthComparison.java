@@ -2,6 +2,7 @@ package io.hotfleet.simulator.actuals;
 
 import io.hotfleet.simulator.actuals.HistoryEntry.Moment;
 import io.hotfleet.simulator.actuals.HistoryEntry.Result;
+import io.hotfleet.simulator.actuals.HistoryEntry.Subject;
 import io.hotfleet.simulator.client.Release;
 import io.hotfleet.simulator.report.ActualsReport.ActualInstall;
 import io.hotfleet.simulator.report.ActualsReport.MachineMonth;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// One month of one machine: first what it installed, then whether it restarted, then when.
@@ -86,7 +88,7 @@ final class MonthComparison {
                         || release.releaseDate() == null
                         || entry.isAfter(release.appears().minus(EARLY_MAX))
                 ? entry
-                : new HistoryEntry(entry.kb(), entry.dotNet(), entry.result(), Optional.empty(), entry.run());
+                : new HistoryEntry(entry.kb(), entry.subject(), entry.result(), Optional.empty(), entry.run());
     }
 
     static boolean isRegular(String kind) {
@@ -152,20 +154,39 @@ final class MonthComparison {
         Instant from = releases.get(hotpatch.kb()).appears();
         Instant until = Release.appears(
                 month.plusMonths(1).atDay(1).with(TemporalAdjusters.dayOfWeekInMonth(2, DayOfWeek.TUESDAY)));
-        return history.stream()
-                .filter(one -> one.dotNet()
-                        && one.result() == Result.INSTALLED
-                        && one.restart().orElse(false))
-                .filter(one -> one.run().equals(hotpatch.run()) || one.isAfter(from) && !one.isAfter(until))
+        Predicate<HistoryEntry> meanwhile = one -> one.isAfter(from) && !one.isAfter(until);
+        // runs with a release of Windows that restarts are judged by that release
+        List<HistoryEntry> restarted = history.stream()
+                .filter(one -> one.restart().orElse(false))
+                .filter(meanwhile.or(one -> one.run().equals(hotpatch.run())))
                 .filter(one -> known(Result.INSTALLED)
                         .noneMatch(other -> one.run().equals(other.run())
                                 && !releases.get(other.kb()).isHotpatch()))
+                .toList();
+        return restarted.stream()
+                .filter(one -> one.subject() == Subject.DOT_NET && one.result() == Result.INSTALLED)
                 .findFirst()
                 .map(one ->
                         new Cause(MonthOutcome.RESTARTED_BY_DOTNET, "the run with " + one.kb() + " needed a restart"))
                 .or(() -> hotpatch.restart()
                         .filter(needed -> needed)
-                        .map(_ -> new Cause(MonthOutcome.UNKNOWN, "the run with the hotpatch needed a restart")));
+                        .map(_ -> new Cause(MonthOutcome.UNKNOWN, "the run with the hotpatch needed a restart")))
+                .or(() -> restarted.stream()
+                        .findFirst()
+                        .map(one -> new Cause(
+                                MonthOutcome.UNKNOWN,
+                                "a run of %s needed a restart"
+                                        .formatted(one.at().orElseThrow()))))
+                .or(() -> unknownRelease(meanwhile));
+    }
+
+    private Optional<Cause> unknownRelease(Predicate<HistoryEntry> when) {
+        return history.stream()
+                .filter(one -> one.subject() == Subject.WINDOWS && one.result() == Result.INSTALLED)
+                .filter(when.and(one -> !releases.containsKey(one.kb())))
+                .findFirst()
+                .map(one -> new Cause(
+                        MonthOutcome.UNKNOWN, one.kb() + " is an update of Windows that the catalogue lacks"));
     }
 
     private Cause timing(HistoryEntry entry) {

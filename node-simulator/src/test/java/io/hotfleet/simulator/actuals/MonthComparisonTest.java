@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -77,6 +78,48 @@ class MonthComparisonTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "Completed, 11-22, UNKNOWN",
+        "NotNeeded, 11-22, AS_PREDICTED",
+        "Completed, 11-01, AS_PREDICTED",
+        "Completed, 12-13, AS_PREDICTED"
+    })
+    void anotherRunOfTheMonthThatRestartsIsADifference(String rebootStatus, String day, MonthOutcome outcome) {
+        String rows = hotpatch(MACHINE, "Installed") + """
+                {"id": "%s/patchInstallationResults/8",
+                 "properties": {"rebootStatus": "%s", "lastModifiedDateTime": "2025-%sT22:10:00Z"}}
+                """.formatted(MACHINE, rebootStatus, day);
+
+        assertThat(compare("installations.json", rows).outcome()).isEqualTo(outcome);
+    }
+
+    @Test
+    void twoResourcesOfOneNameAreNotMixed() {
+        String rows =
+                hotpatch("/subscriptions/a" + MACHINE, "Failed") + hotpatch("/subscriptions/b" + MACHINE, "Installed");
+
+        assertThat(compare("installations.json", rows).outcome()).isEqualTo(MonthOutcome.NO_HISTORY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2025-11 Cumulative Update for Microsoft server operating system version 24H2, UNKNOWN",
+        "2025-11 Kumulatives Update für Windows 11, UNKNOWN",
+        "2025-11 Update (26100.7199), UNKNOWN",
+        "2025-11 Cumulative Update for .NET Framework 3.5, AS_PREDICTED",
+        "Security Intelligence Update for Microsoft Defender Antivirus (Version 1.441.1.0), AS_PREDICTED"
+    })
+    void anUpdateOfWindowsThatTheCatalogueLacksIsADifference(String title, MonthOutcome outcome) {
+        String rows = """
+                Title,Date,ResultCode
+                Hotpatch (KB5068966),2025-11-15T22:30:00Z,2
+                %s (KB5079999),2025-11-20T22:30:00Z,2
+                """.formatted(title);
+
+        assertThat(compare("WEB-1.history.csv", rows).outcome()).isEqualTo(outcome);
+    }
+
+    @ParameterizedTest
     @CsvSource({"5068966, 11-30, LATE", "5068966, 11-14, NO_HISTORY", "5068861, 11-30, NO_HISTORY"})
     void anAssessmentProvesThatAnUpdateIsMissing(String kb, String day, MonthOutcome outcome) {
         String rows = """
@@ -113,6 +156,13 @@ class MonthComparisonTest {
                 """.formatted(code);
 
         assertThat(compare("cau.json", report).outcome()).isEqualTo(outcome);
+    }
+
+    private static String hotpatch(String machine, String state) {
+        return """
+                {"id": "%s/patchInstallationResults/7/softwarePatches/1", "properties": {"kbId": "5068966",
+                  "installationState": "%s", "lastModifiedDateTime": "2025-11-15T22:10:00Z"}}
+                """.formatted(machine, state);
     }
 
     private static MachineMonth compare(String file, String text) {
