@@ -27,6 +27,16 @@ record Alert(boolean firing, String fleet, FleetHold hold) {
                 .toList();
     }
 
+    /// Its name, and the labels that say what it holds.
+    String inWords() {
+        return "%s (fleet %s, ring %s, cluster %s, role %s)"
+                .formatted(hold.reason(), told(fleet), told(hold.ring()), told(hold.cluster()), told(hold.role()));
+    }
+
+    private static String told(String label) {
+        return label == null ? "any" : "'" + label + "'";
+    }
+
     private static Alert of(JsonNode alert, String pointer) {
         String status = alert.path("status").asText();
         String fingerprint = alert.path("fingerprint").asText();

@@ -16,6 +16,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
@@ -34,6 +35,8 @@ class AlertResource {
     private static final String OVERFLOW = "alert-overflow";
 
     private static final String TOO_MANY = "more alerts fire than were told or kept; lift this by hand";
+
+    private static final int LOGGED_MAX = 5;
 
     private final LiveFleets fleets;
 
@@ -66,6 +69,7 @@ class AlertResource {
         boolean overflows = truncated;
         int firing = 0;
         int resolved = 0;
+        List<Alert> passedOver = new ArrayList<>();
         for (Alert alert : alerts) {
             FleetHold hold = alert.hold();
             // news of an earlier firing, which a second Alertmanager may bring late, leaves the later one standing
@@ -78,24 +82,31 @@ class AlertResource {
                     holds.lift(hold.hold());
                 }
             } else if ((alert.fleet() == null
-                            || alert.fleet().equals(in.row().id().value()))
+                            || alert.fleet().equalsIgnoreCase(in.row().id().value()))
                     && holds.coversSomething(hold)) {
                 firing++;
                 overflows |= !holds.hasRoomFor(hold.hold());
                 if (!isLate && holds.hasRoomFor(hold.hold())) {
                     holds.place(hold);
                 }
+            } else {
+                passedOver.add(alert);
             }
         }
         if (overflows) {
             holds.place(new FleetHold(OVERFLOW, null, null, null, TOO_MANY, in.real(), null));
         }
-        int passedOver = alerts.size() - firing - resolved;
-        if (passedOver > 0) {
+        warn(in, passedOver);
+        return new AlertsTaken(firing, resolved, passedOver.size());
+    }
+
+    private static void warn(LiveTransaction in, List<Alert> passedOver) {
+        if (!passedOver.isEmpty()) {
             Log.warnf(
-                    "%d firing alerts name nothing in fleet %s, and hold nothing",
-                    passedOver, in.row().id());
+                    "%d firing alerts name nothing in fleet %s, and hold nothing: %s",
+                    passedOver.size(),
+                    in.row().id(),
+                    passedOver.stream().limit(LOGGED_MAX).map(Alert::inWords).toList());
         }
-        return new AlertsTaken(firing, resolved, passedOver);
     }
 }

@@ -2,6 +2,7 @@ package io.hotfleet.patch.hold;
 
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveFleets;
+import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.planner.store.HoldTables;
 import io.hotfleet.patch.policy.Offer;
 import io.hotfleet.postgres.Sql;
@@ -79,16 +80,7 @@ class ApprovalResource {
     public Approval approve(
             @PathParam("fleet") FleetId fleet, @PathParam("rollout") String rollout, @NotNull ApprovalBody body) {
         return fleets.change(fleet, in -> {
-            KnownFleet known = in.known();
-            if (known.topology().products().stream()
-                    .flatMap(product -> known.plan().offers(product).stream())
-                    .noneMatch(offer ->
-                            Offer.rollout(offer.product(), offer.month()).equals(rollout))) {
-                throw new ProblemException(
-                        ProblemType.ROLLOUT_NOT_FOUND,
-                        "Fleet '%s' is offered no '%s'; a rollout is called like 2025-01-windows-server-2025."
-                                .formatted(fleet, rollout));
-            }
+            requireOffered(in, rollout);
             new HoldTables(in.sql(), in.fleet()).wake(in.minute());
             return in.sql()
                     .list(
@@ -107,7 +99,25 @@ class ApprovalResource {
     @Path("{rollout}")
     @Operation(summary = "Withdraws an approval", description = "What nodes were told already, they end.")
     public void withdraw(@PathParam("fleet") FleetId fleet, @PathParam("rollout") String rollout) {
-        fleets.run(fleet, in -> in.sql().write(WITHDRAW, in.fleet(), rollout));
+        fleets.run(fleet, in -> {
+            // a misspelt one would look withdrawn
+            if (in.sql().rows(WITHDRAW, in.fleet(), rollout).rowCount() == 0) {
+                requireOffered(in, rollout);
+            }
+        });
+    }
+
+    private static void requireOffered(LiveTransaction in, String rollout) {
+        KnownFleet known = in.known();
+        if (known.topology().products().stream()
+                .flatMap(product -> known.plan().offers(product).stream())
+                .noneMatch(
+                        offer -> Offer.rollout(offer.product(), offer.month()).equals(rollout))) {
+            throw new ProblemException(
+                    ProblemType.ROLLOUT_NOT_FOUND,
+                    "Fleet '%s' is offered no '%s'; a rollout is called like 2025-01-windows-server-2025."
+                            .formatted(in.row().id(), rollout));
+        }
     }
 
     private static Approval approval(Row row) {

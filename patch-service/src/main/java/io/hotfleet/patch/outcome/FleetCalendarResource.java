@@ -19,6 +19,7 @@ import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestQuery;
@@ -38,16 +39,16 @@ class FleetCalendarResource {
     @GET
     @Operation(
             summary = "Exports when a live fleet is patched as iCalendar (RFC 5545), to subscribe to",
-            description = "Owners name their cluster, their machine or a role of their machines.")
+            description = "Owners name their clusters, their machines or roles of their machines.")
     public String calendar(
             @PathParam("fleet") FleetId fleet,
-            @RestQuery String cluster,
-            @RestQuery String machine,
-            @RestQuery String role) {
-        String wanted = role == null ? null : MachineRole.named(role);
-        BiPredicate<Unit, Member> chosen = (unit, member) -> (cluster == null || cluster.equalsIgnoreCase(unit.name()))
-                && (machine == null || machine.equalsIgnoreCase(member.name()))
-                && (wanted == null || member.roles().contains(wanted));
+            @RestQuery List<String> cluster,
+            @RestQuery List<String> machine,
+            @RestQuery List<String> role) {
+        List<String> roles = role.stream().map(MachineRole::named).toList();
+        BiPredicate<Unit, Member> chosen = (unit, member) -> admits(cluster, unit.name()::equalsIgnoreCase)
+                && admits(machine, member.name()::equalsIgnoreCase)
+                && admits(roles, member.roles()::contains);
         return fleets.read(fleet, in -> {
             KnownFleet known = in.known();
             long catalogue = in.sql()
@@ -63,5 +64,9 @@ class FleetCalendarResource {
             }
             return ICalendar.of("Patching of " + fleet, appointments, in.real());
         });
+    }
+
+    private static boolean admits(List<String> wanted, Predicate<String> fits) {
+        return wanted.isEmpty() || wanted.stream().anyMatch(fits);
     }
 }

@@ -1,5 +1,7 @@
 package io.hotfleet.patch.outcome;
 
+import static java.util.Map.entry;
+
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.policy.FleetPlan;
 import io.hotfleet.patch.policy.Offer;
@@ -52,6 +54,25 @@ final class FleetGauges {
                 and heard > $2 - interval '1 day') as runs_not_stopped,
               (select count(*) from delivery where fleet = $1 and state = 'DEAD') as deliveries_dead""";
 
+    private static final Map<String, String> HELP = Map.ofEntries(
+            entry("machines", "Machines"),
+            entry("machines_off_track", "Machines that need a baseline before their next hotpatch"),
+            entry("machines_unknown_track", "Machines whose track is unknown"),
+            entry("machines_down", "Machines that have signed off or are silent"),
+            entry("machines_failed", "Machines whose last installation failed"),
+            entry("machines_held", "Machines of units that wait for something other than a time"),
+            entry("machines_unknown_exposure", "Machines whose update is unknown"),
+            entry("restarts", "Restarts of the present machines since they were entered"),
+            entry("hotpatches", "Hotpatches of the present machines since they were entered"),
+            entry("exposure_days", "Age of the oldest Patch Tuesday that a machine lacks"),
+            entry("catalogue_age_days", "Age of the newest known Patch Tuesday"),
+            entry("holds", "Holds that stand"),
+            entry("slots", "Machines that may be down"),
+            entry("slots_overdue", "Slots whose lease is over"),
+            entry("rollouts_stopped", "Rollouts that the failure gate has stopped"),
+            entry("runs_not_stopped", "Runs of Update Manager of the last day that had no yes and were not cancelled"),
+            entry("deliveries_dead", "Deliveries of webhooks that were given up"));
+
     private final LiveTransaction in;
     private final FleetPlan plan;
     private final Tags fleet;
@@ -75,6 +96,7 @@ final class FleetGauges {
         }
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(_ -> null);
         values.forEach((series, value) -> Gauge.builder("hotfleet_" + series.name(), () -> value)
+                .description(HELP.get(series.name()))
                 .tags(series.tags())
                 .register(registry));
         return registry.scrape();

@@ -1,6 +1,6 @@
 package io.hotfleet.patch.webhook;
 
-/// The message is shown with the delivery, so it has no secret and nothing that a receiver has said.
+/// The message is shown with the delivery, so it has no secret and no words of a receiver.
 final class DeliveryFailed extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

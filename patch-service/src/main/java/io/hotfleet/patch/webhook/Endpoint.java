@@ -11,6 +11,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +23,7 @@ record Endpoint(Target target, HttpClient http, Secrets secrets, ObjectMapper js
 
     static final Duration ANSWER_MAX = Duration.ofSeconds(15);
     private static final int ANSWER_BYTES_MAX = 1 << 20;
+    private static final int BLAMED_MAX = 10;
 
     ObjectNode object() {
         return json.createObjectNode();
@@ -72,11 +74,29 @@ record Endpoint(Target target, HttpClient http, Secrets secrets, ObjectMapper js
                 .header("Accept", "application/json");
     }
 
-    private static String successful(HttpResponse<String> answer) {
+    private String successful(HttpResponse<String> answer) {
         if (answer.statusCode() / 100 != 2) {
-            throw new DeliveryFailed(answer.request().method() + " was answered with " + answer.statusCode());
+            throw new DeliveryFailed(
+                    answer.request().method() + " was answered with " + answer.statusCode() + blamed(answer.body()));
         }
         return answer.body();
+    }
+
+    /// The names of the fields that a refusal is about, as Jira lists them. Its words are not passed on: they may
+    /// quote what was sent, the header `Authorization` included.
+    private String blamed(String refusal) {
+        try {
+            List<String> names = json.readTree(refusal)
+                    .path("errors")
+                    .propertyStream()
+                    .map(Map.Entry::getKey)
+                    .filter(name -> name.matches("\\w{1,40}"))
+                    .limit(BLAMED_MAX)
+                    .toList();
+            return names.isEmpty() ? "" : ", because of the fields " + String.join(", ", names);
+        } catch (JsonProcessingException notJson) {
+            return "";
+        }
     }
 
     /// The time-out of a request alone would end with the headers of its answer.

@@ -1,7 +1,13 @@
 package io.hotfleet.patch.webhook;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
@@ -9,12 +15,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /// An issue by version 2 of the REST API, which Cloud and Data Center share but for the path of a search.
 record Jira(Endpoint endpoint) implements Tickets {
 
     static final String PROJECT = "project";
+    private static final String LABELS = "labels";
+    private static final ObjectReader JSON = new JsonMapper().reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final String API = "/rest/api/2/";
+
+    /// Many fields of Jira take an object or a list: a text that is one in JSON is sent as one.
+    private static JsonNode value(String text) {
+        try {
+            return text.startsWith("{") || text.startsWith("[") ? JSON.readTree(text) : new TextNode(text);
+        } catch (JsonProcessingException notJson) {
+            return new TextNode(text);
+        }
+    }
 
     @Override
     public Optional<String> find(Notice notice) {
@@ -36,11 +54,14 @@ record Jira(Endpoint endpoint) implements Tickets {
         ObjectNode fields = endpoint.object()
                 .put("summary", notice.title())
                 .put("description", notice.description(endpoint.target()));
-        told.forEach(fields::put);
+        told.forEach((name, text) -> fields.set(name, value(text)));
         fields.remove("transition");
         fields.putObject(PROJECT).put("key", told.get(PROJECT));
         fields.putObject("issuetype").put("name", told.getOrDefault("issuetype", "Task"));
-        fields.putArray("labels").add(notice.correlation()).add(notice.subject());
+        ArrayNode labels = fields.putArray(LABELS).add(notice.correlation()).add(notice.subject());
+        Stream.of(told.getOrDefault(LABELS, "").split("[,\\s]+"))
+                .filter(label -> !label.isEmpty())
+                .forEach(labels::add);
         return Endpoint.id(
                 endpoint.call("POST", API + "issue", endpoint.object().set("fields", fields))
                         .path("key"));

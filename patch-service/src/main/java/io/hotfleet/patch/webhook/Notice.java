@@ -38,7 +38,7 @@ record Notice(String id, String fleet, String type, String subject, Instant at, 
     }
 
     String description(Target target) {
-        return "%d of %d machines lack the updates of this month.\nTo approve: PUT /api/v1/fleets/%s/approvals/%s"
+        return "%d of %d machines lack the updates of this month.\nWhere the fleet asks for approvals: PUT /api/v1/fleets/%s/approvals/%s"
                         .formatted(totals().machines() - totals().done(), totals().machines(), fleet, subject)
                 + (target.report() == null ? "" : "\nRehearsal: " + target.report());
     }

@@ -1,5 +1,6 @@
 package io.hotfleet.patch.webhook;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
@@ -58,25 +59,35 @@ record ServiceNow(Endpoint endpoint) implements Tickets {
     @Override
     public void close(String ticket, Notice notice) {
         String path = CHANGES + "/" + ticket;
-        double now = endpoint.call("GET", path, null).at("/result/state/value").asDouble(SCHEDULED - 1);
+        int now = state(endpoint.call("GET", path, null));
         boolean cancels = notice.isAborted() || notice.totals().machines() == 0;
         if (!cancels && now < SCHEDULED) {
             throw new DeliveryFailed(
                     "the rollout has ended, but its change was never scheduled; approve or close it by hand");
+        }
+        if (!cancels && now == CANCELED) {
+            throw new DeliveryFailed("the rollout has gone on to its end, although its change was cancelled");
         }
         String code = cancels || notice.totals().done() == 0
                 ? "unsuccessful"
                 : notice.totals().done() == notice.totals().machines() ? "successful" : "successful_issues";
         for (int state : cancels ? List.of(CANCELED) : List.of(IMPLEMENT, REVIEW, CLOSED)) {
             if (now < Math.min(state, CLOSED)) {
-                endpoint.call(
-                        "PATCH",
-                        path,
-                        endpoint.object()
-                                .put("state", Integer.toString(state))
-                                .put("close_code", code)
-                                .put("close_notes", notice.outcome()));
+                move(path, state, endpoint.object().put("close_code", code).put("close_notes", notice.outcome()));
             }
         }
+    }
+
+    /// A rule of the instance may keep the change where it is, and answer 200 all the same.
+    private void move(String path, int state, ObjectNode fields) {
+        int reached = state(endpoint.call("PATCH", path, fields.put("state", Integer.toString(state))));
+        if (reached < state) {
+            throw new DeliveryFailed("the change has not taken state %d; close it by hand".formatted(state));
+        }
+    }
+
+    /// Before Scheduled where the answer does not tell.
+    private static int state(JsonNode answer) {
+        return (int) answer.at("/result/state/value").asDouble(SCHEDULED - 1);
     }
 }

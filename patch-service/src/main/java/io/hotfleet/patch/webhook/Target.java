@@ -12,6 +12,8 @@ import jakarta.validation.constraints.Size;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.PatternSyntaxException;
 
 /// Whom a webhook calls, and how. All but `kind` and `url` may be null.
 ///
@@ -64,8 +66,19 @@ record Target(
         if (kind == ReceiverKind.SERVICENOW && (fields.containsKey("state") || fields.containsKey("approval"))) {
             faults.add("/fields", "state and approval are for the change board to set");
         }
+        if (kind == ReceiverKind.ALERTMANAGER) {
+            fields.forEach((label, expression) -> checkExpression(faults, label, expression));
+        }
         if (kind != ReceiverKind.CLOUDEVENTS && signingSecret != null) {
             faults.add("/signingSecret", "only CloudEvents are signed");
+        }
+    }
+
+    private static void checkExpression(Faults faults, String label, String expression) {
+        try {
+            java.util.regex.Pattern.compile(Objects.requireNonNullElse(expression, ""));
+        } catch (PatternSyntaxException e) {
+            faults.add("/fields/" + label, "a regular expression is needed: " + e.getDescription());
         }
     }
 

@@ -103,6 +103,9 @@ class HoldTest extends LiveTest {
         Api.put(fleet.path(january), Map.of("reference", "CHG1")).ok();
         settle(Duration.ZERO);
         fleet.done(fleet.commands().getFirst());
+        assertThat(Api.call("DELETE", fleet.path("/approvals/2025-01"), null).status())
+                .isEqualTo(404);
+        fleet.delete(january);
         fleet.delete(january);
 
         assertThat(told(Duration.ofMinutes(5))).isEmpty();

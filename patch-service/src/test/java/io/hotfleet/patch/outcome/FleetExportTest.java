@@ -68,6 +68,7 @@ class FleetExportTest extends LiveTest {
         assertThat(text("/calendar.ics?machine=other"))
                 .contains("1 machine: hotpatch")
                 .doesNotContain("sql:");
+        assertThat(text("/calendar.ics?machine=other&machine=sql-1")).contains("1 machine: hotpatch", "sql:");
         assertThat(text("/calendar.ics?role=misspelt")).contains("machine-not-found");
     }
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
@@ -23,7 +24,7 @@ final class Receiver implements AutoCloseable {
         }
     }
 
-    /// @param answers a status, or JSON with single quotes
+    /// @param answers a status, JSON with single quotes, or an entry of both
     Receiver(Function<Call, Object> answers) throws IOException {
         server.createContext("/", exchange -> {
             try (exchange) {
@@ -33,8 +34,10 @@ final class Receiver implements AutoCloseable {
                         exchange.getRequestHeaders(),
                         new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
                 calls.add(call);
-                Object answer = answers.apply(call);
-                exchange.sendResponseHeaders(answer instanceof Integer status ? status : 200, 0);
+                Object given = answers.apply(call);
+                Object status = given instanceof Map.Entry<?, ?> both ? both.getKey() : given;
+                Object answer = given instanceof Map.Entry<?, ?> both ? both.getValue() : given;
+                exchange.sendResponseHeaders(status instanceof Integer code ? code : 200, 0);
                 exchange.getResponseBody()
                         .write(answer.toString().replace('\'', '"').getBytes(StandardCharsets.UTF_8));
             }

@@ -105,7 +105,8 @@ class WebhookTest extends LiveTest {
                                 .map(made -> "{'sys_id': {'value': 'c1'}, 'correlation_id': {'value': '%s'}}"
                                         .formatted(made.at("/correlation_id")))
                                 .toList());
-            case "GET normal/c1", "PATCH normal/c1" -> "{'result': {'state': {'value': -1.0}}}";
+            case "GET normal/c1" -> "{'result': {'state': {'value': -1.0}}}";
+            case "PATCH normal/c1" -> "{'result': {'state': {'value': %s}}}".formatted(call.at("/state"));
             default -> 404;
         });
         hook("'kind': 'servicenow', 'authorizationSecret': 's', 'report': 'https://h.example/r/7'")
@@ -131,14 +132,14 @@ class WebhookTest extends LiveTest {
     @ParameterizedTest
     @CsvSource({
         "RESTARTED, -3, ''",
+        "RESTARTED, 4, ''",
         "RESTARTED, 0, 3 successful",
         "FAILED, 0, 3 unsuccessful",
         "gone, -3, 4 unsuccessful"
     })
     void aChangeEndsAsItsMachinesDidAndIsNeverTakenPastItsBoard(String outcome, int state, String closed)
             throws IOException {
-        receiver =
-                new Receiver(_ -> "{'result': {'sys_id': {'value': 'c1'}, 'state': {'value': %d}}}".formatted(state));
+        receiver = new Receiver(call -> change(call.line().startsWith("PATCH") ? call.at("/state") : state));
         Api.put(fleet.path("/policy"), Map.of("installer", "external")).ok();
         assertThat(hook("'kind': 'servicenow', 'fields': {'approval': 'approved'}")
                         .status())
@@ -165,6 +166,38 @@ class WebhookTest extends LiveTest {
                         .collect(Collectors.joining()))
                 .isEqualTo(closed);
         assertThat(states()).containsExactly(closed.isEmpty() ? "PENDING" : "DELIVERED", "DELIVERED");
+    }
+
+    @Test
+    void aChangeThatStaysWhereItIsCountsNotAsClosed() throws IOException {
+        receiver = new Receiver(_ -> change(-1));
+        hook("'kind': 'servicenow'").ok();
+        rollOut();
+
+        dispatch(2);
+
+        assertThat(Api.get(fleet.path("/deliveries")).at("/items/0/error").asText())
+                .contains("has not taken state 0");
+    }
+
+    @Test
+    void jiraGetsObjectsAndLabelsAndIsQuotedByTheNamesOfFieldsAlone() throws IOException {
+        receiver = new Receiver(call -> call.line().startsWith("GET")
+                ? "{'issues': []}"
+                : Map.entry(400, "{'errors': {'duedate': 'is no date for %s'}}".formatted(secret)));
+        Map<String, String> fields =
+                Map.of("project", "OPS", "priority", "{\"name\": \"High\"}", "labels", "a, b", "duedate", "[soon]");
+        Api.put(fleet.path("/webhooks/w"), Map.of("kind", "jira", "url", receiver.url(), "fields", fields))
+                .ok();
+        settle(Duration.ZERO);
+
+        dispatch(1);
+
+        assertThat(Stream.of("priority/name", "labels/3", "duedate"))
+                .map(field -> receiver.calls.getLast().at("/fields/" + field))
+                .containsExactly("High", "b", "[soon]");
+        assertThat(Api.get(fleet.path("/deliveries")).at("/items/0/error").asText())
+                .isEqualTo("POST was answered with 400, because of the fields duedate");
     }
 
     @Test
@@ -243,6 +276,9 @@ class WebhookTest extends LiveTest {
     @Test
     void aCommandToRestartAndItsEndAreToldToAlertmanagerAlone() throws IOException {
         receiver = new Receiver(_ -> 200);
+        assertThat(hook("'kind': 'alertmanager', 'fields': {'alertname': '*Down'}")
+                        .status())
+                .isEqualTo(400);
         hook("'kind': 'alertmanager'").ok();
 
         rollOut();
@@ -264,6 +300,10 @@ class WebhookTest extends LiveTest {
         assertThat(Api.put(fleet.path("/webhooks/w"), Map.of("kind", "cloudevents", "url", url, "signingSecret", name))
                         .status())
                 .isEqualTo(400);
+    }
+
+    private static String change(Object state) {
+        return "{'result': {'sys_id': {'value': 'c1'}, 'state': {'value': %s}}}".formatted(state);
     }
 
     private int attach(String name, String content) {
