@@ -185,52 +185,6 @@ class SlotTest extends LiveTest {
     }
 
     @Test
-    void failuresOfAnotherInstallerStopTheRollout() {
-        inJanuary("{'installer': 'external', 'failureGate': {'number': 0}}").machines(null, List.of("a", "b"));
-        fail(1, "KB5048667");
-        fleet.slot("b").ok();
-
-        fail(2, "KB5050009");
-
-        assertThat(refusal("b")).contains("is paused or stopped");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"0, 409", "1, 200"})
-    void aFailureCountsBeforeTheLeaderKnowsOfIt(int borne, int status) {
-        inJanuary("{'installer': 'external', 'failureGate': {'number': %d}}".formatted(borne))
-                .machines(null, List.of("a", "b"));
-        settle(Duration.ZERO);
-
-        report("a", 1, "KB5050009", "FAILED");
-
-        assertThat(fleet.slot("b").status()).isEqualTo(status);
-    }
-
-    @Test
-    void aFailedOutOfBandReleaseStopsAMonthThatHadFinished() {
-        fleet = new LiveFleetDriver("""
-                {"clock": {"at": "2025-10-15T00:00:00Z"},
-                 "policy": {"installer": "external", "outOfBand": "all", "failureGate": {"number": 0}}}""");
-        fleet.machines(null, List.of("a", "b"));
-        report("a", 1, "KB5066835", "RESTARTED");
-        report("b", 1, "KB5066835", "RESTARTED");
-        settle(Duration.ofDays(10));
-        assertThat(fleet.rollouts().findValuesAsText("state")).containsExactly("FINISHED");
-
-        report("a", 2, "KB5070773", "FAILED");
-        assertThat(refusal("b")).contains("is paused or stopped");
-        settle(Duration.ofMinutes(1));
-        assertThat(fleet.rollouts().findValuesAsText("state")).containsExactly("STOPPED");
-        assertThat(refusal("b")).contains("is paused or stopped");
-
-        Api.post(fleet.path("/rollouts/2025-10-windows-server-2025/resume"), "").ok();
-        settle(Duration.ZERO);
-        assertThat(fleet.rollouts().findValuesAsText("state")).containsExactly("FINISHED");
-        fleet.slot("b").ok();
-    }
-
-    @Test
     void whoNamesItselfGivesBackOnlyItsOwnSlot() {
         String holder = inJanuary(EXTERNAL)
                 .cluster("sql", 2, "null")
@@ -303,16 +257,6 @@ class SlotTest extends LiveTest {
                 .header("fleet-lock-protocol", "true")
                 .body(Api.text(Map.of("client_params", Map.of("id", id, "group", group))))
                 .post("/api/v1/" + fleet.path("/fleetlock/v1/" + call));
-    }
-
-    private void fail(int seq, String kb) {
-        report("a", seq, kb, "FAILED");
-        settle(Duration.ofMinutes(1));
-    }
-
-    private void report(String machine, int seq, String kb, String outcome) {
-        Api.post(fleet.path("/reports"), List.of(Map.of("machine", machine, "seq", seq, "kb", kb, "outcome", outcome)))
-                .ok();
     }
 
     private String refusal(String machine) {

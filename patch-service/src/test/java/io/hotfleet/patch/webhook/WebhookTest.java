@@ -3,51 +3,18 @@ package io.hotfleet.patch.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.patch.rollout.LiveTest;
 import io.hotfleet.patch.testing.Api;
-import io.hotfleet.rest.ProblemType;
 import io.quarkus.test.junit.QuarkusTest;
-import io.restassured.RestAssured;
-import jakarta.inject.Inject;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @QuarkusTest
-class WebhookTest extends LiveTest {
-
-    private final String secret = UUID.randomUUID().toString();
-
-    @Inject
-    Dispatcher dispatcher;
-
-    private Receiver receiver;
-
-    @BeforeEach
-    void enter() throws IOException {
-        Files.writeString(
-                Files.createDirectories(Path.of("target/webhook-secrets")).resolve("s"), secret + "\n");
-        inJanuary("{}").machines(null, List.of("web.1"));
-    }
-
-    @AfterEach
-    void close() {
-        Optional.ofNullable(receiver).ifPresent(Receiver::close);
-    }
+class WebhookTest extends DeliveryTest {
 
     /// Test case 2 of RFC 4231.
     @Test
@@ -96,184 +63,6 @@ class WebhookTest extends LiveTest {
     }
 
     @Test
-    void aChangeIsOpenedOnceThoughItsAnswerIsLostAndClosedStateByState() throws IOException {
-        receiver = new Receiver(call -> switch (call.line().replace("/api/sn_chg_rest/change/", "")) {
-            case "POST normal" -> 504;
-            case "GET normal" ->
-                "{'result': %s}"
-                        .formatted(receiver.of("POST").stream()
-                                .map(made -> "{'sys_id': {'value': 'c1'}, 'correlation_id': {'value': '%s'}}"
-                                        .formatted(made.at("/correlation_id")))
-                                .toList());
-            case "GET normal/c1" -> "{'result': {'state': {'value': -1.0}}}";
-            case "PATCH normal/c1" -> "{'result': {'state': {'value': %s}}}".formatted(call.at("/state"));
-            default -> 404;
-        });
-        hook("'kind': 'servicenow', 'authorizationSecret': 's', 'report': 'https://h.example/r/7'")
-                .ok();
-
-        rollOut();
-        dispatch(3);
-
-        assertThat(receiver.of("POST"))
-                .map(call -> call.at("/description"))
-                .singleElement()
-                .asString()
-                .contains("1 of 1 machines", "https://h.example/r/7");
-        assertThat(receiver.of("PATCH"))
-                .map(call -> call.at("/state") + " " + call.at("/close_code"))
-                .containsExactly("0 successful", "3 successful");
-        assertThat(receiver.calls)
-                .map(call -> call.headers().getFirst("Authorization"))
-                .containsOnly(secret);
-        assertThat(Api.get(fleet.path("/webhooks")).toString()).doesNotContain(secret);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "RESTARTED, -3, ''",
-        "RESTARTED, 4, ''",
-        "RESTARTED, 0, 3 successful",
-        "FAILED, 0, 3 unsuccessful",
-        "gone, -3, 4 unsuccessful"
-    })
-    void aChangeEndsAsItsMachinesDidAndIsNeverTakenPastItsBoard(String outcome, int state, String closed)
-            throws IOException {
-        receiver = new Receiver(call -> change(call.line().startsWith("PATCH") ? call.at("/state") : state));
-        Api.put(fleet.path("/policy"), Map.of("installer", "external")).ok();
-        assertThat(hook("'kind': 'servicenow', 'fields': {'approval': 'approved'}")
-                        .status())
-                .isEqualTo(400);
-        hook("'kind': 'servicenow'").ok();
-        settle(Duration.ZERO);
-        if (outcome.equals("gone")) {
-            fleet.leave("web.1");
-        } else {
-            Api.post(
-                            fleet.path("/reports"),
-                            IntStream.rangeClosed(1, 4)
-                                    .mapToObj(seq -> Map.of(
-                                            "machine", "web.1", "seq", seq, "kb", "KB5050009", "outcome", outcome))
-                                    .toList())
-                    .ok();
-        }
-        settle(Duration.ofMinutes(2));
-
-        dispatch(2);
-
-        assertThat(receiver.of("PATCH").stream()
-                        .map(call -> call.at("/state") + " " + call.at("/close_code"))
-                        .collect(Collectors.joining()))
-                .isEqualTo(closed);
-        assertThat(states()).containsExactly(closed.isEmpty() ? "PENDING" : "DELIVERED", "DELIVERED");
-    }
-
-    @Test
-    void aChangeThatStaysWhereItIsCountsNotAsClosed() throws IOException {
-        receiver = new Receiver(_ -> change(-1));
-        hook("'kind': 'servicenow'").ok();
-        rollOut();
-
-        dispatch(2);
-
-        assertThat(Api.get(fleet.path("/deliveries")).at("/items/0/error").asText())
-                .contains("has not taken state 0");
-    }
-
-    @Test
-    void jiraGetsObjectsAndLabelsAndIsQuotedByTheNamesOfFieldsAlone() throws IOException {
-        receiver = new Receiver(call -> call.line().startsWith("GET")
-                ? "{'issues': []}"
-                : Map.entry(400, "{'errors': {'duedate': 'is no date for %s'}}".formatted(secret)));
-        Map<String, String> fields =
-                Map.of("project", "OPS", "priority", "{\"name\": \"High\"}", "labels", "a, b", "duedate", "[soon]");
-        Api.put(fleet.path("/webhooks/w"), Map.of("kind", "jira", "url", receiver.url(), "fields", fields))
-                .ok();
-        settle(Duration.ZERO);
-
-        dispatch(1);
-
-        assertThat(Stream.of("priority/name", "labels/3", "duedate"))
-                .map(field -> receiver.calls.getLast().at("/fields/" + field))
-                .containsExactly("High", "b", "[soon]");
-        assertThat(Api.get(fleet.path("/deliveries")).at("/items/0/error").asText())
-                .isEqualTo("POST was answered with 400, because of the fields duedate");
-    }
-
-    @Test
-    void anIssueIsOpenedAndClosedWithTheOutcome() throws IOException {
-        receiver = new Receiver(call -> switch (call.line().replace("/rest/api/2/", "")) {
-            case "GET search" -> "{'issues': []}";
-            case "POST issue" -> "{'key': 'OPS-7'}";
-            case "GET issue/OPS-7" ->
-                "{'transitions': [{'id': '21', 'name': 'Decline'}, {'id': '31', 'name': 'Done'}]}";
-            case "POST issue/OPS-7/comment", "POST issue/OPS-7/transitions" -> 201;
-            default -> 404;
-        });
-        hook("'kind': 'jira', 'fields': {'project': 'OPS'}").ok();
-        settle(Duration.ZERO);
-
-        Api.post(fleet.path("/rollouts/2025-01-windows-server-2025/abort"), "").ok();
-        dispatch(2);
-
-        assertThat(receiver.of("POST"))
-                .map(call -> call.at("/fields/project/key") + call.at("/body") + call.at("/transition/id"))
-                .containsExactly("OPS", "Aborted: 0 of 1 machines are done, 0 failed.", "31");
-        assertThat(states()).containsOnly("DELIVERED");
-    }
-
-    @Test
-    void aChangeGetsTheReportOnceThoughTheAnswerIsLost() throws IOException {
-        String upload = "POST /api/now/attachment/file";
-        receiver = new Receiver(call -> switch (call.line()) {
-            case "GET /api/now/attachment" ->
-                receiver.of(upload).isEmpty() ? "{'result': []}" : "{'result': [{'file_name': 'rehearsal.html'}]}";
-            case "GET /api/sn_chg_rest/change/normal" -> "{'result': []}";
-            case "POST /api/sn_chg_rest/change/normal" -> "{'result': {'sys_id': {'value': 'c1'}}}";
-            default -> 504;
-        });
-        attach("rehearsal.html", "<h1>Größe</h1>");
-        hook("'kind': 'servicenow'").ok();
-        settle(Duration.ZERO);
-
-        dispatch(2);
-
-        assertThat(receiver.of(upload))
-                .map(call -> call.headers().getFirst("Content-Type") + " " + call.body())
-                .containsExactly("text/html <h1>Größe</h1>");
-        assertThat(states()).containsExactly("DELIVERED");
-    }
-
-    @Test
-    void aRefusedAttachmentMakesNoSecondIssueThoughTheIndexLags() throws IOException {
-        String upload = "POST /rest/api/2/issue/OPS-7/attachments";
-        receiver = new Receiver(
-                call -> call.line().equals(upload) && receiver.of(upload).size() == 1 ? 503 : "{'key': 'OPS-7'}");
-        attach("rehearsal.txt", "4 restarts");
-        hook("'kind': 'jira', 'fields': {'project': 'OPS'}").ok();
-        settle(Duration.ZERO);
-
-        dispatch(2);
-
-        assertThat(receiver.of("POST"))
-                .map(Receiver.Call::line)
-                .containsExactly("POST /rest/api/2/issue", upload, upload);
-        assertThat(receiver.calls.getLast().body()).contains("filename=\"rehearsal.txt\"", "\r\n\r\n4 restarts\r\n--");
-    }
-
-    @Test
-    void attachmentsAreFewAndSmall() {
-        assertThat(Stream.of("a", "b", "c", "d", "a").map(name -> attach(name, "x")))
-                .containsExactly(200, 200, 200, ProblemType.LIMIT_REACHED.status(), 200);
-        assertThat(attach("a", "x".repeat(Attachments.BYTES_MAX + 1))).isEqualTo(400);
-
-        fleet.delete("/attachments/b");
-
-        assertThat(Api.get(fleet.path("/attachments")).findValuesAsText("attachment"))
-                .containsExactly("a", "c");
-    }
-
-    @Test
     void aCommandToRestartAndItsEndAreToldToAlertmanagerAlone() throws IOException {
         receiver = new Receiver(_ -> 200);
         assertThat(hook("'kind': 'alertmanager', 'fields': {'alertname': '*Down'}")
@@ -300,40 +89,5 @@ class WebhookTest extends LiveTest {
         assertThat(Api.put(fleet.path("/webhooks/w"), Map.of("kind", "cloudevents", "url", url, "signingSecret", name))
                         .status())
                 .isEqualTo(400);
-    }
-
-    private static String change(Object state) {
-        return "{'result': {'sys_id': {'value': 'c1'}, 'state': {'value': %s}}}".formatted(state);
-    }
-
-    private int attach(String name, String content) {
-        return RestAssured.given()
-                .contentType("application/octet-stream")
-                .body(content.getBytes(StandardCharsets.UTF_8))
-                .put("/api/v1/" + fleet.path("/attachments/" + name))
-                .statusCode();
-    }
-
-    private Api.Answer hook(String fields) {
-        return Api.put(
-                fleet.path("/webhooks/w"),
-                "{'url': '%s', %s}".formatted(receiver.url(), fields).replace('\'', '"'));
-    }
-
-    private void rollOut() {
-        settle(Duration.ZERO);
-        fleet.done(fleet.commands().getFirst());
-        settle(Duration.ofMinutes(2));
-    }
-
-    private void dispatch(int times) {
-        for (int i = 0; i < times; i++) {
-            dispatcher.dispatch();
-            clock.move(Duration.ofHours(4));
-        }
-    }
-
-    private List<String> states() {
-        return Api.get(fleet.path("/deliveries")).findValuesAsText("state");
     }
 }
