@@ -15,10 +15,12 @@ import java.util.stream.Collectors;
 /// Keeps a node that a live fleet's cluster lists from being there as another machine: stand-alone, in another
 /// cluster, or in another case or domain. It would go down beside its partners, while its vote counts as up.
 record ListedNodes(Transaction transaction, FleetRow fleet) {
-    private static final String OF_HOSTS = " and lower(split_part(%s, '.', 1) collate \"default\") = any($2)";
-    private static final String LISTED =
-            "select node, name from cluster, unnest(nodes) node where fleet = $1" + OF_HOSTS.formatted("node");
-    private static final String ENTERED = "select name, '' from machine where fleet = $1" + OF_HOSTS.formatted("name");
+    private static final String LISTED = """
+            select node, name from cluster, unnest(nodes) node
+            where fleet = $1 and lower(split_part(node, '.', 1) collate "default") = any($2)""";
+    private static final String ENTERED = """
+            select name, '' from machine
+            where fleet = $1 and lower(split_part(name, '.', 1) collate "default") = any($2)""";
 
     private record Host(String name, String cluster) {}
 
