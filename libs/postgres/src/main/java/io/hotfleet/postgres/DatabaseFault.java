@@ -63,6 +63,9 @@ public enum DatabaseFault {
             case TimeoutException _, InterruptedException _ -> UNREACHABLE;
             // the pool's words where it has no connection to give
             case NoStackTraceThrowable pool when "Timeout".equals(pool.getMessage()) -> UNREACHABLE;
+            // and a connection's, where it broke before the statement was sent
+            case NoStackTraceThrowable broken
+            when String.valueOf(broken.getMessage()).startsWith("Connection is not active") -> UNREACHABLE;
             case PgException pg -> ofState(pg.getSqlState());
             case SQLException sql -> ofState(sql.getSQLState());
             default -> OTHER;

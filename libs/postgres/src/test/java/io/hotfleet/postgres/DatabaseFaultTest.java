@@ -42,6 +42,7 @@ class DatabaseFaultTest {
         return Stream.of(
                 new ConnectException("refused"),
                 new SocketException("Connection reset"),
+                new NoStackTraceThrowable("Connection is not active now, current status: CLOSED"),
                 new UnknownHostException("postgres"),
                 new NoStackTraceThrowable("Timeout"),
                 new TimeoutException("no answer"));
