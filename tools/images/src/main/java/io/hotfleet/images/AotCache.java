@@ -20,7 +20,9 @@ record AotCache(JavaRuntime java, Path work) {
     }
 
     /// After that program's end.
-    void create(StagedService staged, Consumer<String> progress) throws IOException {
+    ///
+    /// @return the cache
+    Path create(StagedService staged, Consumer<String> progress) throws IOException {
         progress.accept("training: the cache of " + staged.module());
         List<String> command = command(
                 "-XX:AOTMode=create",
@@ -31,6 +33,7 @@ record AotCache(JavaRuntime java, Path work) {
         Path said = work.resolve(staged.module() + ".cache.log");
         new Program("the training of " + staged.module(), command, System.getenv(), said).run(progress);
         staged.remember(java);
+        return staged.cache();
     }
 
     Path log(String module) {

@@ -87,9 +87,7 @@ public final class ImagesCommand implements Callable<Integer> {
             all.add(PostgresImage.of(work));
         }
         Path layers = Layers.cache(work);
-        for (Image image : all) {
-            build(image, layers);
-        }
+        Parallel.map(all, image -> build(image, layers)).forEach(System.out::println);
         return 0;
     }
 
@@ -136,14 +134,16 @@ public final class ImagesCommand implements Callable<Integer> {
         }
     }
 
-    private void build(Image image, Path layers) throws IOException, InterruptedException {
+    /// @return a line with its name and digest
+    private String build(Image image, Path layers) throws IOException, InterruptedException {
         String reference = "%s/%s:%s".formatted(prefix, image.name(), tag);
         Containerizer target = target(image, reference)
                 .setBaseImageLayersCache(layers.resolveSibling("base"))
                 .setApplicationLayersCache(layers)
                 .setToolName("hotfleet");
+        Messages.print("building " + reference);
         String digest = image.build(target, Map.of("org.opencontainers.image.version", tag));
-        System.out.printf("%-40s %s%n", reference, digest);
+        return "%-40s %s".formatted(reference, digest);
     }
 
     private Containerizer target(Image image, String reference) throws IOException {

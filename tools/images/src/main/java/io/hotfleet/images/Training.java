@@ -55,9 +55,7 @@ final class Training {
         try (StackLease lease = StackLease.take(home, PortPlan.anyFree(), progress)) {
             record(services, lease.awaitReady());
         }
-        for (StagedService each : services) {
-            aot.create(each, progress);
-        }
+        Parallel.map(services, each -> aot.create(each, progress));
     }
 
     private void record(List<StagedService> services, StackLease lease) throws IOException, InterruptedException {
