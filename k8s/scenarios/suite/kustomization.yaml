@@ -11,3 +11,5 @@ configMapGenerator:
       - HOTFLEET_FLEET_EXCHANGE_EVERY=1s
       # and asks again soon where somebody has deleted what would answer
       - HOTFLEET_FLEET_EXCHANGE_PAUSE_MAX=4s
+      # its pods live for minutes and share processors with the nodes: the optimising compiler would only take those
+      - JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1
