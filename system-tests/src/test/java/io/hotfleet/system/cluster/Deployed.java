@@ -1,35 +1,31 @@
 package io.hotfleet.system.cluster;
 
+import java.util.List;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 
-/// The suite of overlay test, deployed for a class that needs it and removed after it: whoever drains a node later must
-/// not wait for its disruption budgets.
+/// The suite of overlay test, deployed once for all classes that need it and removed after the last test.
 final class Deployed implements BeforeAllCallback {
+    private static final List<String> WORKLOADS = List.of(
+            "statefulset/postgres",
+            "deployment/licensing-service",
+            "deployment/patch-service",
+            "statefulset/node-simulator");
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        context.getStore(Namespace.create(Deployed.class)).computeIfAbsent("suite", _ -> new Suite(), Suite.class);
+        AutoCloseable removal = Deployed::remove;
+        context.getRoot().getStore(Namespace.create(Deployed.class)).put("removal", removal);
+        // what is there already stays as it is
+        Cluster.kubectl("apply", "-k", Cluster.overlay("test").toString());
+        for (String workload : WORKLOADS) {
+            Cluster.kubectl("rollout", "status", "-n", Cluster.NAMESPACE, "--timeout=360s", workload);
+        }
     }
 
-    private static final class Suite implements AutoCloseable {
-
-        private Suite() {
-            Cluster.kubectl("apply", "-k", Cluster.overlay("test").toString());
-            for (String workload : new String[] {
-                "statefulset/postgres",
-                "deployment/licensing-service",
-                "deployment/patch-service",
-                "statefulset/node-simulator"
-            }) {
-                Cluster.kubectl("rollout", "status", "-n", Cluster.NAMESPACE, "--timeout=360s", workload);
-            }
-        }
-
-        @Override
-        public void close() {
-            Cluster.kubectl("delete", "namespace", Cluster.NAMESPACE, "--timeout=120s");
-        }
+    /// Whoever drains a node must not wait for this suite's disruption budgets.
+    static void remove() {
+        Cluster.kubectl("delete", "namespace", Cluster.NAMESPACE, "--ignore-not-found", "--timeout=120s");
     }
 }

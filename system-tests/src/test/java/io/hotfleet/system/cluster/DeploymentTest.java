@@ -17,21 +17,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The suite as `kubectl apply -k` deploys it.
-@ExtendWith({Cluster.class, Deployed.class, SharedStack.class})
+@ExtendWith({Cluster.class, Deployed.class})
 class DeploymentTest {
 
     private static final String FLEET =
             Cli.ROOT.resolve("examples/contoso.yaml").toString();
+    /// Not the shared stack, which would go on beside the scenarios.
+    private static final Cli HERE = Cli.inTarget("deployment home");
+
+    @BeforeAll
+    static void up() {
+        SharedStack.up(HERE, Map.of());
+    }
+
+    @AfterAll
+    static void down() {
+        HERE.run("down");
+    }
 
     @Test
     void theDeployedSuiteReportsByteForByteWhatThisMachineDoes() throws IOException {
-        Cli.Result here = SharedStack.CLI.run("rehearse", FLEET, "--json", "-");
+        Cli.Result here = HERE.run("rehearse", FLEET, "--json", "-");
 
         try (Tunnel tunnel = Tunnel.to("node-simulator")) {
             Cli.Result there = there("rehearse", FLEET, "--json", "-", "--server", tunnel.address());
@@ -43,7 +57,7 @@ class DeploymentTest {
 
     @Test
     void theDeployedSuiteChecksAsThisMachineDoes() throws IOException {
-        Cli.Result here = SharedStack.CLI.run("check", FLEET, "--at", "2025-06-01");
+        Cli.Result here = HERE.run("check", FLEET, "--at", "2025-06-01");
 
         try (Tunnel tunnel = Tunnel.to("node-simulator")) {
             Cli.Result there = there("check", FLEET, "--at", "2025-06-01", "--server", tunnel.address());
@@ -156,8 +170,7 @@ class DeploymentTest {
 
     /// A command that works on the deployment.
     private static Cli.Result there(String... arguments) {
-        return SharedStack.CLI
-                .start(Map.of("HOTFLEET_TOKEN", token("operator")), arguments)
+        return HERE.start(Map.of("HOTFLEET_TOKEN", token("operator")), arguments)
                 .await();
     }
 
@@ -172,7 +185,7 @@ class DeploymentTest {
 
     private static String token(String role) {
         String kubectl = Cluster.command() + " -n " + Cluster.NAMESPACE;
-        Cli.Result made = SharedStack.CLI.run("token", "--role", role, "--kubectl", kubectl);
+        Cli.Result made = HERE.run("token", "--role", role, "--kubectl", kubectl);
         assertThat(made.exitCode()).as("%s", made.err()).isZero();
         return made.out().strip();
     }

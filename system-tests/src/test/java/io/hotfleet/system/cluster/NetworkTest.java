@@ -2,16 +2,15 @@ package io.hotfleet.system.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Each arrow of the network policies, tried from a pod with the labels of its tail: every pod tries everything, so an
 /// arrow that should not be there shows as well. By address, for a pod without labels may not even ask for names.
@@ -39,8 +38,37 @@ class NetworkTest {
                   securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
             """;
 
+    /// A pod that tries every address.
+    ///
+    /// @param heads what it has to reach, and no more
+    private record Tail(String namespace, String name, String labels, String heads) {
+        static Tail service(String app, String heads) {
+            return new Tail(Cluster.NAMESPACE, "as-" + app, "app: " + app, heads);
+        }
+
+        static Tail caller(String namespace, String service, String heads) {
+            return new Tail(namespace, "calls-" + service, "hotfleet.io/calls-%s: \"true\"".formatted(service), heads);
+        }
+    }
+
+    static List<Tail> tails() {
+        return List.of(
+                Tail.service("licensing-service", "kubernetes postgres"),
+                Tail.service("patch-service", "kubernetes licensing-service postgres"),
+                Tail.service("node-simulator", "kubernetes licensing-service patch-service postgres"),
+                Tail.service("bootstrap", "kubernetes postgres"),
+                Tail.caller(ELSEWHERE, "licensing-service", "kubernetes licensing-service"),
+                Tail.caller(ELSEWHERE, "patch-service", "kubernetes patch-service"),
+                Tail.caller(ELSEWHERE, "node-simulator", "kubernetes node-simulator"),
+                Tail.caller(UNNAMED, "patch-service", "kubernetes"),
+                new Tail(ELSEWHERE, "stranger", "", "kubernetes"),
+                new Tail(Cluster.NAMESPACE, "stranger", "", ""));
+    }
+
+    /// The pods start one after another, so that the policies know of each in time. They wait side by side for the
+    /// answers that never come.
     @BeforeAll
-    static void findEverything() {
+    static void startTails() {
         for (String app : new String[] {"licensing-service", "patch-service", "node-simulator"}) {
             EVERYTHING.put(address(app) + ":8080", app);
         }
@@ -52,71 +80,53 @@ class NetworkTest {
         Cluster.kubectl("create", "namespace", ELSEWHERE);
         Cluster.kubectl("label", "namespace", ELSEWHERE, "hotfleet.io/callers=true");
         Cluster.kubectl("create", "namespace", UNNAMED);
+        String addresses = '"' + String.join("\", \"", EVERYTHING.keySet()) + '"';
+        for (Tail tail : tails()) {
+            Cluster.kubectlWith(
+                    POD.formatted(tail.name(), tail.namespace(), tail.labels(), addresses), "apply", "-f", "-");
+            await(tail, "{.status.podIP}");
+        }
     }
 
     @AfterAll
-    static void removeCallers() {
+    static void removeTails() {
+        tails().forEach(tail ->
+                Cluster.kubectl("delete", "pod", tail.name(), "-n", tail.namespace(), "--ignore-not-found"));
         Cluster.kubectl("delete", "namespace", ELSEWHERE, UNNAMED);
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "licensing-service, kubernetes postgres",
-        "patch-service, kubernetes licensing-service postgres",
-        "node-simulator, kubernetes licensing-service patch-service postgres",
-        "bootstrap, kubernetes postgres"
-    })
-    void aServiceReachesWhatItsArrowsLeadTo(String app, String heads) {
-        Set<String> reached = reached(Cluster.NAMESPACE, "as-" + app, "app: " + app);
+    @MethodSource("tails")
+    void aPodReachesWhatItsArrowsLeadTo(Tail tail) {
+        await(tail, "{.status.phase}=Succeeded");
 
-        assertThat(String.join(" ", reached)).isEqualTo(heads);
+        List<String> lines = Cluster.kubectl("logs", tail.name(), "-n", tail.namespace())
+                .lines()
+                .toList();
+
+        assertThat(lines).hasSize(EVERYTHING.size()).allMatch(line -> line.endsWith("reached"));
+        assertThat(lines.stream()
+                        .filter(line -> !line.endsWith("not reached"))
+                        .map(line -> EVERYTHING.get(line.split(" ")[0]))
+                        .sorted()
+                        .collect(Collectors.joining(" ")))
+                .isEqualTo(tail.heads());
     }
 
-    @ParameterizedTest
-    @CsvSource({"licensing-service", "patch-service", "node-simulator"})
-    void aCallerFromElsewhereReachesTheServiceThatItsLabelNames(String service) {
-        Set<String> reached =
-                reached(ELSEWHERE, "calls-" + service, "hotfleet.io/calls-%s: \"true\"".formatted(service));
-
-        assertThat(reached).containsExactlyInAnyOrder("kubernetes", service);
+    private static void await(Tail tail, String condition) {
+        Cluster.kubectl(
+                "wait", "pod/" + tail.name(), "-n", tail.namespace(), "--for=jsonpath=" + condition, "--timeout=120s");
     }
 
-    @Test
-    void aCallerFromANamespaceThatNobodyNamedReachesNothingOfTheSuite() {
-        assertThat(reached(UNNAMED, "calls", "hotfleet.io/calls-patch-service: \"true\""))
-                .containsExactly("kubernetes");
-    }
-
-    @Test
-    void aCallerFromElsewhereWithoutLabelsReachesNothingOfTheSuite() {
-        assertThat(reached(ELSEWHERE, "stranger", "")).containsExactly("kubernetes");
-    }
-
-    @Test
-    void aPodOfTheSuitesNamespaceWithoutLabelsReachesNothing() {
-        assertThat(reached(Cluster.NAMESPACE, "stranger", "")).isEmpty();
-    }
-
-    private static Set<String> reached(String namespace, String name, String labels) {
-        String addresses = '"' + String.join("\", \"", EVERYTHING.keySet()) + '"';
-        Cluster.kubectlWith(POD.formatted(name, namespace, labels, addresses), "apply", "-f", "-");
-        String ended = "--for=jsonpath={.status.phase}=Succeeded";
-        Cluster.kubectl("wait", "pod/" + name, "-n", namespace, ended, "--timeout=120s");
-        Set<String> reached = new TreeSet<>();
-        for (String line :
-                Cluster.kubectl("logs", name, "-n", namespace).lines().toList()) {
-            assertThat(line).endsWith("reached");
-            if (!line.endsWith("not reached")) {
-                reached.add(EVERYTHING.get(line.split(" ")[0]));
-            }
-        }
-        Cluster.kubectl("delete", "pod", name, "-n", namespace);
-        return reached;
-    }
-
+    /// Of a pod that stays: another test may have scaled its service in.
     private static String address(String app) {
         return Cluster.json("get", "pods", "-n", Cluster.NAMESPACE, "-l", "app=" + app)
-                .at("/items/0/status/podIP")
+                .path("items")
+                .valueStream()
+                .filter(pod -> !pod.path("metadata").has("deletionTimestamp"))
+                .findFirst()
+                .orElseThrow()
+                .at("/status/podIP")
                 .asText();
     }
 }

@@ -39,6 +39,7 @@ class ScenariosTest {
     /// What is not fine is played again, once: where the machine stalls for seconds a play says little about promises.
     @BeforeAll
     static void play() throws IOException {
+        Deployed.remove();
         for (String scenario : scenarios()) {
             Files.deleteIfExists(AGAIN.resolve(scenario + ".json"));
             Files.deleteIfExists(OUT.resolve(scenario + ".json"));
