@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.cli.Home;
 import io.hotfleet.cli.postgres.Folders;
+import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.Json;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Requests that nobody should send, to the packaged services: known tricks first, then what Schemathesis generates.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@BesideSharedStack
 class HostileRequestsTest {
     @RegisterExtension
     static final SampleStack STACK = new SampleStack();

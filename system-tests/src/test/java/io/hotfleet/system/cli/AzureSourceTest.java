@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.azure.ArmDouble;
 import io.hotfleet.azure.SubscriptionDouble;
 import io.hotfleet.cli.client.ServiceClient;
+import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.OwnStack;
 import io.hotfleet.system.stack.SharedStack;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /// A fleet of licensing-service that follows a subscription.
+@BesideSharedStack
 class AzureSourceTest {
     private static final Cli CLI = Cli.inTarget("azure home");
     private static final String MACHINES = "/api/v1/fleets/contoso/machines/";

@@ -2,12 +2,14 @@ package io.hotfleet.system.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.Cli.Result;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Test;
 
 /// Some of the kills that `./hotfleet bench crashes` does by the thousand.
+@BesideSharedStack
 class CrashTest {
     private static final String KILLS = "30";
 

@@ -7,6 +7,7 @@ import io.hotfleet.cli.postgres.DatabaseAddress;
 import io.hotfleet.cli.postgres.PostgresServer;
 import io.hotfleet.cli.process.Child;
 import io.hotfleet.cli.process.Ports;
+import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A PostgreSQL of the user's own in place of the embedded one.
+@BesideSharedStack
 class DatabaseUrlTest {
 
     private static final String CONTOSO =

@@ -3,6 +3,7 @@ package io.hotfleet.system.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.cli.Service;
+import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,14 +11,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /// A checkout with native executables: their place is taken by a program that refuses what an executable does not
 /// understand, and runs the JVM with the service's jar. That executables do the services' work it does not show.
-@Execution(ExecutionMode.CONCURRENT)
-@ResourceLock("own home")
+@BesideSharedStack
 class ExecutableTest {
 
     private static final String STAND_IN = """

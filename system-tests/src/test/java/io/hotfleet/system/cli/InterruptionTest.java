@@ -4,6 +4,7 @@ import static io.hotfleet.system.stack.OwnStack.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.cli.process.ProcessMark;
+import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.OwnStack;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /// Commands that are ended before they are done.
+@BesideSharedStack
 class InterruptionTest {
 
     private static final Cli CLI = Cli.inTarget("interrupted home");

@@ -4,6 +4,7 @@ import static io.hotfleet.system.stack.OwnStack.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.cli.process.ProcessMark;
+import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.Json;
 import io.hotfleet.system.stack.OwnStack;
@@ -12,13 +13,9 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
-/// Stacks of their own that come, are broken, and go; beside the tests on the shared stack, one after another.
-@Execution(ExecutionMode.CONCURRENT)
-@ResourceLock("own home")
+/// Stacks of their own that come, are broken, and go.
+@BesideSharedStack
 class LifecycleTest {
 
     private static final Cli CLI = Cli.inTarget("own home");

@@ -5,6 +5,7 @@ import static io.hotfleet.system.integration.SampleFleet.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.azure.ArmDouble;
+import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.Json;
 import io.hotfleet.system.stack.OwnStack;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /// Event Grid and zincati, as they call, against a stack that asks for tokens.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@BesideSharedStack
 class AddressOnlyClientsTest {
 
     private static final Cli CLI = Cli.inTarget("gate home");
