@@ -107,6 +107,13 @@ class HoldResource {
             summary = "Lifts a hold",
             description = "That of an alert comes back when Alertmanager repeats the alert.")
     public void lift(@PathParam("fleet") FleetId fleet, @PathParam("hold") String name) {
-        fleets.run(fleet, in -> new Holds(in).lift(name));
+        fleets.run(fleet, in -> {
+            Holds holds = new Holds(in);
+            holds.inOtherCase(name).ifPresent(meant -> {
+                throw new ProblemException(
+                        ProblemType.NOT_FOUND, "The fleet has no hold '%s'; '%s' stands.".formatted(name, meant));
+            });
+            holds.lift(name);
+        });
     }
 }

@@ -36,6 +36,13 @@ final class Holds {
         return Optional.ofNullable(standing.get(name));
     }
 
+    /// The name of a hold that stands and differs from this one in case alone.
+    Optional<String> inOtherCase(String name) {
+        return standing.containsKey(name)
+                ? Optional.empty()
+                : standing.keySet().stream().filter(name::equalsIgnoreCase).findAny();
+    }
+
     boolean hasRoomFor(String name) {
         return standing.size() < HOLDS_MAX || standing.containsKey(name);
     }

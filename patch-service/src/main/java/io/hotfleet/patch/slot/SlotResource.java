@@ -108,14 +108,21 @@ class SlotResource {
     @Path("{machine}")
     @Operation(
             summary = "Says that a machine is back",
-            description = "With holder, a slot that somebody else holds stays.")
+            description = "With holder, a slot that somebody else holds stays. 404 if the fleet has no such machine.")
     public void release(
             @PathParam("fleet") FleetId fleet,
             @PathParam("machine") String machine,
             @RestQuery @Pattern(regexp = HOLDER) String holder,
             @Context RoutingContext http) {
         new FleetCall(fleet, http).requireMachines(List.of(machine), name -> name);
-        fleets.run(fleet, in -> new SlotTables(in.sql(), in.fleet()).remove(machine, holder, in.minute()));
+        fleets.run(fleet, in -> {
+            SlotTables slots = new SlotTables(in.sql(), in.fleet());
+            if (slots.find(machine).isEmpty()) {
+                // who misspells the name would believe that the cluster goes on
+                member(in.known(), machine);
+            }
+            slots.remove(machine, holder, in.minute());
+        });
     }
 
     private static Member member(KnownFleet known, String machine) {

@@ -65,6 +65,19 @@ class HoldTest extends LiveTest {
     }
 
     @Test
+    void whoLiftsAHoldInAnotherCaseIsToldWhichStands() {
+        inJanuary("{}").cluster("sql", 2, "null");
+        Api.put(fleet.path("/holds/freeze"), Map.of("reason", "r")).ok();
+
+        Api.Answer answer = Api.call("DELETE", fleet.path("/holds/Freeze"), null);
+
+        assertThat(answer.status()).isEqualTo(404);
+        assertThat(answer.body().get("detail").asText()).contains("'freeze' stands");
+        fleet.delete("/holds/freeze");
+        fleet.delete("/holds/freeze");
+    }
+
+    @Test
     void anAlertHoldsUntilItsLatestFiringIsResolved() {
         inJanuary("{}").cluster("sql", 2, "null");
         Map<String, String> labels = Map.of("alertname", "Shop\nErrors", "ring", "all");

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
 class SlotTest extends LiveTest {
@@ -198,6 +199,18 @@ class SlotTest extends LiveTest {
 
         fleet.delete("/slots/sql-1?holder=" + holder);
         fleet.slot("sql-2").ok();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SQL-1", "sql-01", "sql"})
+    void whoGivesBackTheSlotOfNoMachineIsToldSo(String name) {
+        inJanuary(EXTERNAL).cluster("sql", 2, "null").slot("sql-1").ok();
+
+        assertThat(Api.call("DELETE", fleet.path("/slots/" + name), null).status())
+                .isEqualTo(404);
+        assertThat(refusal("sql-2")).contains("sql-1 has not given back");
+        fleet.delete("/slots/sql-1");
+        fleet.delete("/slots/sql-1");
     }
 
     @Test
