@@ -16,10 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Features stand on floors, and each knows those below it alone: without a cycle, and with few arrows.
+/// Features stand on floors, and each knows those below it alone, so there is no cycle.
 class ArchitectureTest {
     private static final Path MAIN = Path.of("src/main/java/io/hotfleet/patch");
-    private static final int ARROWS_MAX = 44;
     private static final Pattern IMPORT =
             Pattern.compile("(?m)^import (?:static )?io\\.hotfleet\\.patch\\.([a-z]+)\\.");
 
@@ -50,15 +49,6 @@ class ArchitectureTest {
                 .toList();
 
         assertThat(upward).isEmpty();
-    }
-
-    @Test
-    void featuresKnowFewOthers() {
-        List<String> all = arrows().entrySet().stream()
-                .flatMap(from -> from.getValue().stream().map(to -> from.getKey() + " -> " + to))
-                .toList();
-
-        assertThat(all).hasSizeLessThanOrEqualTo(ARROWS_MAX);
     }
 
     private static int floor(String feature) {

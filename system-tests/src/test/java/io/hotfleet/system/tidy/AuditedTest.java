@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("unit")
 class AuditedTest {
     private static final Pattern UNAUDITED =
             Pattern.compile("(?s)\n    @(?:PUT|POST|PATCH|DELETE)\n(?!    @Audited).*?\n    public [^(]* (\\w+)\\(");

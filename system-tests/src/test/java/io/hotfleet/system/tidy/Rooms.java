@@ -2,13 +2,11 @@ package io.hotfleet.system.tidy;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
-import static java.util.stream.Collectors.summingLong;
 import static java.util.stream.Collectors.toCollection;
 
 import io.hotfleet.system.tidy.Sources.Unit;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,39 +30,6 @@ final class Rooms {
                     .filter(name -> !name.isEmpty() && !name.equals(unit.packageName()))
                     .forEach(targets::add);
         }
-    }
-
-    /// Lines of main code by package; the words about a package do not count.
-    Map<String, Long> lines() {
-        return units.stream()
-                .filter(unit -> !unit.typeName().equals("package-info"))
-                .collect(groupingBy(Unit::packageName, TreeMap::new, summingLong(Unit::lineCount)));
-    }
-
-    Set<String> packages(String module) {
-        return units.stream()
-                .filter(unit -> unit.module().equals(module))
-                .map(Unit::packageName)
-                .collect(toCollection(TreeSet::new));
-    }
-
-    /// Arrows whose two ends lie in the module.
-    long arrows(String module) {
-        Set<String> inside = packages(module);
-        return inside.stream()
-                .flatMap(name -> arrows.get(name).stream())
-                .filter(inside::contains)
-                .count();
-    }
-
-    /// How many packages the longest chain of imports in the module visits.
-    int floors(String module) {
-        Map<String, Integer> known = new HashMap<>();
-        Set<String> inside = packages(module);
-        return inside.stream()
-                .mapToInt(name -> floor(name, inside, known, new ArrayDeque<>()))
-                .max()
-                .orElse(0);
     }
 
     /// Packages from which a chain of imports leads back to themselves.
@@ -100,22 +65,6 @@ final class Rooms {
             }
         });
         return found;
-    }
-
-    private int floor(String name, Set<String> inside, Map<String, Integer> known, Deque<String> above) {
-        Integer answer = known.get(name);
-        if (answer != null || above.contains(name)) {
-            return answer == null ? 0 : answer;
-        }
-        above.push(name);
-        int below = arrows.get(name).stream()
-                .filter(inside::contains)
-                .mapToInt(next -> floor(next, inside, known, above))
-                .max()
-                .orElse(0);
-        above.pop();
-        known.put(name, below + 1);
-        return below + 1;
     }
 
     private static String packageOf(String imported, Set<String> packages) {

@@ -1,10 +1,7 @@
 package io.hotfleet.system.tidy;
 
 import com.sun.source.tree.CompilationUnitTree;
-import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
-import com.sun.source.util.SourcePositions;
-import com.sun.source.util.Trees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +26,7 @@ final class Sources {
 
     private Sources() {}
 
-    record Unit(Path file, CompilationUnitTree tree, SourcePositions positions, String text) {
+    record Unit(Path file, CompilationUnitTree tree, String text) {
         String name() {
             return ROOT.relativize(file).toString();
         }
@@ -48,20 +45,8 @@ final class Sources {
             return file.getFileName().toString().replace(".java", "");
         }
 
-        long lineCount() {
-            return text.lines().count();
-        }
-
         String packageName() {
             return tree.getPackageName() == null ? "" : tree.getPackageName().toString();
-        }
-
-        long firstLine(Tree part) {
-            return tree.getLineMap().getLineNumber(positions.getStartPosition(tree, part));
-        }
-
-        long lastLine(Tree part) {
-            return tree.getLineMap().getLineNumber(positions.getEndPosition(tree, part));
         }
     }
 
@@ -84,7 +69,7 @@ final class Sources {
                 null, manager, null, List.of("-proc:none"), null, manager.getJavaFileObjectsFromPaths(files(".java")));
         try {
             return StreamSupport.stream(task.parse().spliterator(), false)
-                    .map(tree -> unit(tree, Trees.instance(task).getSourcePositions()))
+                    .map(Sources::unit)
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -99,9 +84,9 @@ final class Sources {
         }
     }
 
-    private static Unit unit(CompilationUnitTree tree, SourcePositions positions) {
+    private static Unit unit(CompilationUnitTree tree) {
         Path file = Path.of(tree.getSourceFile().toUri());
-        return new Unit(file, tree, positions, text(file));
+        return new Unit(file, tree, text(file));
     }
 
     private static boolean isOurs(Path file) {

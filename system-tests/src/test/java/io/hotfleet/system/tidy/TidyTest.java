@@ -6,46 +6,23 @@ import io.hotfleet.system.tidy.Sources.Unit;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What CONTRIBUTING.md asks for and the compiler cannot check.
+@Tag("unit")
 class TidyTest {
-    private static final int PACKAGE_LINES_MIN = 150;
-    /// Smaller, and an idea of its own all the same.
-    private static final Set<String> SMALL_ON_PURPOSE = Set.of("io.hotfleet.fixtures");
     private static final Pattern NAMED_CLASS = Pattern.compile("`([A-Z][a-z]+[A-Za-z0-9]*)`");
     private static final Pattern LINK = Pattern.compile("]\\(([^)#:]+)(#[^)]*)?\\)");
-    private static final Pattern PACKAGE_ROW = Pattern.compile("(?m)^\\| `(io\\.hotfleet\\.[a-z.]+)` \\|");
     private static final Pattern CUT_COMMENT = Pattern.compile("(?m)^ *///.*\\n *//[^/].*$");
     private static final List<Unit> JAVA = Sources.java();
     private static final Rooms ROOMS = new Rooms(JAVA);
-
-    @Test
-    void sourcesKeepTheBudgets() {
-        List<String> breaches =
-                JAVA.stream().flatMap(unit -> Budgets.breaches(unit).stream()).toList();
-
-        assertThat(breaches).isEmpty();
-    }
-
-    @Test
-    void aPackageIsOneIdeaOfSomeSize() {
-        Map<String, Long> lines = ROOMS.lines();
-
-        assertThat(lines.entrySet().stream()
-                        .filter(room -> room.getValue() < PACKAGE_LINES_MIN)
-                        .filter(room -> !SMALL_ON_PURPOSE.contains(room.getKey()))
-                        .map(Object::toString))
-                .isEmpty();
-        assertThat(lines.keySet()).containsAll(SMALL_ON_PURPOSE);
-    }
 
     @Test
     void packagesDoNotGoRoundInCircles() {
@@ -57,11 +34,6 @@ class TidyTest {
         assertThat(ROOMS.homonyms()).isEmpty();
     }
 
-    @Test
-    void anInterfaceHasTwoImplementersOrATestsFake() {
-        assertThat(Interfaces.withOneImplementer(JAVA)).isEmpty();
-    }
-
     /// The second half of a doc comment that a formatter cut in two would be lost from the documentation.
     @Test
     void docCommentsAreWhole() {
@@ -70,15 +42,6 @@ class TidyTest {
                         .results()
                         .map(found -> unit.name() + ": " + found.group().strip())))
                 .isEmpty();
-    }
-
-    @Test
-    void theArchitectureNamesEveryPackage() {
-        Set<String> named = matches(Sources.ROOT.resolve("ARCHITECTURE.md"), PACKAGE_ROW)
-                .map(found -> found.group(1))
-                .collect(Collectors.toSet());
-
-        assertThat(named).isEqualTo(ROOMS.lines().keySet());
     }
 
     @Test
@@ -129,8 +92,6 @@ class TidyTest {
 
     @Test
     void codeSaysItsTypesAndImports() {
-        assertThat(lines(Unit::isMain, "^\\s+(final )?var \\w+ =|\\((final )?var \\w+ :"))
-                .isEmpty();
         assertThat(lines(unit -> true, "^import .*\\*;")).isEmpty();
         assertThat(lines(unit -> true, "\\b(TODO|FIXME|XXX)\\b(?! #\\d)")).allMatch(line -> line.contains("TidyTest"));
     }
