@@ -52,6 +52,8 @@
     <openapi-generator.version>7.20.0</openapi-generator.version>
     <keycloak.version>26.4.0</keycloak.version>
     <playwright.version>1.62.0</playwright.version>
+    <error-prone.version>2.53.0</error-prone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <!-- the packaging that an ahead-of-time cache serves best: every class on the application's class path -->
     <quarkus.package.jar.type>aot-jar</quarkus.package.jar.type>
@@ -67,15 +69,29 @@
     <jandex-plugin.version>3.5.3</jandex-plugin.version>
     <install-plugin.version>3.1.4</install-plugin.version>
     <jar-plugin.version>3.5.0</jar-plugin.version>
+    <properties-plugin.version>1.3.1</properties-plugin.version>
     <resources-plugin.version>3.4.0</resources-plugin.version>
     <site-plugin.version>3.21.0</site-plugin.version>
     <spotless-plugin.version>3.11.0</spotless-plugin.version>
     <surefire-plugin.version>3.5.4</surefire-plugin.version>
     <palantir-format.version>2.81.0</palantir-format.version>
 
-    <!-- -Dquick skips tests and the format check: for the edit-and-run loop, never for the truth -->
+    <!-- -Dquick skips tests, static analysis and the format check: for the edit-and-run loop -->
     <quick>false</quick>
     <skipTests>${quick}</skipTests>
+
+    <!--
+      The default tier, as JUnit tag expressions; the profiles tier-* select the others (CONTRIBUTING.md). Without a
+      tag, a test is a unit test, a @QuarkusTest is a service test, and a test in system-tests is a system test.
+    -->
+    <groups>!long</groups>
+    <system-tests.groups>unit | service</system-tests.groups>
+    <system-tests.phase>integration-test</system-tests.phase>
+    <!-- Quarkus adds to it -->
+    <argLine/>
+    <!-- A test that hangs prints a thread dump and fails. A JVM that hangs outside a test is ended by Surefire. -->
+    <test.timeout>10m</test.timeout>
+    <surefire.timeout>3600</surefire.timeout>
   </properties>
 
   <dependencyManagement>
@@ -215,6 +231,14 @@
     </dependencies>
   </dependencyManagement>
 
+  <dependencies>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
+    </dependency>
+  </dependencies>
+
   <build>
     <pluginManagement>
       <plugins>
@@ -288,14 +312,12 @@
           <version>${surefire-plugin.version}</version>
           <configuration>
             <!-- a module's tests are over before the optimising compiler has paid for itself -->
-            <argLine>@{argLine} -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+            <argLine>@{argLine} -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Djunit.jupiter.execution.timeout.default=${test.timeout} -Djunit.jupiter.execution.timeout.threaddump.enabled=true</argLine>
             <systemPropertyVariables>
               <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
               <maven.home>${maven.home}</maven.home>
-              <!-- no test waits for half an hour, the server's default; one that hangs says where -->
+              <!-- no test waits for half an hour, the server's default -->
               <quarkus.http.idle-timeout>2M</quarkus.http.idle-timeout>
-              <junit.jupiter.execution.timeout.default>10m</junit.jupiter.execution.timeout.default>
-              <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -412,6 +434,164 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>tier-unit</id>
+      <activation>
+        <property>
+          <name>tier</name>
+          <value>unit</value>
+        </property>
+      </activation>
+      <properties>
+        <groups>!service &amp; !long &amp; !io.quarkus.test.junit.QuarkusTest</groups>
+        <system-tests.groups>unit</system-tests.groups>
+        <system-tests.phase>test</system-tests.phase>
+        <quarkus.generate-code.skip>true</quarkus.generate-code.skip>
+        <!-- otherwise Quarkus builds each test application during discovery, before the tags are read -->
+        <argLine>-Dprod.mode.tests=true</argLine>
+      </properties>
+    </profile>
+    <profile>
+      <id>tier-system</id>
+      <activation>
+        <property>
+          <name>tier</name>
+          <value>system</value>
+        </property>
+      </activation>
+      <properties>
+        <skipTests>true</skipTests>
+        <system-tests.groups>!unit &amp; !service &amp; !long</system-tests.groups>
+        <quarkus.generate-code.skip>true</quarkus.generate-code.skip>
+      </properties>
+    </profile>
+    <profile>
+      <id>tier-long</id>
+      <activation>
+        <property>
+          <name>tier</name>
+          <value>long</value>
+        </property>
+      </activation>
+      <properties>
+        <groups>${parts}</groups>
+        <system-tests.groups>${parts}</system-tests.groups>
+        <test.timeout>12h</test.timeout>
+        <surefire.timeout>0</surefire.timeout>
+      </properties>
+    </profile>
+    <!-- -Dtest=NAME runs the named tests whatever their tags -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <groups/>
+        <system-tests.groups/>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
+    <!-- Error Prone on new sources and tests, NullAway on new main sources: CONTRIBUTING.md -->
+    <profile>
+      <id>analysis</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <properties>
+        <error-prone>-Xplugin:ErrorProne -XepExcludedPaths:.*/(target/generated-.*|${exempt.sources}) -Xep:MissingSummary:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</error-prone>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+              </compilerArgs>
+              <annotationProcessorPaths combine.children="append">
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgument>${error-prone} -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR</compilerArgument>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgument>${error-prone} -Xep:NullAway:OFF -Xep:RequireExplicitNullMarking:OFF</compilerArgument>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>properties-maven-plugin</artifactId>
+            <version>${properties-plugin.version}</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>read-project-properties</goal>
+                </goals>
+                <phase>initialize</phase>
+                <configuration>
+                  <files>
+                    <file>${maven.multiModuleProjectDirectory}/.mvn/exempt-sources.properties</file>
+                  </files>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!--
+      The compiler plugin does not recompile when its options change, only when its sources do. A quick build omits the
+      package descriptions, so the next full build compiles the module again and analyses it.
+    -->
+    <profile>
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>quick</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <excludes>
+                <exclude>**/package-info.java</exclude>
+              </excludes>
+              <testExcludes>
+                <testExclude>**/package-info.java</testExclude>
+              </testExcludes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- target/sbom.json of every service, unless the build is a quick one: docs/supply-chain.md -->
     <profile>
       <id>sbom</id>

@@ -10,6 +10,11 @@
 
   <artifactId>system-tests</artifactId>
 
+  <properties>
+    <groups>${system-tests.groups}</groups>
+    <skipTests>${quick}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hotfleet</groupId>
@@ -190,14 +195,13 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
           <systemPropertyVariables combine.self="override"/>
         </configuration>
         <executions>
           <!-- after every module is packaged -->
           <execution>
             <id>default-test</id>
-            <phase>integration-test</phase>
+            <phase>${system-tests.phase}</phase>
           </execution>
         </executions>
       </plugin>

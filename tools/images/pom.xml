@@ -98,8 +98,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- no Quarkus here to fill argLine -->
-          <argLine>-Xmx512m</argLine>
           <systemPropertyVariables combine.self="override"/>
         </configuration>
       </plugin>

@@ -11,9 +11,12 @@ import java.io.File;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The same against a real cluster, where the environment names one.
+@Tag("long")
+@Tag("scenarios")
 class LeaseOnClusterTest {
     private static final String KUBECONFIG = System.getenv("HOTFLEET_TEST_KUBECONFIG");
 

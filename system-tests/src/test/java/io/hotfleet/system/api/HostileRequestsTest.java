@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Requests that nobody should send, to the packaged services: known tricks first, then what Schemathesis generates.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @BesideSharedStack
+@Tag("requests")
 class HostileRequestsTest {
     @RegisterExtension
     static final SampleStack STACK = new SampleStack();

@@ -6,11 +6,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.Json;
 import io.hotfleet.system.stack.SharedStack;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Who can hotpatch, without a calendar.
 @ExtendWith(SharedStack.class)
+@Tag("service")
 class CheckTest {
 
     private static final String CONTOSO =

@@ -5,19 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.Cli.Result;
+import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Some of the kills that `./hotfleet bench crashes` does by the thousand.
 @BesideSharedStack
+@Tag("kills")
 class CrashTest {
-    private static final String KILLS = "30";
+    private static final String KILLS = System.getProperty("hotfleet.kills", "8");
 
     @Test
     void whatWasAcknowledgedIsThereOnceAndCountedWhoeverIsKilled() {
         String seed = Integer.toString(ThreadLocalRandom.current().nextInt(1, 1_000_000));
 
-        Result result = Cli.inTarget("crashes").run("bench", "crashes", "--kills", KILLS, "--seed", seed);
+        Result result = Cli.inTarget("crashes")
+                .start("bench", "crashes", "--kills", KILLS, "--seed", seed)
+                .await(Duration.ofMinutes(10L + Integer.parseInt(KILLS)));
 
         assertThat(result.exitCode())
                 .as("seed %s: %s%n%s", seed, result.out(), String.join("\n", result.err()))

@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What the overlays say, by the API server's own judgement and by the house's policy.
 @ExtendWith(Cluster.class)
+@Tag("cluster")
 class ManifestsTest {
 
     private static final YAMLMapper YAML = new YAMLMapper();

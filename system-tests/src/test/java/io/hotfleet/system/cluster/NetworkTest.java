@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Each arrow of the network policies, tried from a pod with the labels of its tail: every pod tries everything, so an
 /// arrow that should not be there shows as well. By address, for a pod without labels may not even ask for names.
 @ExtendWith({Cluster.class, Deployed.class})
+@Tag("cluster")
 class NetworkTest {
 
     private static final String ELSEWHERE = "hotfleet-callers";

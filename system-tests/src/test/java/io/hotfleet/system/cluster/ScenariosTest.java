@@ -12,8 +12,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// takes `fail-node`, `start-node`, `cut-node` and `join-node` with the number of a Kubernetes node.
 @ExtendWith(Cluster.class)
 @Isolated
+@Tag("cluster")
+@Tag("scenarios")
 class ScenariosTest {
 
     private static final Duration LONGEST = Duration.ofMinutes(45);
@@ -38,6 +43,7 @@ class ScenariosTest {
 
     /// What is not fine is played again, once: where the machine stalls for seconds a play says little about promises.
     @BeforeAll
+    @Timeout(value = 90, unit = TimeUnit.MINUTES)
     static void play() throws IOException {
         Deployed.remove();
         for (String scenario : scenarios()) {

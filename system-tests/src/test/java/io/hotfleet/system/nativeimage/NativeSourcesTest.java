@@ -7,10 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The same needs held against what Quarkus wrote for a GraalVM's compiler. It runs where that was just made.
+@Tag("native-sources")
 class NativeSourcesTest {
     private static final boolean MADE = "1".equals(System.getenv("HOTFLEET_NATIVE_SOURCES"));
 

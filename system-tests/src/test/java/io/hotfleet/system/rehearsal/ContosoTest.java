@@ -9,11 +9,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The example that the documentation tells about has exactly the figures that it tells.
 @ExtendWith(SharedStack.class)
+@Tag("service")
 class ContosoTest {
 
     // a heading of two lines, then the verdict

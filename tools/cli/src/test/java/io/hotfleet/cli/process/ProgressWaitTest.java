@@ -11,9 +11,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("service")
 class ProgressWaitTest {
 
     private static final WaitLimits LIMITS = new WaitLimits(Duration.ofSeconds(60), Duration.ofMinutes(20));
