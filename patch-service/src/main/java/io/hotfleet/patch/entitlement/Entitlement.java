@@ -7,8 +7,13 @@ import java.util.List;
 /// @param from first minute for which it holds
 /// @param until first minute for which it no longer does
 /// @param gates those that do not pass, in order; empty where it may hotpatch
-public record Entitlement(long from, long until, boolean hotpatch, List<Gate> gates) {
+/// @param unknown none of these gates fails: their facts are unknown
+public record Entitlement(long from, long until, boolean hotpatch, List<Gate> gates, boolean unknown) {
     private static final List<Gate> NONE = List.of(Gate.LICENCE);
+
+    public Entitlement(long from, long until, boolean hotpatch, List<Gate> gates) {
+        this(from, until, hotpatch, gates, false);
+    }
 
     /// The gates that stand in the way at a minute; empty where none does.
     List<Gate> gatesAt(long minute) {
