@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /// Three nodes with HTTP between them, seen by a client from outside.
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("nodes")
+@Tag("service")
 class ClusterOfNodesTest {
     private static final String READY = "/q/health/ready";
     private static final String REQUEST = "/work/request";

@@ -6,6 +6,7 @@ import io.hotfleet.clusternode.agent.Departure;
 import io.hotfleet.clusternode.workload.LoadGenerator;
 import io.hotfleet.clusternode.workload.LoadResult;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /// What a client sees of drains and failures.
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("nodes")
+@Tag("service")
 class LoadedClusterTest {
     private static final int SESSIONS = 20;
 

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /// Nodes that come into their fleet by themselves, and go out of it.
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("nodes")
+@Tag("service")
 class ScaledNodesTest {
     @TempDir
     private Path disk;

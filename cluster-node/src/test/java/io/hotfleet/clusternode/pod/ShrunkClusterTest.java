@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// and when exactly.
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("nodes")
+@Tag("service")
 class ShrunkClusterTest {
     private static final int SESSIONS = 20;
     private static final int MOMENT_MS = 150;

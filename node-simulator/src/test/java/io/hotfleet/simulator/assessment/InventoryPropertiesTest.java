@@ -23,10 +23,12 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// What must not change a verdict, for any fleet. `-Dinventory.seed=17` replays one.
+@Tag("seeds")
 class InventoryPropertiesTest {
     private static final List<Release> RELEASES = PublishedReleases.all();
     /// What says which row it is, and whose.
@@ -47,7 +49,9 @@ class InventoryPropertiesTest {
 
     static LongStream seeds() {
         String one = System.getProperty("inventory.seed");
-        return one == null ? LongStream.range(0, 150) : LongStream.of(Long.parseLong(one));
+        return one == null
+                ? LongStream.range(0, Boolean.getBoolean("hotfleet.all-seeds") ? 150 : 30)
+                : LongStream.of(Long.parseLong(one));
     }
 
     private static Map<String, Facts> facts(Map<String, ? extends List<ObjectNode>> files) {

@@ -31,16 +31,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("seeds")
 class VerifiedPackagesTest {
     private static final String PRODUCT = "windows-server-2025";
     private static final String KB = "KB5065474";
-    private static final int FLIPS = 1_000;
+    private static final int FLIPS = Boolean.getBoolean("hotfleet.all-seeds") ? 1_000 : 100;
     private static final byte[] CODE = {7, 8, 9, 10};
     private static final TestChain CHAIN = new TestChain();
 

@@ -6,10 +6,12 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Against Fabric8's own server, which keeps the Lease.
 @EnableKubernetesMockClient(crud = true)
+@Tag("service")
 class LeaseElectionTest {
     KubernetesClient kubernetes;
     private LeaseCandidate first;

@@ -15,10 +15,12 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Against Fabric8's own server, which keeps what it is given.
 @EnableKubernetesMockClient(crud = true)
+@Tag("service")
 class KubernetesEventsTest {
     private static final Rollout APRIL = Rollout.begun(
             Rollout.Key.of("windows-server-2025", YearMonth.of(2025, 4)), 29_000_000, new Running(), 29_000_001);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.cli.process.Ports;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -16,6 +17,7 @@ public final class SharedStack implements BeforeAllCallback {
     public static final Cli CLI = Cli.inTarget("shared home");
 
     private static final String KEY = "stack";
+    private static final Map<String, String> URLS = new ConcurrentHashMap<>();
 
     @Override
     public void beforeAll(ExtensionContext context) {
@@ -24,7 +26,8 @@ public final class SharedStack implements BeforeAllCallback {
 
     /// Address of a service.
     public static String url(String service) {
-        return member(CLI, service).path("address").asText();
+        return URLS.computeIfAbsent(
+                service, _ -> member(CLI, service).path("address").asText());
     }
 
     /// A token for whoever asks a service without the command line.

@@ -27,13 +27,15 @@ import org.bouncycastle.asn1.DERNull;
 import org.bouncycastle.asn1.DERSet;
 import org.bouncycastle.asn1.cms.Attribute;
 import org.bouncycastle.asn1.cms.ContentInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("seeds")
 class CmsVerifierTest {
-    private static final int FLIPS = 1_000;
+    private static final int FLIPS = Boolean.getBoolean("hotfleet.all-seeds") ? 1_000 : 100;
     private static final byte[] CONTENT = content();
     private static final TestChain CHAIN = new TestChain();
     private static final String CODE = Issuer.CODE_SIGNING;

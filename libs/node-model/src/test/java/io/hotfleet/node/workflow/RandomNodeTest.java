@@ -3,15 +3,18 @@ package io.hotfleet.node.workflow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.node.memory.Samples;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("seeds")
 class RandomNodeTest {
     private static final int RUNS = 1_000;
+    private static final int CHECKED = Boolean.getBoolean("hotfleet.all-seeds") ? RUNS : RUNS / 10;
     private static final int TWICE_EVERY = 100;
 
     @Test
     void everyRunKeepsTheInvariantsAndSettles() {
-        Samples.seeds(RUNS).parallel().forEach(seed -> {
+        Samples.seeds(CHECKED).parallel().forEach(seed -> {
             try {
                 RandomRun run = new RandomRun(seed);
                 run.play();

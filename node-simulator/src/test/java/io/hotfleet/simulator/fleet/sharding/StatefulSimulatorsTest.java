@@ -15,10 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Against Fabric8's own server, which keeps the StatefulSet.
 @EnableKubernetesMockClient(crud = true)
+@Tag("service")
 class StatefulSimulatorsTest {
     private static final String SET = "/apis/apps/v1/namespaces/test/statefulsets/node-simulator";
     private static final PodName POD = new PodName("node-simulator", 1);

@@ -21,10 +21,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A supervisor in a process of its own with a real PostgreSQL; stand-ins for the services are real processes, too.
+@Tag("service")
 class SupervisorTest {
 
     @TempDir

@@ -12,9 +12,11 @@ import io.hotfleet.access.TokenVerifier;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @EnableKubernetesMockClient(crud = true)
+@Tag("service")
 class SecretStoreTest {
 
     private KubernetesClient client;
