@@ -26,7 +26,7 @@ spec:
           envFrom:
             - configMapRef: {name: hotfleet}
           env:
-            - {name: HOTFLEET_ACCESS_SERVICE_ACCOUNTS, value: node-simulator}
+            - {name: HOTFLEET_ACCESS_SERVICE_ACCOUNTS, value: "node-simulator,patch-service"}
             - {name: HOTFLEET_DB_NAME, value: licensing}
             - name: HOTFLEET_DB_USER
               valueFrom: {secretKeyRef: {name: licensing-database, key: username}}

@@ -27,6 +27,7 @@ spec:
             - configMapRef: {name: hotfleet}
           env:
             - {name: HOTFLEET_ACCESS_SERVICE_ACCOUNTS, value: node-simulator}
+            - {name: HOTFLEET_CALL_TOKEN_FILE, value: /identity/token}
             - {name: HOTFLEET_DB_NAME, value: patch}
             - name: HOTFLEET_DB_USER
               valueFrom: {secretKeyRef: {name: patch-database, key: username}}
@@ -55,6 +56,7 @@ spec:
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
             - {name: access, mountPath: /access, readOnly: true}
+            - {name: identity, mountPath: /identity, readOnly: true}
       volumes:
         - name: tmp
           emptyDir: {sizeLimit: 64Mi}
@@ -62,6 +64,11 @@ spec:
           secret:
             secretName: hotfleet-access
             items: [{key: public-keys.json, path: public-keys.json}]
+        # sent to licensing-service to fetch entitlements, useless at the API server; the kubelet renews it
+        - name: identity
+          projected:
+            sources:
+              - serviceAccountToken: {path: token, audience: hotfleet, expirationSeconds: 3600}
 ---
 apiVersion: v1
 kind: Service

@@ -25,6 +25,11 @@ spec:
           for: 10m
           labels: {severity: warning}
           annotations: {summary: "a step of patch-service takes {{ $value }} s: look at the database first"}
+        - alert: HotfleetEntitlementRenewalFailing
+          expr: max(hotfleet_patch_entitlement_renewals_failing) > 0
+          for: 15m
+          labels: {severity: warning}
+          annotations: {summary: "patch-service cannot renew the entitlements of {{ $value }} fleets; their rollouts wait once the lists expire"}
     # Of the gauges of each live fleet: docs/integrations/prometheus.md.
     - name: hotfleet-fleets
       rules:
@@ -43,6 +48,11 @@ spec:
           for: 1d
           labels: {severity: warning}
           annotations: {summary: "ring {{ $labels.ring }} of {{ $labels.fleet }} has been held for a day"}
+        - alert: HotfleetMachinesWithoutEntitlement
+          expr: hotfleet_machines_without_entitlement > 0
+          for: 1h
+          labels: {severity: warning}
+          annotations: {summary: "{{ $value }} machines of {{ $labels.fleet }} have no usable entitlement: see its entitlements/renewal"}
         - alert: HotfleetRolloutStopped
           expr: hotfleet_rollouts_stopped > 0
           for: 0m

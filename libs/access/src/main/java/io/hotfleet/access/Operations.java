@@ -38,6 +38,7 @@ public record Operations(List<Operation> rows) {
             GET    /api/v1/fleets/{fleet}/costs/machines viewer
             GET    /api/v1/fleets/{fleet}/enrolments viewer
             POST   /api/v1/fleets/{fleet}/entitlements operator
+            GET    /api/v1/fleets/{fleet}/entitlements/revision viewer
             GET    /api/v1/fleets/{fleet}/fixes viewer
             GET    /api/v1/fleets/{fleet}/fixes/summary viewer
             GET    /api/v1/fleets/{fleet}/machines viewer
@@ -71,6 +72,7 @@ public record Operations(List<Operation> rows) {
             DELETE /api/v1/fleets/{fleet}/clusters/{cluster}/window operator
             GET    /api/v1/fleets/{fleet}/entitlements viewer
             PUT    /api/v1/fleets/{fleet}/entitlements operator
+            GET    /api/v1/fleets/{fleet}/entitlements/renewal viewer
             PUT    /api/v1/fleets/{fleet}/fixes operator
             POST   /api/v1/fleets/{fleet}/heartbeats node
             GET    /api/v1/fleets/{fleet}/machines viewer

@@ -1,5 +1,8 @@
 package io.hotfleet.licensing.entitlement;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.hotfleet.licensing.eligibility.Verdict;
+import io.hotfleet.licensing.eligibility.Status;
 import io.hotfleet.licensing.eligibility.Eligibility;
 import io.hotfleet.licensing.eligibility.Facts;
 import io.hotfleet.licensing.eligibility.Gate;
@@ -19,20 +22,28 @@ record Claims(String iss, FleetId fleet, Instant issuedAt, Instant validUntil, L
     static final String ISSUER = "hotfleet-licensing";
 
     /// `gates`: those that do not pass, the deciding one first; `from`: the minute since which they are these.
-    record Entry(MachineId machine, boolean hotpatch, List<Gate> gates, Instant from) {
+    /// `unknown`: no gate fails, but the facts for these are unknown; omitted when false.
+    record Entry(
+            MachineId machine,
+            boolean hotpatch,
+            List<Gate> gates,
+            Instant from,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unknown) {
         static Entry of(MachineId machine, Standing standing) {
-            return new Entry(machine, standing.gates().isEmpty(), standing.gates(), standing.from());
+            return new Entry(machine, standing.result().gates().isEmpty(), standing.result().gates(), standing.from(), standing.result().unknown());
         }
     }
 
-    private record Standing(List<Gate> gates, Instant from) {
+    private record Standing(Result result, Instant from) {
         static Standing of(Timeline timeline, Instant present) {
-            return new Standing(
-                    gates(timeline.at(present).facts()), timeline.holdsSince(present, facts -> gates(facts)));
+            return new Standing(Result.of(timeline.at(present).facts()), timeline.holdsSince(present, Result::of));
         }
+    }
 
-        private static List<Gate> gates(Facts facts) {
-            return Eligibility.decide(facts).decidingFirst();
+    private record Result(List<Gate> gates, boolean unknown) {
+        static Result of(Facts facts) {
+            Verdict verdict = Eligibility.decide(facts);
+            return new Result(verdict.decidingFirst(), verdict.status() == Status.UNKNOWN);
         }
     }
 

@@ -29,7 +29,7 @@ record EntitlementRequest(
     }
 
     PageRequest paging() {
-        int limit = page.limit() == null ? Limit.DEFAULT.items() : page.limit();
+        int limit = page.limit() == null ? Limit.MAX : page.limit();
         return PageRequest.of(page.after() == null ? "" : page.after(), limit);
     }
 }

@@ -1,5 +1,6 @@
 package io.hotfleet.licensing.entitlement;
 
+import jakarta.ws.rs.GET;
 import io.hotfleet.licensing.fleet.Fleet;
 import io.hotfleet.licensing.fleet.FleetStore;
 import io.hotfleet.licensing.fleet.MachineId;
@@ -66,6 +67,17 @@ class EntitlementResource {
     public Uni<Entitlements> sign(@PathParam("fleet") FleetId id, EntitlementRequest request) {
         return machines.snapshot(client -> fleets.require(client, id)
                 .flatMap(fleet -> page(client, fleet, request).map(page -> sign(fleet, page))));
+    }
+
+    @GET
+    @Path("revision")
+    @Operation(
+            summary = "Check whether a fleet's entitlements have changed",
+            description = "`revision` changes whenever the entitlement of any machine may have changed. `issuedAt` and"
+                    + " `validUntil` are those of a list that is signed now. No machine is read.")
+    public Uni<Revision> revision(@PathParam("fleet") FleetId id) {
+        return machines.snapshot(client -> fleets.require(client, id)
+                .flatMap(fleet -> Revision.of(client, fleet, fleet.start(validity.clock()), validity.until(fleet))));
     }
 
     private Uni<Page<Machine>> page(SqlClient client, Fleet fleet, EntitlementRequest request) {

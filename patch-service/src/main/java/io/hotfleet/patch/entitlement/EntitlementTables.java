@@ -1,5 +1,7 @@
 package io.hotfleet.patch.entitlement;
 
+import io.vertx.sqlclient.Row;
+import java.util.Collection;
 import io.hotfleet.patch.entitlement.Entitlements.Addition;
 import io.hotfleet.patch.entitlement.Entitlements.Entry;
 import io.hotfleet.postgres.Transaction;
@@ -12,16 +14,19 @@ import java.util.stream.Collectors;
 
 /// Entitlements in the database: rows are added, and replaced only by one of the same machine and `from`.
 public final class EntitlementTables {
-    private static final String NEWER = "select machine, valid_from, valid_until, hotpatch, gates from entitlement"
-            + " where fleet = $1 and revision > $2";
+    private static final String SELECT =
+            "select machine, valid_from, valid_until, hotpatch, gates, unknown from entitlement where fleet = $1";
+    private static final String NEWER = SELECT + " and revision > $2";
+    private static final String OF_MACHINES = SELECT + " and machine = any($2) order by machine, valid_from";
+
     private static final String ADD = """
-            insert into entitlement as e (fleet, machine, valid_from, valid_until, hotpatch, gates, revision)
-            select $1, n.*, $7 from unnest($2::int[], $3::int[], $4::int[], $5::bool[], $6::text[]) n
+            insert into entitlement as e (fleet, machine, valid_from, valid_until, hotpatch, gates, unknown, revision)
+            select $1, n.*, $8 from unnest($2::int[], $3::int[], $4::int[], $5::bool[], $6::text[], $7::bool[]) n
             on conflict (fleet, machine, valid_from) do update
             set valid_until = excluded.valid_until, hotpatch = excluded.hotpatch, gates = excluded.gates,
-                revision = excluded.revision
-            where (e.valid_until, e.hotpatch, e.gates) is distinct from
-                  (excluded.valid_until, excluded.hotpatch, excluded.gates)
+                unknown = excluded.unknown, revision = excluded.revision
+            where (e.valid_until, e.hotpatch, e.gates, e.unknown) is distinct from
+                  (excluded.valid_until, excluded.hotpatch, excluded.gates, excluded.unknown)
             returning machine""";
 
     private EntitlementTables() {}
@@ -30,17 +35,23 @@ public final class EntitlementTables {
     public static Entitlements newer(Transaction transaction, int fleet, Entitlements held, int revision) {
         Map<String, List<Gate>> gates = new HashMap<>();
         Addition addition = new Addition(held);
-        transaction.read(
-                NEWER,
-                row -> {
-                    List<Gate> stopping = gates.computeIfAbsent(row.getString(4), EntitlementTables::gates);
-                    addition.add(new Entry(
-                            row.getInteger(0),
-                            new Entitlement(row.getInteger(1), row.getInteger(2), row.getBoolean(3), stopping)));
-                },
-                fleet,
-                held.revision());
+        transaction.read(NEWER, row -> addition.add(entry(row, gates)), fleet, held.revision());
         return addition.result(revision);
+    }
+
+    /// The stored entitlements of some machines, each machine's in order of `from`.
+    public static Map<Integer, List<Entitlement>> of(Transaction transaction, int fleet, Collection<Integer> machines) {
+        Map<String, List<Gate>> gates = new HashMap<>();
+        return transaction.list(OF_MACHINES, row -> entry(row, gates), fleet, machines.toArray(Integer[]::new)).stream()
+                .collect(Collectors.groupingBy(
+                        Entry::machine, Collectors.mapping(Entry::entitlement, Collectors.toList())));
+    }
+
+    private static Entry entry(Row row, Map<String, List<Gate>> gates) {
+        List<Gate> stopping = gates.computeIfAbsent(row.getString(4), EntitlementTables::gates);
+        return new Entry(
+                row.getInteger(0),
+                new Entitlement(row.getInteger(1), row.getInteger(2), row.getBoolean(3), stopping, row.getBoolean(5)));
     }
 
     /// Adds entries in order of machine; returns the machines for which something is new.
@@ -57,6 +68,7 @@ public final class EntitlementTables {
                         entries.stream()
                                 .map(e -> gates(e.entitlement().gates()))
                                 .toArray(String[]::new),
+                        entries.stream().map(e -> e.entitlement().unknown()).toArray(Boolean[]::new),
                         revision)
                 .forEach(row -> changed.add(row.getInteger(0)));
         return changed;

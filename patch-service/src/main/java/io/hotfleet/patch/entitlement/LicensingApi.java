@@ -1,5 +1,11 @@
 package io.hotfleet.patch.entitlement;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.PathParam;
+import java.time.Instant;
 import io.hotfleet.rest.client.Repeated;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -10,9 +16,41 @@ import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 /// What this service asks licensing-service for.
 @RegisterRestClient(configKey = "licensing-service")
 @Repeated(service = "licensing-service")
-interface LicensingApi {
+public interface LicensingApi {
+    /// @param revision changes whenever the entitlement of any machine may have changed
+    /// @param issuedAt of a list that is signed now, as is `validUntil`
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    @RegisterForReflection
+    record Revision(String revision, Instant issuedAt, Instant validUntil) {}
+
+    @RegisterForReflection(registerFullHierarchy = true)
+    record ListRequest(Page page) {
+        record Page(String after, int limit) {}
+
+        /// @param after null for the first page
+        public static ListRequest page(String after, int limit) {
+            return new ListRequest(new Page(after, limit));
+        }
+    }
+
+    /// @param next null on the last page
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    @RegisterForReflection
+    record SignedList(String jws, String next) {}
+
     @GET
     @Path(".well-known/jwks.json")
     @Produces(MediaType.APPLICATION_JSON)
     String keys();
+
+    @GET
+    @Path("api/v1/fleets/{fleet}/entitlements/revision")
+    @Produces(MediaType.APPLICATION_JSON)
+    Revision revision(@PathParam("fleet") String fleet);
+
+    @POST
+    @Path("api/v1/fleets/{fleet}/entitlements")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Produces(MediaType.APPLICATION_JSON)
+    SignedList sign(@PathParam("fleet") String fleet, ListRequest request);
 }

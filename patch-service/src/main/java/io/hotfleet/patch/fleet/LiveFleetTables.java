@@ -52,7 +52,7 @@ public final class LiveFleetTables {
     }
 
     /// Empty for a rehearsal's fleet.
-    static Optional<LiveFleet> find(Transaction transaction, int fleet) {
+    public static Optional<LiveFleet> find(Transaction transaction, int fleet) {
         return transaction.list(READ, LiveFleetTables::fleet, fleet).stream().findFirst();
     }
 

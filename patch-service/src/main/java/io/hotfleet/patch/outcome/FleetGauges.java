@@ -2,6 +2,7 @@ package io.hotfleet.patch.outcome;
 
 import static java.util.Map.entry;
 
+import io.hotfleet.patch.fleet.renewal.RenewalStatus;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.policy.FleetPlan;
 import io.hotfleet.patch.policy.Offer;
@@ -66,6 +67,8 @@ final class FleetGauges {
             entry("hotpatches", "Hotpatches of the present machines since they were entered"),
             entry("exposure_days", "Age of the oldest Patch Tuesday that a machine lacks"),
             entry("catalogue_age_days", "Age of the newest known Patch Tuesday"),
+            entry("machines_without_entitlement", "Machines whose entitlement is missing, expired or undecided"),
+            entry("entitlement_renewal_failing", "1 if the latest renewal of the fleet's entitlements failed"),
             entry("holds", "Holds that stand"),
             entry("slots", "Machines that may be down"),
             entry("slots_overdue", "Slots whose lease is over"),
@@ -94,6 +97,9 @@ final class FleetGauges {
         for (int i = 0; i < whole.size(); i++) {
             values.put(new Series(whole.getColumnName(i), fleet), whole.getDouble(i));
         }
+        RenewalStatus renewal = RenewalStatus.of(in);
+        values.put(new Series("machines_without_entitlement", fleet), (double) renewal.machinesWithoutEntitlement());
+        values.put(new Series("entitlement_renewal_failing", fleet), renewal.state().isFailure() ? 1.0 : 0.0);
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(_ -> null);
         values.forEach((series, value) -> Gauge.builder("hotfleet_" + series.name(), () -> value)
                 .description(HELP.get(series.name()))

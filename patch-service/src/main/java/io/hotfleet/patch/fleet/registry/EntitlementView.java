@@ -1,5 +1,6 @@
 package io.hotfleet.patch.fleet.registry;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.patch.entitlement.Entitlement;
 import io.hotfleet.patch.entitlement.Gate;
 import io.hotfleet.postgres.Minutes;
@@ -9,14 +10,15 @@ import java.util.List;
 /// What one machine is entitled to, span by span; no span where nothing was ever signed for it.
 record EntitlementView(String machine, List<Span> spans) {
     /// @param gates those that do not pass, in order
-    record Span(Instant from, Instant until, boolean hotpatch, List<Gate> gates) {}
+    /// @param unknown none of these gates fails: their facts are unknown; omitted when false
+    record Span(Instant from, Instant until, boolean hotpatch, List<Gate> gates, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unknown) {}
 
     static EntitlementView of(String machine, List<Entitlement> held) {
         return new EntitlementView(
                 machine,
                 held.stream()
                         .map(one -> new Span(
-                                Minutes.instant(one.from()), Minutes.instant(one.until()), one.hotpatch(), one.gates()))
+                                Minutes.instant(one.from()), Minutes.instant(one.until()), one.hotpatch(), one.gates(), one.unknown()))
                         .toList());
     }
 }

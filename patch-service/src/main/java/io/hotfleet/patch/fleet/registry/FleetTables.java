@@ -28,6 +28,7 @@ final class FleetTables {
             "cluster",
             "cluster_state",
             "entitlement",
+            "entitlement_renewal",
             "ring_progress",
             "open_command",
             "live_fleet",

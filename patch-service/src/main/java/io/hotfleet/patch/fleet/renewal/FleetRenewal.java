@@ -1,0 +1,188 @@
+package io.hotfleet.patch.fleet.renewal;
+
+import io.hotfleet.patch.entitlement.Claims;
+import io.hotfleet.patch.entitlement.EntitlementVerifier;
+import io.hotfleet.patch.entitlement.LicensingApi;
+import io.hotfleet.patch.entitlement.LicensingApi.ListRequest;
+import io.hotfleet.patch.entitlement.LicensingApi.Revision;
+import io.hotfleet.patch.entitlement.LicensingApi.SignedList;
+import io.hotfleet.patch.fleet.FleetNotFound;
+import io.hotfleet.patch.fleet.FleetRow;
+import io.hotfleet.patch.fleet.Fleets;
+import io.hotfleet.patch.fleet.registry.EntitlementService;
+import io.hotfleet.patch.fleet.renewal.RenewalTables.Renewal;
+import io.hotfleet.patch.leadership.TermEnded;
+import io.hotfleet.patch.leadership.Terms;
+import io.hotfleet.postgres.Database;
+import io.hotfleet.postgres.Minutes;
+import io.hotfleet.postgres.Transaction;
+import io.hotfleet.rest.Batch;
+import io.hotfleet.rest.client.CallRefused;
+import io.hotfleet.rest.client.ServiceUnavailable;
+import io.quarkus.logging.Log;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.jspecify.annotations.Nullable;
+
+/// Renews one fleet's entitlements.
+///
+/// It first asks licensing-service for the fleet's revision, which reads no machine there. Only if facts have changed,
+/// machines were added here, or the lists have aged does it fetch them, page by page. Each page is verified like a list
+/// that is handed in, and stored in a transaction of its own; no transaction is open during a call. The revision is
+/// read before the first page, so whatever changes during a fetch causes another one. A failure leaves the stored
+/// entitlements as they are.
+@Singleton
+final class FleetRenewal {
+    /// Ten times what the largest fleet needs.
+    private static final int PAGES_MAX = 10_000;
+
+    private static final int DETAIL_CHARACTERS_MAX = 500;
+    private static final int NOT_FOUND = 404;
+
+    private final Database database;
+    private final Fleets fleets;
+    private final Terms terms;
+    private final LicensingApi licensing;
+    private final EntitlementVerifier verifier;
+    private final EntitlementService entitlements;
+    private final Clock clock;
+
+    /// All renewals together use two of the database's transactions at most.
+    private final Semaphore transactions = new Semaphore(2, true);
+
+    FleetRenewal(
+            Database database,
+            Fleets fleets,
+            Terms terms,
+            @RestClient LicensingApi licensing,
+            EntitlementVerifier verifier,
+            EntitlementService entitlements,
+            Clock clock) {
+        this.database = database;
+        this.fleets = fleets;
+        this.terms = terms;
+        this.licensing = licensing;
+        this.verifier = verifier;
+        this.entitlements = entitlements;
+        this.clock = clock;
+    }
+
+    /// Blocks until the fleet is done, and returns the state that it is left in.
+    ///
+    /// @throws TermEnded if another instance leads by now
+    RenewalState renew(long term, int fleet) {
+        Optional<Renewal> found = inTransaction(transaction -> RenewalTables.find(transaction, fleet)
+                .filter(renewal -> fleets.plan(transaction, fleet, renewal.edits())
+                        .definition()
+                        .strategy()
+                        .hotpatches()));
+        try {
+            return found.map(renewal -> attempt(term, renewal)).orElse(RenewalState.NOT_NEEDED);
+        } catch (FleetNotFound removed) {
+            return RenewalState.NOT_NEEDED;
+        }
+    }
+
+    private RenewalState attempt(long term, Renewal renewal) {
+        try {
+            fetchIfDue(term, renewal);
+            return RenewalState.CURRENT;
+        } catch (TermEnded | FleetNotFound e) {
+            throw e;
+        } catch (ServiceUnavailable e) {
+            return failed(term, renewal, RenewalState.UNAVAILABLE, e);
+        } catch (RuntimeException e) {
+            boolean unknown = e instanceof CallRefused refused && refused.status() == NOT_FOUND;
+            return failed(term, renewal, unknown ? RenewalState.FLEET_UNKNOWN : RenewalState.FAILED, e);
+        }
+    }
+
+    private void fetchIfDue(long term, Renewal renewal) {
+        Revision offered = licensing.revision(renewal.id().value());
+        Fetched before = renewal.fetched();
+        if (before == null || before.needsNewExpiry(offered, renewal.clock().minute(clock.instant()))) {
+            fetch(term, renewal, offered, Minutes.NEVER);
+        } else if (before.isOutdated(offered, renewal.topology())) {
+            fetch(term, renewal, offered, before.validUntil());
+        } else if (renewal.state() != RenewalState.CURRENT) {
+            write(term, renewal, RenewalState.CURRENT, null);
+        }
+        if (renewal.state().isFailure()) {
+            Log.infof("The entitlements of fleet %s are being renewed again", renewal.id());
+        }
+    }
+
+    /// @param sufficient an unchanged entitlement that is valid until this minute is not rewritten
+    private void fetch(long term, Renewal renewal, Revision offered, long sufficient) {
+        String id = renewal.id().value();
+        long validUntil = sufficient;
+        String after = null;
+        for (int page = 0; page < PAGES_MAX; page++) {
+            SignedList list = licensing.sign(id, ListRequest.page(after, Batch.ITEMS_MAX));
+            Claims claims = verifier.verified(id, list.jws());
+            locked(term, renewal, (transaction, row) -> entitlements.renew(transaction, row, claims, sufficient));
+            validUntil = Math.min(validUntil, Minutes.of(claims.validUntil()));
+            if (list.next() == null) {
+                Fetched fetched = new Fetched(offered.revision(), renewal.topology(), validUntil, clock.instant());
+                locked(term, renewal, (transaction, row) -> RenewalTables.write(transaction, row.number(), fetched));
+                return;
+            }
+            if (list.next().equals(after)) {
+                break;
+            }
+            after = list.next();
+        }
+        throw new IllegalStateException("The pages of entitlements from licensing-service do not end.");
+    }
+
+    private RenewalState failed(long term, Renewal renewal, RenewalState state, RuntimeException cause) {
+        String message = state == RenewalState.FLEET_UNKNOWN
+                ? "licensing-service has no fleet '%s'. Create it there and register its machines."
+                        .formatted(renewal.id())
+                : String.valueOf(cause.getMessage());
+        String detail = message.substring(0, Math.min(message.length(), DETAIL_CHARACTERS_MAX));
+        if (state != renewal.state() && state.isFailure()) {
+            Log.warnf(
+                    state == RenewalState.FAILED ? cause : null,
+                    "Renewing the entitlements of fleet %s failed and will be retried: %s",
+                    renewal.id(),
+                    detail);
+        }
+        if (state != renewal.state() || !Objects.equals(detail, renewal.detail())) {
+            write(term, renewal, state, detail);
+        }
+        return state;
+    }
+
+    private void write(long term, Renewal renewal, RenewalState state, @Nullable String detail) {
+        locked(term, renewal, (transaction, row) -> RenewalTables.write(transaction, row.number(), state, detail));
+    }
+
+    private void locked(long term, Renewal renewal, BiConsumer<Transaction, FleetRow> work) {
+        inTransaction(transaction -> {
+            terms.fence(transaction, term);
+            FleetRow row = fleets.lock(transaction, renewal.id());
+            if (row.number() != renewal.fleet()) {
+                // deleted, and created again under the same name
+                throw new FleetNotFound(renewal.id());
+            }
+            work.accept(transaction, row);
+            return row;
+        });
+    }
+
+    private <T> T inTransaction(Function<Transaction, T> work) {
+        transactions.acquireUninterruptibly();
+        try {
+            return database.byKeys(work);
+        } finally {
+            transactions.release();
+        }
+    }
+}
