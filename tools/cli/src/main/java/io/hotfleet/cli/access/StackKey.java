@@ -29,8 +29,8 @@ public record StackKey(Home home) implements KeyStore {
     public Map<String, String> settings(Service service) {
         Map<String, String> settings = new HashMap<>();
         settings.put("HOTFLEET_ACCESS_KEYS", path(KeyFile.PUBLIC).toString());
-        if (service == Service.SIMULATOR) {
-            // the others ask for nothing that needs a token
+        if (service == Service.SIMULATOR || service == Service.PATCH) {
+            // licensing-service calls no other service
             settings.put("HOTFLEET_CALL_SIGNING_KEY", path(KeyFile.SIGNING).toString());
         }
         return settings;
