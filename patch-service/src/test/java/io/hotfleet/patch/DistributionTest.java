@@ -38,6 +38,7 @@ class DistributionTest {
             "fleet",
             "flyway_schema_history",
             "leadership",
+            "listener",
             "live_fleet",
             "package",
             "package_key",

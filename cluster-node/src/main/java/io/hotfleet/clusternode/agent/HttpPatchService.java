@@ -65,8 +65,8 @@ public final class HttpPatchService implements PatchService, AutoCloseable {
     }
 
     @Override
-    public boolean alive(String machine) {
-        HttpResponse<byte[]> answer = send("POST", "heartbeats", List.of(Map.of("machine", machine)));
+    public boolean alive(String machine, int seq) {
+        HttpResponse<byte[]> answer = send("POST", "heartbeats", List.of(Map.of("machine", machine, "seq", seq)));
         boolean known = answer.statusCode() != UNPROCESSABLE
                 || !UNKNOWN.equals(read(answer.body(), Problem.class).type());
         if (known) {

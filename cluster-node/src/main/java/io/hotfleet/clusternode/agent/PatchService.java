@@ -11,8 +11,9 @@ public interface PatchService {
 
     /// Says that the node is up.
     ///
+    /// @param seq the number of its latest report
     /// @return whether its fleet knows it
-    boolean alive(String machine);
+    boolean alive(String machine, int seq);
 
     /// What the node was by its last report that arrived; empty where its fleet does not know it.
     Optional<LastReport> former(String machine);
@@ -51,7 +52,7 @@ public interface PatchService {
         }
 
         @Override
-        public boolean alive(String machine) {
+        public boolean alive(String machine, int seq) {
             return true;
         }
 

@@ -115,8 +115,10 @@ public final class UpdateAgent {
 
     /// A node without a vote is not up yet.
     public void sayAlive() {
+        // read before the phase: a heartbeat that races with the OFFLINE report must carry a lower number than that
+        int seq = local.state().seq();
         if (local.phase().takesPart() && local.hasVote()) {
-            boolean known = patchService.alive(local.name());
+            boolean known = patchService.alive(local.name(), seq);
             registration =
                     known ? Registration.KNOWN : registration == Registration.UNKNOWN ? Registration.NEW : registration;
         }

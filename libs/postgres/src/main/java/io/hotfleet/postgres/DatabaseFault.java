@@ -43,6 +43,10 @@ public enum DatabaseFault {
         return of(e) == DEADLOCK;
     }
 
+    public static boolean isUnreachable(Throwable e) {
+        return of(e) == UNREACHABLE;
+    }
+
     static DatabaseFault of(Throwable e) {
         Throwable cause = e;
         for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) {

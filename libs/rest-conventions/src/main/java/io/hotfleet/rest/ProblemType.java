@@ -50,6 +50,7 @@ public enum ProblemType {
     RELEASE_NOT_FOUND(404, "No such release"),
     RELEASE_CONFLICT(409, "The catalogue knows the release with other content"),
     RELEASE_SHIPPED(409, "The release is part of the product"),
+    RELEASE_IN_USE(409, "The release is in use"),
     CATALOGUE_FULL(409, "The catalogue is full"),
     ENTITLEMENT_REFUSED(422, "The entitlement is not accepted"),
     REPORT_REFUSED(422, "The report is not accepted"),

@@ -1,12 +1,12 @@
 package io.hotfleet.licensing.entitlement;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.hotfleet.licensing.eligibility.Verdict;
-import io.hotfleet.licensing.eligibility.Status;
 import io.hotfleet.licensing.eligibility.Eligibility;
 import io.hotfleet.licensing.eligibility.Facts;
 import io.hotfleet.licensing.eligibility.Gate;
+import io.hotfleet.licensing.eligibility.Status;
 import io.hotfleet.licensing.eligibility.Timeline;
+import io.hotfleet.licensing.eligibility.Verdict;
 import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.licensing.machine.Machine;
 import io.hotfleet.rest.FleetId;
@@ -30,7 +30,12 @@ record Claims(String iss, FleetId fleet, Instant issuedAt, Instant validUntil, L
             Instant from,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unknown) {
         static Entry of(MachineId machine, Standing standing) {
-            return new Entry(machine, standing.result().gates().isEmpty(), standing.result().gates(), standing.from(), standing.result().unknown());
+            return new Entry(
+                    machine,
+                    standing.result().gates().isEmpty(),
+                    standing.result().gates(),
+                    standing.from(),
+                    standing.result().unknown());
         }
     }
 

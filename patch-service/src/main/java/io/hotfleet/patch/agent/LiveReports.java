@@ -13,7 +13,6 @@ import io.hotfleet.patch.planner.NodeReport;
 import io.hotfleet.patch.planner.ReportApplier;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.FleetId;
-import io.hotfleet.rest.ProblemException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,7 +36,7 @@ final class LiveReports {
     sealed interface Answer {
         record Accepted(Taken taken) implements Answer {}
 
-        record Refused(ProblemException why) implements Answer {}
+        record Refused(RuntimeException why) implements Answer {}
     }
 
     private LiveReports(Transaction transaction, Fleets fleets, ReportedMachines machines) {
@@ -47,7 +46,7 @@ final class LiveReports {
     }
 
     /// @param answers in the order of the calls
-    record Result(List<Answer> answers, List<ReportChanges.Machine> heard, int reports) {}
+    record Result(List<Answer> answers, List<ReportHistory.Entry> heard, int reports) {}
 
     static Result take(Transaction transaction, Fleets fleets, MachineNames names, List<Call> calls, Instant real) {
         LiveReports reports = new LiveReports(transaction, fleets, new ReportedMachines(transaction, names, calls));
@@ -55,7 +54,8 @@ final class LiveReports {
         for (Call call : calls) {
             try {
                 answers.add(new Answer.Accepted(reports.take(call)));
-            } catch (ProblemException e) {
+            } catch (RuntimeException e) {
+                // nothing of the call has been added to the changes; a failure of the database also fails the commit
                 answers.add(new Answer.Refused(e));
             }
         }

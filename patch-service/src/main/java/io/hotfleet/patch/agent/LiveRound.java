@@ -1,6 +1,5 @@
 package io.hotfleet.patch.agent;
 
-import io.hotfleet.patch.fleet.Heartbeats;
 import io.hotfleet.patch.fleet.LiveFleet;
 import io.hotfleet.patch.planner.NodeReport;
 import io.hotfleet.patch.planner.store.PendingReports;
@@ -18,7 +17,7 @@ public final class LiveRound {
 
     private final Transaction transaction;
     private final LiveFleet fleet;
-    private final Instant real;
+    private final LivenessCheck liveness;
     private final Sync sync;
     private final Counter commands;
     private int learned;
@@ -26,7 +25,7 @@ public final class LiveRound {
     LiveRound(Transaction transaction, LiveFleet fleet, Instant real, Sync sync, Counter commands) {
         this.transaction = transaction;
         this.fleet = fleet;
-        this.real = real;
+        this.liveness = new LivenessCheck(transaction, fleet, real);
         this.sync = sync;
         this.commands = commands;
     }
@@ -49,16 +48,17 @@ public final class LiveRound {
         List<NodeReport> pending = PendingReports.take(transaction, fleet.number(), REPORTS_MAX);
         learned = pending.size();
         if (learned > 0) {
-            sync.learn(pending);
+            sync.learn(pending, liveness);
         }
     }
 
     /// Machines that went or came without a word, then everything that is due.
     public Decided decide() {
-        Sync.Result result = sync.decide(Heartbeats.changed(transaction, fleet, real));
-        Heartbeats.settle(transaction, fleet, sync.reached(), real);
+        Sync.Result result = sync.decide(liveness);
+        liveness.settle(sync.reached());
         commands.increment(result.commands().size());
         boolean changed = learned > 0 || !sync.reached().isEmpty() || sync.decided() > 0;
-        return new Decided(result.commands().size(), changed, result.more() || learned == REPORTS_MAX);
+        return new Decided(
+                result.commands().size(), changed, result.more() || liveness.more() || learned == REPORTS_MAX);
     }
 }

@@ -3,6 +3,7 @@ package io.hotfleet.patch.agent;
 import io.hotfleet.patch.fleet.Heartbeats;
 import io.hotfleet.patch.planner.Command;
 import io.hotfleet.patch.planner.Node;
+import io.hotfleet.patch.planner.NodeReport;
 import io.hotfleet.patch.planner.NodeReport.Outcome;
 import io.hotfleet.patch.planner.store.NodeTallies;
 import io.hotfleet.patch.planner.store.PendingReports;
@@ -38,7 +39,10 @@ final class ReportChanges {
     private final Map<Machine, Node> nodes = new HashMap<>();
 
     /// What each said last, in fleets that listen for signs of life.
-    private final Map<Machine, Outcome> last = new HashMap<>();
+    private final Map<Machine, ReportHistory.Entry> last = new HashMap<>();
+
+    /// The number of each one's last OFFLINE report, in the same fleets.
+    private final Map<Machine, Integer> offline = new HashMap<>();
 
     private final NodeTallies tallies = new NodeTallies();
     private final List<ReportHistory.Entry> history = new ArrayList<>();
@@ -61,7 +65,10 @@ final class ReportChanges {
         Machine machine = new Machine(entry.fleet(), entry.machine());
         nodes.put(machine, entry.after());
         if (listens) {
-            last.put(machine, entry.report().outcome());
+            last.put(machine, entry);
+            if (entry.report().outcome() == Outcome.OFFLINE) {
+                offline.put(machine, entry.seq());
+            }
         }
         if (entry.answered() != null) {
             answers.add(new Answer(entry.fleet(), entry.answered().id()));
@@ -75,6 +82,7 @@ final class ReportChanges {
     void add(ReportChanges call) {
         nodes.putAll(call.nodes);
         last.putAll(call.last);
+        offline.putAll(call.offline);
         tallies.add(call.tallies);
         answers.addAll(call.answers);
         history.addAll(call.history);
@@ -116,11 +124,17 @@ final class ReportChanges {
         }
     }
 
-    /// A unit has nothing to learn of progress.
+    /// A unit has nothing to learn of progress, unless it is a roll-back or changes whether VBS runs.
+    private static boolean concernsUnit(ReportHistory.Entry entry) {
+        return entry.report().outcome() != Outcome.PROGRESS
+                || (entry.report().command() != 0
+                        && NodeReport.ROLLED_BACK.equals(entry.report().state()))
+                || entry.before().memory().deniesVbs() != entry.after().memory().deniesVbs();
+    }
+
     private void pending(Transaction transaction) {
-        List<ReportHistory.Entry> told = history.stream()
-                .filter(entry -> entry.report().outcome() != Outcome.PROGRESS)
-                .toList();
+        List<ReportHistory.Entry> told =
+                history.stream().filter(ReportChanges::concernsUnit).toList();
         if (!told.isEmpty()) {
             Columns<ReportHistory.Entry> c = new Columns<>(told);
             PendingReports.add(
@@ -144,21 +158,22 @@ final class ReportChanges {
                 c.of(entry -> (long) entry.getValue(), Long[]::new));
     }
 
-    /// Of those that say that they go, and nothing after it.
+    /// Of those that said that they go, and have not said that they are online since.
     private void signOff(Transaction transaction, Instant real) {
-        List<Machine> gone = last.keySet().stream().filter(this::goes).toList();
+        List<Machine> gone = offline.keySet().stream()
+                .filter(machine -> !nodes.get(machine).online())
+                .toList();
         if (!gone.isEmpty()) {
             Columns<Machine> c = new Columns<>(gone);
-            Heartbeats.signedOff(transaction, c.ints(Machine::fleet), c.ints(Machine::number), real);
+            Heartbeats.signedOff(
+                    transaction, c.ints(Machine::fleet), c.ints(Machine::number), c.ints(offline::get), real);
         }
     }
 
-    private boolean goes(Machine machine) {
-        return last.get(machine) == Outcome.OFFLINE;
-    }
-
-    /// Who was heard of and stays.
-    List<Machine> heard() {
-        return last.keySet().stream().filter(machine -> !goes(machine)).toList();
+    /// The last report of each machine that was heard of and stays.
+    List<ReportHistory.Entry> heard() {
+        return last.values().stream()
+                .filter(entry -> entry.report().outcome() != Outcome.OFFLINE)
+                .toList();
     }
 }

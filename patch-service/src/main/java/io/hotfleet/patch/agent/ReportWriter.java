@@ -7,6 +7,7 @@ import io.hotfleet.patch.fleet.Fleets;
 import io.hotfleet.patch.fleet.HeartbeatWriter;
 import io.hotfleet.patch.fleet.MachineNames;
 import io.hotfleet.postgres.Database;
+import io.hotfleet.postgres.DatabaseFault;
 import io.hotfleet.rest.Batch;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
@@ -18,7 +19,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.logging.Log;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
-import io.vertx.sqlclient.DatabaseException;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -128,30 +128,31 @@ final class ReportWriter {
             Instant real = clock.instant();
             LiveReports.Result result =
                     database.atOnce(transaction -> LiveReports.take(transaction, fleets, names, calls, real));
-            result.heard().forEach(machine -> heartbeats.seen(machine.fleet(), machine.number(), real.toEpochMilli()));
+            result.heard()
+                    .forEach(last -> heartbeats.seen(last.fleet(), last.machine(), real.toEpochMilli(), last.seq()));
             written.increment(result.reports());
             for (int i = 0; i < calls.size(); i++) {
                 answer(calls.get(i), result.answers().get(i));
             }
-        } catch (DatabaseException e) {
-            refused(calls, e);
         } catch (RuntimeException e) {
-            // nobody knows whether it was committed: who repeats it finds out
-            calls.forEach(call -> call.answer().completeExceptionally(e));
+            failed(calls, e);
         }
     }
 
     private static void answer(Call call, Answer answer) {
         switch (answer) {
             case Answer.Accepted(Taken taken) -> call.answer().complete(taken);
-            case Answer.Refused(ProblemException why) -> call.answer().completeExceptionally(why);
+            case Answer.Refused(RuntimeException why) -> call.answer().completeExceptionally(why);
         }
     }
 
-    /// The database has rolled it back. One of the calls is to blame, and only that one shall suffer for it.
-    private void refused(List<Call> calls, DatabaseException why) {
-        if (calls.size() == 1) {
-            calls.getFirst().answer().completeExceptionally(why);
+    /// Unless the database is unavailable, one of the calls may be to blame, and only that one shall fail. Writing a
+    /// call again is harmless even if it was committed: its reports are stale then.
+    private void failed(List<Call> calls, RuntimeException why) {
+        if (calls.size() == 1
+                || why instanceof ProblemException busy && busy.type() == ProblemType.OVERLOADED
+                || DatabaseFault.isUnreachable(why)) {
+            calls.forEach(call -> call.answer().completeExceptionally(why));
             return;
         }
         Log.debugf("%d calls are written one by one: %s", calls.size(), why.getMessage());

@@ -36,6 +36,7 @@ final class ReportedMachines {
             select f.id, f.fleet, f.version, l.real_ms, l.fleet_ms, l.factor, l.heartbeat_seconds is not null
             from fleet f left join live_fleet l using (fleet) where f.id = any($1)""";
 
+    /// A withdrawn command keeps its own copy, so that a late report can still answer it.
     private static final String COMMANDS = """
             select u.unit, u.at, u.due, u.rested_from, u.settled, u.command, u.command_at, u.command_machine, u.command_fix,
               u.command_kb, u.command_hotpatch, u.command_restart, u.command_roles, u.command_reason, k.id
@@ -45,8 +46,14 @@ final class ReportedMachines {
               order by f.fleet, i.command offset 0) k
               cross join lateral (
                 select * from open_command where fleet = k.fleet and command = k.command for update) o
-              cross join lateral (select * from unit where fleet = k.fleet and unit = o.unit offset 0) u
-            where u.command = k.command""";
+              cross join lateral (
+                select unit, at, due, rested_from, settled, command, command_at, command_machine, command_fix, command_kb,
+                  command_hotpatch, command_restart, command_roles, command_reason
+                from unit where fleet = k.fleet and unit = o.unit and command = k.command and o.withdrawn is null
+                union all
+                select o.unit, 0, 0, 0, 0::smallint, o.command, o.command_at, o.command_machine, o.command_fix, o.command_kb,
+                  o.command_hotpatch, o.command_restart, o.command_roles, o.command_reason
+                where o.withdrawn is not null offset 0) u""";
 
     private final Transaction transaction;
     private final MachineNames names;

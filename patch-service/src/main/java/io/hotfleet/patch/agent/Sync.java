@@ -53,6 +53,7 @@ final class Sync {
     private final WorkingSet units;
     private final RingProgress rings;
     private UnitPlanner planner;
+    private LivenessCheck liveness;
     private final List<ReportHistory.Entry> history = new ArrayList<>();
     private final List<Command> commands = new ArrayList<>();
     private final Map<Integer, String> holds = new TreeMap<>();
@@ -92,14 +93,15 @@ final class Sync {
 
     /// A live fleet's turn begins: units learn of what was reported since. Reports of machines that have left are
     /// nobody's.
-    void learn(List<NodeReport> reports) {
+    void learn(List<NodeReport> reports, LivenessCheck check) {
         Map<Unit, List<NodeReport>> byUnit = reports.stream()
                 .filter(report -> known.topology().machine(report.machine()) != null)
                 .collect(groupingBy(report -> known.topology().unitOf(report.machine())));
         units.load(List.copyOf(byUnit.keySet()));
         ReportApplier reporting = new ReportApplier(known.plan(), scope.pause());
+        Set<String> slotHolders = check.leavingWithSlot(reports, known.topology());
         byUnit.forEach((unit, own) -> {
-            units.put(reporting.learned(units.of(unit), own));
+            units.put(reporting.learned(units.of(unit), own, slotHolders));
             own.stream()
                     .filter(report -> report.outcome() == Outcome.DEFERRED)
                     .forEach(report -> holds.put(unit.number(), report.deferral(unit.member(report.machine()))));
@@ -108,10 +110,12 @@ final class Sync {
     }
 
     /// And ends: machines that went or came without a word, then everything that is due.
-    Result decide(List<Heartbeats.Change> changes) {
+    Result decide(LivenessCheck check) {
+        liveness = check;
         readRings();
-        reach(changes);
+        reach(liveness.changes(until - 1));
         more = units.loadDue(until);
+        liveness.check(units.snapshots());
         planner = planner.under(
                 new HoldTables(transaction, fleet.number()).restraints(units()).get());
         decideLoaded(ALL_RINGS);
@@ -220,10 +224,14 @@ final class Sync {
     }
 
     private void decide(UnitSnapshot snapshot) {
+        if (scope.live() && liveness.postpones(snapshot.unit())) {
+            return;
+        }
         UnitSnapshot now = scope.live() ? unanswered(snapshot) : snapshot;
         for (int i = 0; i < DECISIONS_MAX && undecided(now.state()); i++) {
             long minute = Math.max(now.state().next(), scope.notBefore());
-            Decision decision = planner.decide(now, minute);
+            Decision planned = planner.decide(now, minute);
+            Decision decision = scope.live() ? liveness.vet(now, planned) : planned;
             now = now.after(decision, cursor + 1);
             if (scope.live()) {
                 holds.put(now.unit().number(), decision instanceof Hold hold ? hold.reason() : null);

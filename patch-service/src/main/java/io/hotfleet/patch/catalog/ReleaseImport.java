@@ -56,6 +56,7 @@ class ReleaseImport {
                 stored.stream().collect(Collectors.toMap(row -> row.key, Function.identity()));
         List<StoredRelease> created = new ArrayList<>();
         List<Fault> conflicts = new ArrayList<>();
+        List<StoredRelease.Key> undated = new ArrayList<>();
         int replaced = 0;
         for (int i = 0; i < rows.size(); i++) {
             StoredRelease old = known.get(StoredRelease.Key.of(rows.get(i)));
@@ -64,6 +65,9 @@ class ReleaseImport {
                 created.add(StoredRelease.of(row, true));
             } else if (!old.release().equals(row)) {
                 conflicts.addAll(ReleaseDifference.faults(old.release(), row, "/" + i));
+                if (old.release().releaseDate() != null && row.releaseDate() == null) {
+                    undated.add(old.key);
+                }
                 old.take(row, true);
                 replaced++;
             }
@@ -71,7 +75,7 @@ class ReleaseImport {
         refuse(replace ? List.of() : conflicts, stored.size() + created.size());
         Counts counts = new Counts(rows.size(), created.size(), rows.size() - created.size() - replaced, replaced);
         Uni<Void> kept = created.isEmpty() ? Uni.createFrom().voidItem() : store.persist(created);
-        return kept.replaceWith(counts);
+        return ReleaseUse.requireUnused(undated).chain(() -> kept).replaceWith(counts);
     }
 
     /// A refusal fails the transaction, and so undoes what was taken already.
@@ -105,7 +109,9 @@ class ReleaseImport {
         }
         Optional<Release> shipped = shipped(stored.key);
         shipped.ifPresent(release -> stored.take(release, false));
-        return shipped.isPresent() ? Uni.createFrom().voidItem() : store.delete(stored);
+        return shipped.isPresent()
+                ? Uni.createFrom().voidItem()
+                : ReleaseUse.requireUnused(List.of(stored.key)).chain(() -> store.delete(stored));
     }
 
     private Optional<Release> shipped(StoredRelease.Key key) {

@@ -62,7 +62,8 @@ class ReleaseImportResource {
     @Path("releases/{product}/{kb}")
     @Operation(
             summary = "Takes an import back",
-            description = "A shipped row that the import had replaced returns. A shipped row itself is 409.")
+            description = "A shipped row that the import had replaced returns. A shipped row itself is 409, and so is"
+                    + " a release that a live fleet has an open command for, or has installed.")
     public Uni<Void> remove(
             @PathParam("product") String product,
             @PathParam("kb") String kb,

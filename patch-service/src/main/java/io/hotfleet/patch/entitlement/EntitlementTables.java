@@ -1,12 +1,12 @@
 package io.hotfleet.patch.entitlement;
 
-import io.vertx.sqlclient.Row;
-import java.util.Collection;
 import io.hotfleet.patch.entitlement.Entitlements.Addition;
 import io.hotfleet.patch.entitlement.Entitlements.Entry;
 import io.hotfleet.postgres.Transaction;
+import io.vertx.sqlclient.Row;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,16 +1,16 @@
 package io.hotfleet.patch.entitlement;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import io.quarkus.runtime.annotations.RegisterForReflection;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.Consumes;
-import jakarta.ws.rs.PathParam;
-import java.time.Instant;
 import io.hotfleet.rest.client.Repeated;
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
+import java.time.Instant;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 
 /// What this service asks licensing-service for.

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 @Path("/api/v1/fleets/{fleet}/heartbeats")
@@ -44,7 +45,11 @@ class HeartbeatResource {
     }
 
     /// A machine that lives.
-    record Beat(@NotNull @Size(max = NAME_CHARACTERS_MAX) String machine) {}
+    ///
+    /// @param seq the number of the latest report that it has made, 0 before the first; optional
+    record Beat(
+            @NotNull @Size(max = NAME_CHARACTERS_MAX) String machine,
+            @Schema(minimum = "0") Integer seq) {}
 
     record Heard(int received) {}
 
@@ -57,9 +62,11 @@ class HeartbeatResource {
             summary = "Notes that up to 1,000 machines live",
             description =
                     "A report is a sign of life, too. In a fleet with `heartbeatSeconds` a machine that gives none"
-                            + " for so many real seconds is down; one that has a command to answer, after"
+                            + " for so many real seconds is down; one that has a command to answer or a slot, after"
                             + " `rebootTimeoutSeconds` (900 unless told). Where the fleet does not have one of them, the"
-                            + " others are noted, and the answer is 422 and names it.")
+                            + " others are noted, and the answer is 422 and names it. After an OFFLINE report a heartbeat"
+                            + " counts only if its `seq` is at least that report's, or, without `seq`, if it arrives"
+                            + " more than `heartbeatSeconds` later.")
     public Uni<Heard> heartbeats(
             @PathParam("fleet") FleetId fleet, @NotNull List<Beat> beats, @Context RoutingContext http) {
         return Uni.createFrom().completionStage(note(new FleetCall(fleet, http), beats));
@@ -68,9 +75,9 @@ class HeartbeatResource {
     private CompletionStage<Heard> note(FleetCall call, List<Beat> beats) {
         List<String> machines = machines(beats);
         call.requireMachines(beats, Beat::machine);
-        return service.heardAtOnce(call.fleet(), machines)
+        return service.heardAtOnce(call.fleet(), machines, beats)
                 ? CompletableFuture.completedFuture(new Heard(machines.size()))
-                : CompletableFuture.supplyAsync(() -> new Heard(service.heard(call.fleet(), machines)), threads);
+                : CompletableFuture.supplyAsync(() -> new Heard(service.heard(call.fleet(), machines, beats)), threads);
     }
 
     /// Checked by hand: looking the constraints up would take longer than all the rest.
@@ -83,6 +90,8 @@ class HeartbeatResource {
                 faults.add("/" + i, "must be an object");
             } else if (beat.machine == null || beat.machine.length() > NAME_CHARACTERS_MAX) {
                 faults.add("/" + i + "/machine", "a name of at most " + NAME_CHARACTERS_MAX + " characters is needed");
+            } else if (beat.seq != null && beat.seq < 0) {
+                faults.add("/" + i + "/seq", "must be 0 or greater");
             } else {
                 machines.add(beat.machine);
             }

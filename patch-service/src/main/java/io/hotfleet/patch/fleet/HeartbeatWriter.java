@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Keeps signs of life in memory and writes them once a second, a fleet's in few statements. A crash loses what came in
 /// the second before, and nothing else: the machines give the next sign by themselves.
@@ -39,8 +40,12 @@ public final class HeartbeatWriter {
     private final int waitingMax;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final Object writing = new Object();
-    private final Map<Key, Long> waiting = new ConcurrentHashMap<>();
+    private final Map<Key, Sign> waiting = new ConcurrentHashMap<>();
+    private final AtomicBoolean refused = new AtomicBoolean();
     private boolean failing;
+
+    /// Everything that was received before this `System.nanoTime` has been written.
+    private volatile long writtenNanos = System.nanoTime();
 
     HeartbeatWriter(Database database, MachineNames names, HeartbeatConfig config) {
         this.database = database;
@@ -50,7 +55,11 @@ public final class HeartbeatWriter {
 
     private record Key(int fleet, int machine) {}
 
-    private record Sign(int machine, long ms) {}
+    private record Sign(int machine, long ms, int seq) {
+        Sign latest(Sign other) {
+            return new Sign(machine, Math.max(ms, other.ms), Math.max(seq, other.seq));
+        }
+    }
 
     void start(@Observes StartupEvent event) {
         ServiceThread.start("heartbeat-writer", this::run);
@@ -72,13 +81,26 @@ public final class HeartbeatWriter {
     }
 
     /// A sign of life at a time in milliseconds.
-    public void seen(int fleet, int machine, long ms) {
-        waiting.merge(new Key(fleet, machine), ms, Math::max);
+    ///
+    /// @param seq the number of the machine's latest report when it sent the sign
+    public void seen(int fleet, int machine, long ms, int seq) {
+        waiting.merge(new Key(fleet, machine), new Sign(machine, ms, seq), Sign::latest);
+    }
+
+    /// For how long a sign may have been waiting to be written.
+    Duration lag() {
+        return Duration.ofNanos(System.nanoTime() - writtenNanos);
+    }
+
+    /// Whether signs were refused since the last call.
+    boolean hasRefused() {
+        return refused.getAndSet(false);
     }
 
     /// Refuses what nobody could write in time.
     void requireRoom() {
         if (waiting.size() >= waitingMax) {
+            refused.set(true);
             throw new ProblemException(
                     ProblemType.OVERLOADED,
                     "Signs of life of %,d machines wait to be written, the most accepted; try again."
@@ -89,23 +111,29 @@ public final class HeartbeatWriter {
     /// Writes what has come in. What cannot be written now waits for the next time.
     public void write() {
         synchronized (writing) {
+            long began = System.nanoTime();
+            boolean complete = true;
             Map<Integer, List<Sign>> byFleet = new HashMap<>();
-            waiting.forEach((key, ms) ->
-                    byFleet.computeIfAbsent(key.fleet(), _ -> new ArrayList<>()).add(new Sign(key.machine(), ms)));
-            byFleet.forEach((fleet, all) -> {
+            waiting.forEach((key, sign) ->
+                    byFleet.computeIfAbsent(key.fleet(), _ -> new ArrayList<>()).add(sign));
+            for (Map.Entry<Integer, List<Sign>> fleet : byFleet.entrySet()) {
+                List<Sign> all = fleet.getValue();
                 all.sort(Comparator.comparingInt(Sign::machine));
                 for (int from = 0; from < all.size(); from += ROWS_MAX) {
-                    write(fleet, all.subList(from, Math.min(all.size(), from + ROWS_MAX)));
+                    complete &= write(fleet.getKey(), all.subList(from, Math.min(all.size(), from + ROWS_MAX)));
                 }
-            });
+            }
+            if (complete) {
+                writtenNanos = began;
+            }
         }
     }
 
-    private void write(int fleet, List<Sign> signs) {
+    private boolean write(int fleet, List<Sign> signs) {
         try {
             database.atOnce(transaction -> write(transaction, fleet, signs)).forEach(gone -> names.forget(fleet, gone));
             // a newer sign that has come in meanwhile stays
-            signs.forEach(sign -> waiting.remove(new Key(fleet, sign.machine()), sign.ms()));
+            signs.forEach(sign -> waiting.remove(new Key(fleet, sign.machine()), sign));
             failing = false;
         } catch (RuntimeException e) {
             if (!failing) {
@@ -113,14 +141,16 @@ public final class HeartbeatWriter {
             }
             failing = true;
         }
+        return !failing;
     }
 
     /// Returns the machines that are not there any more.
     private static Set<Integer> write(Transaction transaction, int fleet, List<Sign> signs) {
         Integer[] machines = signs.stream().map(Sign::machine).toArray(Integer[]::new);
         Long[] times = signs.stream().map(Sign::ms).toArray(Long[]::new);
+        Integer[] seqs = signs.stream().map(Sign::seq).toArray(Integer[]::new);
         if (transaction.rows(FLEET, fleet).size() > 0
-                && Heartbeats.seen(transaction, fleet, machines, times) == machines.length) {
+                && Heartbeats.seen(transaction, fleet, machines, times, seqs) == machines.length) {
             return Set.of();
         }
         Set<Integer> gone = new HashSet<>(List.of(machines));

@@ -6,7 +6,7 @@ import io.hotfleet.postgres.Minutes;
 import java.time.Instant;
 
 /// @param heartbeatSeconds real seconds without a sign after which a machine is down; null where nobody listens
-/// @param rebootTimeoutSeconds the same for a machine that has a command to answer
+/// @param rebootTimeoutSeconds the same for a machine that has a command to answer or holds a slot
 public record LiveFleet(int number, FleetClock clock, Integer heartbeatSeconds, int rebootTimeoutSeconds) {
     /// As Cluster-Aware Updating has it.
     private static final int REBOOT_TIMEOUT_SECONDS = 900;
@@ -28,10 +28,15 @@ public record LiveFleet(int number, FleetClock clock, Integer heartbeatSeconds, 
 
     /// A machine heard of later than this is up: a sign of life may wait for some time until it is written.
     long silentBefore(Instant real) {
-        return real.toEpochMilli() - heartbeatSeconds * MS_A_SECOND - HeartbeatWriter.EVERY.toMillis();
+        return lateBefore(real) - HeartbeatWriter.EVERY.toMillis();
     }
 
-    /// A machine with a command is expected to be heard of later than this.
+    /// The same without that allowance.
+    long lateBefore(Instant real) {
+        return real.toEpochMilli() - heartbeatSeconds * MS_A_SECOND;
+    }
+
+    /// A machine with a command or a slot is expected to be heard of later than this.
     long overdueBefore(Instant real) {
         return Math.min(silentBefore(real), real.toEpochMilli() - rebootTimeoutSeconds * MS_A_SECOND);
     }

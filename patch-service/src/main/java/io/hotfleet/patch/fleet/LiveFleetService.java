@@ -1,5 +1,6 @@
 package io.hotfleet.patch.fleet;
 
+import io.hotfleet.patch.fleet.HeartbeatResource.Beat;
 import io.hotfleet.patch.fleet.LiveFleetResource.ClockView;
 import io.hotfleet.postgres.Database;
 import io.hotfleet.postgres.FleetClock;
@@ -10,10 +11,10 @@ import io.hotfleet.rest.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Notes heartbeats and paces clocks.
@@ -35,20 +36,28 @@ class LiveFleetService {
     }
 
     /// Notes signs of life if that needs no database, and returns whether it did.
-    boolean heardAtOnce(FleetId id, List<String> all) {
+    boolean heardAtOnce(FleetId id, List<String> all, List<Beat> beats) {
         writer.requireRoom();
         Optional<List<NamedMachine>> known = names.remembered(id, all);
-        known.ifPresent(this::note);
+        known.ifPresent(machines -> {
+            long now = clock.millis();
+            for (int i = 0; i < beats.size(); i++) {
+                note(machines.get(i), beats.get(i), now);
+            }
+        });
         return known.isPresent();
     }
 
     /// Asks the database. A machine that is not there keeps no others from being heard.
-    int heard(FleetId id, List<String> all) {
-        List<NamedMachine> found = names.read(id, all);
-        note(found);
-        Set<String> known = found.stream().map(NamedMachine::name).collect(Collectors.toSet());
+    int heard(FleetId id, List<String> all, List<Beat> beats) {
+        long now = clock.millis();
+        Map<String, NamedMachine> known = new HashMap<>();
+        names.read(id, all).forEach(machine -> known.put(machine.name(), machine));
+        beats.stream()
+                .filter(beat -> known.containsKey(beat.machine()))
+                .forEach(beat -> note(known.get(beat.machine()), beat, now));
         List<Fault> unknown = IntStream.range(0, all.size())
-                .filter(i -> !known.contains(all.get(i)))
+                .filter(i -> !known.containsKey(all.get(i)))
                 .mapToObj(i -> UnknownMachine.fault("/%d/machine".formatted(i), all.get(i)))
                 .toList();
         if (!unknown.isEmpty()) {
@@ -57,9 +66,8 @@ class LiveFleetService {
         return all.size();
     }
 
-    private void note(List<NamedMachine> machines) {
-        long now = clock.millis();
-        machines.forEach(machine -> writer.seen(machine.fleet(), machine.number(), now));
+    private void note(NamedMachine machine, Beat beat, long now) {
+        writer.seen(machine.fleet(), machine.number(), now, beat.seq() == null ? Heartbeats.NO_SEQ : beat.seq());
     }
 
     ClockView clock(FleetId id) {

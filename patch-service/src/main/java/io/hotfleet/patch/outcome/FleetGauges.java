@@ -2,8 +2,8 @@ package io.hotfleet.patch.outcome;
 
 import static java.util.Map.entry;
 
-import io.hotfleet.patch.fleet.renewal.RenewalStatus;
 import io.hotfleet.patch.fleet.LiveTransaction;
+import io.hotfleet.patch.fleet.renewal.RenewalStatus;
 import io.hotfleet.patch.policy.FleetPlan;
 import io.hotfleet.patch.policy.Offer;
 import io.hotfleet.postgres.Minutes;
@@ -99,7 +99,9 @@ final class FleetGauges {
         }
         RenewalStatus renewal = RenewalStatus.of(in);
         values.put(new Series("machines_without_entitlement", fleet), (double) renewal.machinesWithoutEntitlement());
-        values.put(new Series("entitlement_renewal_failing", fleet), renewal.state().isFailure() ? 1.0 : 0.0);
+        values.put(
+                new Series("entitlement_renewal_failing", fleet),
+                renewal.state().isFailure() ? 1.0 : 0.0);
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(_ -> null);
         values.forEach((series, value) -> Gauge.builder("hotfleet_" + series.name(), () -> value)
                 .description(HELP.get(series.name()))

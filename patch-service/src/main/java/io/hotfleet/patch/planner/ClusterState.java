@@ -63,6 +63,13 @@ public record ClusterState(
         return overlap ? then.with(now.join(restart.position(), restart.to()), restart.to(), then.downMax) : then;
     }
 
+    /// A node goes down with permission, and hands over its vote first if the cluster can bear that.
+    ClusterState signedOff(Member node, long minute) {
+        return quorum.nodes() > 1 && quorum.mayDrain(node.position())
+                ? with(quorum.drained(node.position(), minute), minute, Math.max(downMax, 1))
+                : lost(node, minute);
+    }
+
     ClusterState joined(Member node, long minute) {
         return with(quorum.join(node.position(), minute), minute, downMax);
     }

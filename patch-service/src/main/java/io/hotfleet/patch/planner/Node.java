@@ -53,7 +53,7 @@ public record Node(
     public record Memory(String vbs, int hooks, int patchKib, int retainedKib) {
         public static final Memory UNKNOWN = new Memory(null, 0, 0, 0);
 
-        boolean deniesVbs() {
+        public boolean deniesVbs() {
             return "off".equals(vbs) || "configured".equals(vbs);
         }
     }

@@ -24,6 +24,8 @@ public record NodeReport(
         int installSeconds,
         int downSeconds,
         Memory memory) {
+    /// The `state` of a report that says that an update was removed again.
+    public static final String ROLLED_BACK = "rolled-back";
     /// In order of time over machines, and of number within each: a clock that was set back in between reorders
     /// nothing, as a report counts for no earlier than those before it.
     public static List<NodeReport> inTime(List<NodeReport> reports) {

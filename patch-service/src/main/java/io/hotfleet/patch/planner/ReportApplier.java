@@ -3,15 +3,18 @@ package io.hotfleet.patch.planner;
 import io.hotfleet.patch.catalog.Release;
 import io.hotfleet.patch.catalog.Release.TrackEffect;
 import io.hotfleet.patch.planner.Command.Action;
+import io.hotfleet.patch.planner.Command.Contents;
 import io.hotfleet.patch.planner.Node.Failure;
 import io.hotfleet.patch.planner.Node.Fix;
 import io.hotfleet.patch.policy.FleetPlan;
 import io.hotfleet.patch.policy.Offer.Dated;
 import io.hotfleet.patch.policy.Policy;
 import io.hotfleet.patch.track.Standing;
+import io.hotfleet.patch.track.Track;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import java.util.List;
+import java.util.Set;
 
 /// Applies a report to its unit.
 public final class ReportApplier {
@@ -70,10 +73,25 @@ public final class ReportApplier {
 
     /// The same for reports in order of time, of which one may answer the unit's command.
     public UnitSnapshot learned(UnitSnapshot before, List<NodeReport> reports) {
+        return learned(before, reports, Set.of());
+    }
+
+    /// A node that goes offline with our permission has handed over its vote: that is no loss.
+    ///
+    /// @param slotHolders names of machines
+    public UnitSnapshot learned(UnitSnapshot before, List<NodeReport> reports, Set<String> slotHolders) {
         UnitSnapshot now = before;
         for (NodeReport report : NodeReport.inTime(reports)) {
             Command open = now.state().open();
-            now = unit(now, open != null && open.id() == report.command() ? open : null, report);
+            Member member = now.unit().member(report.machine());
+            boolean permitted = slotHolders.contains(member.name())
+                    || (open != null && open.machine() == member.number() && open.restart());
+            if (report.outcome() == NodeReport.Outcome.OFFLINE && permitted && now.cluster() != null) {
+                now = now.with(now.state().moved(report.at()))
+                        .with(now.cluster().signedOff(member, report.at()));
+            } else {
+                now = unit(now, open != null && open.id() == report.command() ? open : null, report);
+            }
         }
         return now;
     }
@@ -123,13 +141,33 @@ public final class ReportApplier {
             Node fixed = node.withFix(Fix.DONE).withInstall(restart, false, report.downSeconds());
             return fixed.failure() == null ? fixed : fixed.failed(null);
         }
-        Release release = plan.row(member.product(), report.kb()).release();
+        Dated row = plan.row(member.product(), report.kb());
+        if (row == null) {
+            // the release was removed from the catalogue after the command was issued
+            boolean hotpatched = !restart && answered.contents() == Contents.HOTPATCH;
+            return node.withInstall(restart, hotpatched, report.downSeconds())
+                    .installed(report.kb(), hotpatched ? node.track() : new Track.Unknown());
+        }
+        Release release = row.release();
         Dated has = plan.row(member.product(), node.kb());
+        if (answered == null && isRollBack(report, row, has)) {
+            // the removed update counts as given up, so that it is not offered again
+            return node.withInstall(restart, false, report.downSeconds())
+                    .installed(release.kb(), Track.of(release))
+                    .failed(new Failure(node.kb(), Failure.ATTEMPTS_MAX, report.at()));
+        }
         boolean hotpatch = !restart && release.track() == TrackEffect.KEEPS;
         Node updated = node.withInstall(restart, hotpatch, report.downSeconds());
         Standing before = new Standing(has == null ? null : has.release(), node.track());
         Standing after = before.after(release, plan.catalogue());
         return after.equals(before) ? updated : updated.installed(after.last().kb(), after.track());
+    }
+
+    private boolean isRollBack(NodeReport report, Dated now, Dated before) {
+        return plan.definition().live()
+                && NodeReport.ROLLED_BACK.equals(report.state())
+                && before != null
+                && now.appears() < before.appears();
     }
 
     private Node failed(Node node, Command answered, Member member, NodeReport report) {

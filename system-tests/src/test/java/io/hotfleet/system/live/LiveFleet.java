@@ -42,12 +42,8 @@ record LiveFleet(LiveStack stack, String name) {
     /// @param cluster null for stand-alone servers
     void register(List<String> machines, String cluster, String kb) {
         String of = cluster == null ? "" : ", 'cluster': '%s'".formatted(cluster);
-        call(
-                PATCH,
-                "PUT",
-                "/machines",
-                each(machines, machine -> "{'machine': '%s', 'product': '%s', 'kb': '%s'%s}"
-                        .formatted(machine, PRODUCT, kb, of)));
+        call(PATCH, "PUT", "/machines", each(machines, machine -> "{'machine': '%s', 'product': '%s', 'kb': '%s'%s}"
+                .formatted(machine, PRODUCT, kb, of)));
     }
 
     void cluster(String cluster, String witness, List<String> nodes, String kb) {
@@ -62,12 +58,8 @@ record LiveFleet(LiveStack stack, String name) {
 
     /// Tells licensing-service of machines that pass every gate if VBS is `running`.
     void facts(List<String> machines, String vbs) {
-        call(
-                LICENSING,
-                "PUT",
-                "/machines",
-                each(machines, machine -> "{'machine': '%s', 'facts': {%s, 'vbs': '%s'}}"
-                        .formatted(machine, ELIGIBLE, vbs)));
+        call(LICENSING, "PUT", "/machines", each(machines, machine -> "{'machine': '%s', 'facts': {%s, 'vbs': '%s'}}"
+                .formatted(machine, ELIGIBLE, vbs)));
     }
 
     void heartbeats(List<String> machines) {
@@ -105,7 +97,9 @@ record LiveFleet(LiveStack stack, String name) {
                     boolean arrived = true;
                     for (String service : services) {
                         Duration left = Duration.between(now(service), to);
-                        pace(service, left.isPositive() ? Math.clamp(left.dividedBy(APPROACH), FACTOR_MIN, FACTOR_MAX) : 0);
+                        pace(
+                                service,
+                                left.isPositive() ? Math.clamp(left.dividedBy(APPROACH), FACTOR_MIN, FACTOR_MAX) : 0);
                         arrived &= !left.isPositive();
                     }
                     return arrived;

@@ -69,7 +69,8 @@ final class LiveStack implements BeforeAllCallback, AfterAllCallback {
         new OwnStack(cli).kill(service);
         Cli.Result up = cli.run("up");
         assertThat(up.exitCode()).as("up says %s", up.err()).isZero();
-        eventually(() -> assertThat(api(service).ask("GET", "/q/health/ready", null).status())
+        eventually(() -> assertThat(
+                        api(service).ask("GET", "/q/health/ready", null).status())
                 .isEqualTo(200));
     }
 

@@ -50,7 +50,9 @@ class UnattendedFleetTest {
         fleet.pace(PATCH, 60);
 
         eventually(() -> assertThat(fleet.commands()).isNotEmpty());
-        assertThat(fleet.commands()).singleElement().satisfies(command -> has(command, "{'kb': '%s', 'restart': false}".formatted(HOTPATCH)));
+        assertThat(fleet.commands())
+                .singleElement()
+                .satisfies(command -> has(command, "{'kb': '%s', 'restart': false}".formatted(HOTPATCH)));
         assertThat(spans("web")).hasSize(1);
     }
 

@@ -1,11 +1,5 @@
 package io.hotfleet.patch.fleet.registry;
 
-import java.time.Clock;
-import java.util.function.Function;
-import java.util.stream.Stream;
-import java.util.stream.LongStream;
-import io.hotfleet.patch.fleet.LiveFleet;
-import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.entitlement.Claims;
 import io.hotfleet.patch.entitlement.Claims.Item;
 import io.hotfleet.patch.entitlement.Entitlement;
@@ -15,6 +9,8 @@ import io.hotfleet.patch.entitlement.Gate;
 import io.hotfleet.patch.fleet.DepartedMachines;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.Fleets;
+import io.hotfleet.patch.fleet.LiveFleet;
+import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.fleet.registry.MachineIndex.Place;
 import io.hotfleet.postgres.Database;
 import io.hotfleet.postgres.Minutes;
@@ -23,11 +19,15 @@ import io.hotfleet.rest.Batch;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /// Keeps verified lists. Units of machines for which something is new decide again from the moment for which it holds.
 @ApplicationScoped

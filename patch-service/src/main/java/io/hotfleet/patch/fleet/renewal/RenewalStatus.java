@@ -40,7 +40,8 @@ public record RenewalStatus(
             return new RenewalStatus(RenewalState.NOT_NEEDED, null, null, null, 0, 0, 0, List.of());
         }
         Renewal renewal = RenewalTables.find(in.sql(), in.fleet()).orElseThrow();
-        Row row = in.sql().rows(WITHOUT, in.fleet(), (int) in.minute()).iterator().next();
+        Row row =
+                in.sql().rows(WITHOUT, in.fleet(), (int) in.minute()).iterator().next();
         List<String> examples = List.of(row.getArrayOfStrings(3));
         Fetched fetched = renewal.fetched();
         RenewalState state = renewal.state();

@@ -1,0 +1,118 @@
+package io.hotfleet.patch.agent;
+
+import io.hotfleet.patch.fleet.Heartbeats;
+import io.hotfleet.patch.fleet.Heartbeats.Change;
+import io.hotfleet.patch.fleet.LiveFleet;
+import io.hotfleet.patch.fleet.Topology;
+import io.hotfleet.patch.planner.Decision;
+import io.hotfleet.patch.planner.Member;
+import io.hotfleet.patch.planner.NodeReport;
+import io.hotfleet.patch.planner.Unit;
+import io.hotfleet.patch.planner.UnitSnapshot;
+import io.hotfleet.postgres.Minutes;
+import io.hotfleet.postgres.Transaction;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+
+/// Keeps one round of a live fleet from deciding on liveness data that is incomplete.
+///
+/// A round processes a bounded number of reports and silent machines, so what a unit knows of its machines may be out
+/// of date. The units that are about to be decided are therefore compared with the sources themselves:
+///
+/// - A unit with a report that it has not learned of is postponed: it stays due. So is every unit while no instance
+///   is listening.
+/// - A unit gets no command while a machine that counts as online has no fresh heartbeat. It is held until that
+///   machine is seen, or is found to be down.
+@NullMarked
+final class LivenessCheck {
+    private static final String PENDING = """
+            select n.machine from unnest($2::int[]) n (machine)
+              cross join lateral (select from pending_report where fleet = $1 and machine = n.machine limit 1) p""";
+
+    private static final String SLOT_HOLDERS = "select machine from slot where fleet = $1 and machine = any($2)";
+
+    private final Transaction transaction;
+    private final LiveFleet fleet;
+    private final Instant real;
+    private final Set<Integer> pending = new HashSet<>();
+    private final Set<Integer> unseen = new HashSet<>();
+    private final Set<Integer> awaited = new HashSet<>();
+    private Heartbeats.Found found = Heartbeats.Found.NOTHING;
+
+    LivenessCheck(Transaction transaction, LiveFleet fleet, Instant real) {
+        this.transaction = transaction;
+        this.fleet = fleet;
+        this.real = real;
+    }
+
+    /// The names of the machines that report OFFLINE while they hold a slot.
+    Set<String> leavingWithSlot(List<NodeReport> reports, Topology topology) {
+        String[] leaving = reports.stream()
+                .filter(report -> report.outcome() == NodeReport.Outcome.OFFLINE)
+                .filter(report -> topology.machine(report.machine()) != null)
+                .map(report -> topology.machine(report.machine()).name())
+                .toArray(String[]::new);
+        return leaving.length == 0
+                ? Set.of()
+                : Set.copyOf(transaction.list(SLOT_HOLDERS, row -> row.getString(0), fleet.number(), leaving));
+    }
+
+    /// Machines that went down or came up. Units that were held for the heartbeat of one of them become due.
+    List<Change> changes(long minute) {
+        found = Heartbeats.changed(transaction, fleet, real);
+        Heartbeats.wakeAwaiting(transaction, fleet, found.changes(), minute);
+        return found.changes();
+    }
+
+    /// To be called after the units were loaded, so that every report in their nodes' rows is either learned or found.
+    void check(Collection<UnitSnapshot> units) {
+        Integer[] machines = units.stream()
+                .flatMap(unit -> unit.unit().members().stream())
+                .map(Member::number)
+                .toArray(Integer[]::new);
+        if (machines.length > 0) {
+            Supplier<List<Integer>> reported =
+                    transaction.ask(PENDING, row -> row.getInteger(0), fleet.number(), machines);
+            unseen.addAll(Heartbeats.unconfirmed(transaction, fleet, machines, found.changes(), real));
+            pending.addAll(reported.get());
+        }
+    }
+
+    boolean postpones(Unit unit) {
+        return !found.listening()
+                || (!pending.isEmpty()
+                        && unit.members().stream().map(Member::number).anyMatch(pending::contains));
+    }
+
+    Decision vet(UnitSnapshot unit, Decision decision) {
+        if (!(decision instanceof Decision.Act) || unseen.isEmpty()) {
+            return decision;
+        }
+        List<Member> missing = unit.unit().members().stream()
+                .filter(member -> unseen.contains(member.number())
+                        && unit.node(member.number()).online())
+                .toList();
+        if (missing.isEmpty()) {
+            return decision;
+        }
+        missing.forEach(member -> awaited.add(member.number()));
+        List<String> names = missing.stream().map(Member::name).sorted().toList();
+        return new Decision.Hold(Minutes.NEVER, "waiting for a heartbeat from " + String.join(", ", names));
+    }
+
+    /// @param applied the changes that their units have learned of
+    void settle(List<Change> applied) {
+        Heartbeats.settle(transaction, fleet, applied, real);
+        Heartbeats.await(transaction, fleet, awaited, real);
+    }
+
+    /// Whether the next round has liveness data to process that this one left.
+    boolean more() {
+        return found.more() || !pending.isEmpty();
+    }
+}
