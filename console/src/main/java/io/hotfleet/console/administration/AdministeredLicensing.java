@@ -3,6 +3,7 @@ package io.hotfleet.console.administration;
 import io.hotfleet.console.session.AsViewer;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.client.Repeated;
+import io.quarkus.rest.client.reactive.ClientQueryParam;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -20,6 +21,7 @@ import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 interface AdministeredLicensing extends Administered {
     @GET
     @Path("fleets/{fleet}/onboarding-tokens")
+    @ClientQueryParam(name = "limit", value = "100")
     Page<Token> tokens(@PathParam("fleet") String fleet, @QueryParam("after") String after);
 
     /// Where an answer is lost and the call repeated, a token is left whose secret nobody knows.

@@ -1,6 +1,7 @@
 package io.hotfleet.console.fleet;
 
 import io.hotfleet.console.page.Address;
+import io.hotfleet.rest.Limit;
 import io.hotfleet.rest.Page;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -76,6 +77,8 @@ class MachineListResource {
     public TemplateInstance show(
             @PathParam("fleet") String fleet, @RestQuery List<Column> column, @BeanParam MachineFilter filter) {
         Map<String, String> wanted = filter.query();
+        Map<String, String> onePage = filter.query();
+        onePage.put("limit", String.valueOf(Limit.DEFAULT.items()));
         return new MachineList(
                 fleet,
                 wanted,
@@ -84,7 +87,7 @@ class MachineListResource {
                 remedies(wanted.get("remedy")),
                 List.of(Column.values()),
                 shown(column),
-                licensing.machines(fleet, wanted));
+                licensing.machines(fleet, onePage));
     }
 
     @GET

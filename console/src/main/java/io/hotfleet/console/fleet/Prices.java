@@ -3,6 +3,7 @@ package io.hotfleet.console.fleet;
 import io.hotfleet.console.session.AsViewer;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.client.Repeated;
+import io.quarkus.rest.client.reactive.ClientQueryParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -32,6 +33,7 @@ public interface Prices {
 
     @GET
     @Path("fleets/{fleet}/costs/clusters")
+    @ClientQueryParam(name = "limit", value = "100")
     Page<ClusterCosts> byCluster(
             @PathParam("fleet") String fleet,
             @QueryParam("from") YearMonth from,

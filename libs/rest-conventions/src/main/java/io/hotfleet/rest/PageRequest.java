@@ -26,6 +26,11 @@ public class PageRequest {
         return request;
     }
 
+    /// The same request, for a list whose pages have the largest size unless the caller specifies one.
+    public PageRequest largestByDefault() {
+        return of(after, limit == null ? Limit.MAX : limit.items());
+    }
+
     /// The key behind which the page begins; empty at the start of the list.
     public String after() {
         String key = after == null ? "" : after;

@@ -15,20 +15,21 @@ public record Problem(String type, String title, int status, String detail, List
     /// No more than the status tells (RFC 9457, 4.2.1).
     private static final String BLANK = "about:blank";
 
-    /// One field or parameter at fault: it has the one or the other.
+    /// One field or parameter at fault.
     ///
-    /// @param pointer JSON pointer (RFC 6901) into the body; the name of a form's field after a slash
+    /// @param pointer JSON pointer (RFC 6901) into the body; the name of a form's field after a slash.
+    ///     For a parameter it repeats the name, which is deprecated.
     /// @param parameter name of a parameter of the query or the path
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Fault(String pointer, String parameter, String detail) {
         /// @param where a pointer, which is empty or begins with a slash, or else the name of a parameter
         public static Fault at(String where, String detail) {
             boolean pointer = where.isEmpty() || where.startsWith("/");
-            return pointer ? new Fault(where, null, detail) : new Fault(null, where, detail);
+            return new Fault(where, pointer ? null : where, detail);
         }
 
         public String where() {
-            return pointer == null ? parameter : pointer;
+            return parameter == null ? pointer : parameter;
         }
 
         String sentence() {

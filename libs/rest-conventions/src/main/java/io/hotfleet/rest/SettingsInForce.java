@@ -21,7 +21,7 @@ public record SettingsInForce(List<SettingInForce> settings) {
     private static final Pattern URL = Pattern.compile("([a-z:]+://[\\w.-]+(?::\\d+)?)([/?][^@]*)?");
 
     /// That of a file in `config/`; environment and system properties rank higher, what is packaged lower.
-    private static final int OUTSIDE_ORDINAL_MIN = 260;
+    static final int OUTSIDE_ORDINAL_MIN = 260;
 
     /// @param value null where it is withheld
     /// @param overridden whether it was set from outside the build

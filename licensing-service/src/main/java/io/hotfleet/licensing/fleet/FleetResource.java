@@ -68,7 +68,8 @@ class FleetResource {
 
     @GET
     @Operation(summary = "All fleets, by name")
-    public Uni<Page<FleetDefinition>> list(@BeanParam PageRequest paging) {
+    public Uni<Page<FleetDefinition>> list(@BeanParam PageRequest requested) {
+        PageRequest paging = requested.largestByDefault();
         return fleets.page(paging, caller.onlyFleets())
                 .map(found -> Page.of(found, paging.limit(), fleet -> fleet.id().value()));
     }

@@ -39,7 +39,8 @@ class FixResource {
     @Operation(
             summary = "The machines that are eligible after fixes, and the facts that make them so",
             description = "`now` are facts that need no restart, `atRestart` the others.")
-    public Uni<Page<Fix>> fixes(@PathParam("fleet") FleetId id, @BeanParam PageRequest paging) {
+    public Uni<Page<Fix>> fixes(@PathParam("fleet") FleetId id, @BeanParam PageRequest requested) {
+        PageRequest paging = requested.largestByDefault();
         return machines.snapshot(client -> fleets.require(client, id).flatMap(fleet -> page(client, fleet, paging)));
     }
 

@@ -73,7 +73,8 @@ class MachineResource {
             description = "`status` ELIGIBLE, BLOCKED or UNKNOWN; `gate` one that does not pass; `product`; `cluster`;"
                     + " `remedy`; `role`; `prefix` of the name; `sort` and `order`, with unknown values lowest.")
     public Uni<Page<MachineView>> list(
-            @PathParam("fleet") FleetId id, @BeanParam PageRequest paging, @BeanParam MachineFilter filter) {
+            @PathParam("fleet") FleetId id, @BeanParam PageRequest requested, @BeanParam MachineFilter filter) {
+        PageRequest paging = requested.largestByDefault();
         return store.snapshot(
                 client -> fleets.require(client, id).flatMap(fleet -> page(client, fleet, paging, filter)));
     }

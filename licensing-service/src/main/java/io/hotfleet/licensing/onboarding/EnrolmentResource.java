@@ -30,7 +30,8 @@ class EnrolmentResource {
     @GET
     @Path("enrolments")
     @Operation(summary = "Both switches of a live fleet's machines")
-    public Uni<Page<EnrolmentView>> list(@PathParam("fleet") FleetId fleet, @BeanParam PageRequest paging) {
+    public Uni<Page<EnrolmentView>> list(@PathParam("fleet") FleetId fleet, @BeanParam PageRequest requested) {
+        PageRequest paging = requested.largestByDefault();
         return enrolments.page(fleet, paging);
     }
 

@@ -73,7 +73,8 @@ class TokenResource {
     @GET
     @Path("onboarding-tokens")
     @Operation(summary = "The tokens of a fleet, without their secrets")
-    public Uni<Page<OnboardingToken.View>> list(@PathParam("fleet") FleetId fleet, @BeanParam PageRequest paging) {
+    public Uni<Page<OnboardingToken.View>> list(@PathParam("fleet") FleetId fleet, @BeanParam PageRequest requested) {
+        PageRequest paging = requested.largestByDefault();
         return fleets.require(fleet)
                 .flatMap(_ -> tokens.page(fleet, paging))
                 .map(found -> found.stream().map(OnboardingToken::view).toList())

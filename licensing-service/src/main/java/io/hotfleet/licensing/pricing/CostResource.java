@@ -66,7 +66,8 @@ class CostResource {
     @Path("machines")
     @Operation(summary = "The costs of each machine")
     public Uni<Page<MachineCosts>> byMachine(
-            @PathParam("fleet") FleetId fleet, @BeanParam Question question, @BeanParam PageRequest paging) {
+            @PathParam("fleet") FleetId fleet, @BeanParam Question question, @BeanParam PageRequest requested) {
+        PageRequest paging = requested.largestByDefault();
         Bill empty = bill(question);
         return machines.snapshot(
                         client -> fleets.require(client, fleet).flatMap(_ -> machines.page(client, fleet, paging)))
@@ -79,7 +80,8 @@ class CostResource {
     @Path("clusters")
     @Operation(summary = "The costs of each cluster")
     public Uni<Page<ClusterCosts>> byCluster(
-            @PathParam("fleet") FleetId fleet, @BeanParam Question question, @BeanParam PageRequest paging) {
+            @PathParam("fleet") FleetId fleet, @BeanParam Question question, @BeanParam PageRequest requested) {
+        PageRequest paging = requested.largestByDefault();
         Bill empty = bill(question);
         return machines.snapshot(
                         client -> fleets.require(client, fleet).flatMap(_ -> machines.clusters(client, fleet, paging)))

@@ -53,6 +53,18 @@ class MachineResourceTest {
         assertThat(counts.getMap("")).hasToString("{received=1000, created=1000, unchanged=0, replaced=0}");
     }
 
+    @ParameterizedTest
+    @CsvSource({"/machines", "/fixes", "/costs/machines?from=2025-01&to=2025-12"})
+    void aClientThatDoesNotPageGetsUpToAThousandRows(String list) {
+        String lines = IntStream.rangeClosed(1, 120)
+                .mapToObj(n -> machine("m-%04d".formatted(n), "off"))
+                .collect(Collectors.joining("\n"));
+        ok(ndjson(lines).put(MACHINES).then());
+
+        assertThat(Rest.get(FLEET + list).getList("items")).hasSize(120);
+        assertThat(Rest.get(MACHINES + "?limit=100").getString("next")).isEqualTo("m-0100");
+    }
+
     /// Names had no rule once: one such machine must not keep its fleet from being read.
     @Test
     void aMachineKeepsTheNameThatItHadBeforeTheRule() {

@@ -8,6 +8,7 @@ import io.hotfleet.node.workflow.NodeSettings.Withdrawal;
 import io.hotfleet.node.workflow.Vbs;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
+import io.hotfleet.rest.ProblemType;
 import io.hotfleet.simulator.client.KnownReleases;
 import io.hotfleet.simulator.client.Release;
 import io.hotfleet.simulator.fleet.FleetForm.ClockForm;
@@ -18,7 +19,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -61,6 +64,26 @@ final class FleetDefinition {
                 told.nodes().stream().map(group -> withKb(group, known, from)).toList(),
                 told.events(),
                 releases);
+    }
+
+    /// Whether a request would have made the stored fleet: at the same time, and from the catalogue as it was then.
+    ///
+    /// @param catalogue today's; it only tells which stored releases came from there and not from the request
+    static boolean describes(
+            FleetForm told, FleetForm stored, Instant createdAt, Function<String, List<Release>> catalogue) {
+        Map<String, Release> storedRows = new HashMap<>();
+        stored.releases().forEach(row -> storedRows.put(row.product() + "/" + row.kb(), row));
+        try {
+            return stored.equals(filled(told, createdAt, product -> catalogue.apply(product).stream()
+                    .map(row -> storedRows.get(row.product() + "/" + row.kb()))
+                    .filter(Objects::nonNull)
+                    .toList()));
+        } catch (ProblemException e) {
+            if (e.type() != ProblemType.INVALID) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     /// @param form as [#filled] made it

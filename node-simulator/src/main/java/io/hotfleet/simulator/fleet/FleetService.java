@@ -65,7 +65,7 @@ public class FleetService {
         String hash = hash(told);
         Optional<LiveFleet> before = store.find(id);
         if (before.isPresent()) {
-            same(before.get(), hash);
+            same(before.get(), told, hash);
             return false;
         }
         Uploads.accepted(told.releases());
@@ -80,6 +80,7 @@ public class FleetService {
                 store.find(id)
                         .orElseThrow(() -> new ProblemException(
                                 ProblemType.TOO_MANY_FLEETS, config.fleetsMax() + " live fleets exist already")),
+                told,
                 hash);
         return false;
     }
@@ -158,8 +159,10 @@ public class FleetService {
         }
     }
 
-    private static void same(LiveFleet stored, String hash) {
-        if (!stored.requestHash.equals(hash)) {
+    private void same(LiveFleet stored, FleetForm told, String hash) {
+        if (!stored.requestHash.equals(hash)
+                && !FleetDefinition.describes(
+                        told, form(stored), stored.createdAt, product -> KnownReleases.catalogue(patch, product))) {
             throw new ProblemException(
                     ProblemType.FLEET_DIFFERS,
                     "A live fleet '" + stored.name + "' was made from another description; it never changes");

@@ -1,11 +1,13 @@
 package io.hotfleet.simulator.rehearsal;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.hotfleet.simulator.simulation.RunProgress;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// How far a running rehearsal is.
 ///
@@ -17,6 +19,12 @@ record Progress(int percent, String strategy, String month, long reports, long r
     private static final int PERCENT_BEFORE_THE_REPORT = 99;
 
     record OfRun(String strategy, String month, int percent, long reports, long rounds) {}
+
+    @JsonProperty("plays")
+    @Schema(name = "plays", deprecated = true, readOnly = true, description = "Deprecated name of `runs`")
+    public List<OfRun> plays() {
+        return runs;
+    }
 
     static Progress of(List<RunProgress> runs) {
         RunProgress last = runs.stream()

@@ -72,7 +72,7 @@ class Rehearsals {
     /// @throws ProblemException where it cannot be run, or not now
     String start(RehearsalRequest request) {
         String fingerprint = request.fingerprint();
-        Optional<String> begun = begun(request.idempotencyKey(), fingerprint);
+        Optional<String> begun = begun(request, fingerprint);
         if (begun.isPresent()) {
             return begun.get();
         }
@@ -89,7 +89,7 @@ class Rehearsals {
             RunSet runs = new RunSet(id, FIRST, plan);
             StoredRehearsal stored = stored(id, plan, runs, fingerprint);
             if (!store.insert(stored, request.idempotencyKey(), requests.keep(request))) {
-                return begun(request.idempotencyKey(), fingerprint).orElseThrow();
+                return begun(request, fingerprint).orElseThrow();
             }
             begin(stored, () -> runs);
             started = true;
@@ -181,16 +181,20 @@ class Rehearsals {
         underWay.values().forEach(RunningRehearsal::stop);
     }
 
-    private Optional<String> begun(String key, String fingerprint) {
+    private Optional<String> begun(RehearsalRequest request, String fingerprint) {
+        String key = request.idempotencyKey();
         if (key == null) {
             return Optional.empty();
         }
         Optional<StoredRehearsal> begun = store.findByKey(key);
-        begun.filter(rehearsal -> !rehearsal.requestHash().equals(fingerprint)).ifPresent(rehearsal -> {
-            throw new ProblemException(
-                    ProblemType.IDEMPOTENCY_KEY_REUSED,
-                    "The Idempotency-Key belongs to rehearsal " + rehearsal.id() + ", which another request began");
-        });
+        begun.filter(rehearsal -> !rehearsal.requestHash().equals(fingerprint)
+                        && !request.hadFingerprint(rehearsal.requestHash()))
+                .ifPresent(rehearsal -> {
+                    throw new ProblemException(
+                            ProblemType.IDEMPOTENCY_KEY_REUSED,
+                            "The Idempotency-Key belongs to rehearsal " + rehearsal.id()
+                                    + ", which another request began");
+                });
         return begun.map(StoredRehearsal::id);
     }
 

@@ -33,6 +33,25 @@ class FleetResourceTest {
     }
 
     @Test
+    void aDescriptionThatSpellsOutDefaultsIsTheSame() {
+        put("defaults", TWO_GROUPS).statusCode(201);
+
+        put("defaults", TWO_GROUPS.replace("\"seed\": 7,", "\"seed\": 7, \"clock\": {\"mode\": \"manual\"},"))
+                .statusCode(200);
+        put("defaults", TWO_GROUPS.replace("\"seed\": 7", "\"seed\": 8")).statusCode(409);
+    }
+
+    @Test
+    void releasesOfItsOwnArePartOfADescription() {
+        String releases = """
+                "releases": [{"product": "windows-server-2025", "month": "2025-06", "releaseDate": "2025-06-10",
+                  "kind": "CUMULATIVE", "kb": "KB99", "restart": "ALWAYS", "track": "BREAKS"}], "seed\"""";
+        put("own-releases", TWO_GROUPS.replace("\"seed\"", releases)).statusCode(201);
+
+        put("own-releases", TWO_GROUPS).statusCode(409);
+    }
+
+    @Test
     void anotherDescriptionUnderTheSameNameIsAConflict() {
         put("taken", TWO_GROUPS).statusCode(201);
 

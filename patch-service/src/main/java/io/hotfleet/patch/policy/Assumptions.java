@@ -1,6 +1,8 @@
 package io.hotfleet.patch.policy;
 
+import java.util.Collections;
 import java.util.Map;
+import java.util.TreeMap;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// What is taken for granted about durations; nodes draw around it, windows are planned with the longest.
@@ -35,7 +37,9 @@ public record Assumptions(
         cumulativeInstall = cumulativeInstall == null ? new Span(1_500, false) : cumulativeInstall;
         restart = restart == null ? new Span(480, false) : restart;
         drainPerRole = drainPerRole == null ? new Span(20, false) : drainPerRole;
-        roleInterruptionSeconds = roleInterruptionSeconds == null ? INTERRUPTIONS : Map.copyOf(roleInterruptionSeconds);
+        // sorted, because the order of Map.of changes with every start of the JVM
+        roleInterruptionSeconds = Collections.unmodifiableMap(
+                new TreeMap<>(roleInterruptionSeconds == null ? INTERRUPTIONS : Map.copyOf(roleInterruptionSeconds)));
     }
 
     /// The longest that a node's whole cycle can last.

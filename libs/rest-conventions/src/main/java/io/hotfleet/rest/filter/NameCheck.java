@@ -4,9 +4,13 @@ import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.Set;
 
 /// Refuses who takes the service for somebody else.
 final class NameCheck implements Check {
+    /// Load balancers probe under names of their own, and the responses contain no data of any fleet.
+    private static final Set<String> PROBES = Set.of("/q/health/live", "/q/health/ready");
+
     private final CalledNames names;
 
     /// Nearly all callers use the same name.
@@ -23,6 +27,9 @@ final class NameCheck implements Check {
             return;
         }
         if (!names.include(host)) {
+            if (PROBES.contains(request.uri())) {
+                return;
+            }
             throw new ProblemException(
                     ProblemType.MISDIRECTED,
                     "'%s' is no name of this service; the setting hotfleet.http.names takes further ones."

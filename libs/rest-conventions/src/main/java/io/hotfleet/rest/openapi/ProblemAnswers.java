@@ -48,7 +48,11 @@ public final class ProblemAnswers implements OASFilter {
     private static Schema schema() {
         Schema text = of(Schema.SchemaType.STRING);
         Schema fault = of(Schema.SchemaType.OBJECT)
-                .addProperty("pointer", text)
+                .addProperty(
+                        "pointer",
+                        of(Schema.SchemaType.STRING)
+                                .description(
+                                        "JSON pointer into the body. Deprecated for parameters: read `parameter`."))
                 .addProperty("parameter", text)
                 .addProperty("detail", text);
         return of(Schema.SchemaType.OBJECT)

@@ -31,11 +31,18 @@ class RequestFilterTest {
     URI service;
 
     @ParameterizedTest(name = "{0}")
-    @ValueSource(strings = {"/samples", "/q/openapi", "/nowhere"})
+    @ValueSource(strings = {"/samples", "/q/openapi", "/nowhere", "/q/health/live/../../openapi"})
     void aPageWhoseNameLeadsHereIsNotAnswered(String path) throws IOException {
         String answer = send("GET " + path, "Host: evil.example");
 
         assertRefused(answer, 421, "misdirected");
+    }
+
+    @Test
+    void aProbeMayUseAnyHostNameWithoutOpeningOtherPaths() throws IOException {
+        assertThat(send("GET /q/health/live", "Host: balancer.example")).doesNotContain("misdirected");
+
+        assertRefused(send("GET /samples", "Host: balancer.example"), 421, "misdirected");
     }
 
     @ParameterizedTest(name = "{0}")

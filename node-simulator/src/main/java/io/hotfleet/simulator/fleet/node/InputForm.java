@@ -1,12 +1,12 @@
 package io.hotfleet.simulator.fleet.node;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.hotfleet.hotpatch.manifest.Manifest;
 import io.hotfleet.hotpatch.signature.SignatureFault;
@@ -21,6 +21,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// What happened to a node from outside, as it is stored: only the members that its type needs.
 ///
@@ -32,13 +33,14 @@ import java.util.function.Function;
 public record InputForm(
         Type type,
         String kb,
-        @JsonAlias("seal") String signature,
+        String signature,
         String digest,
         String fault,
         Integer value,
         String enabler,
         Boolean on,
         Instant until) {
+    private static final String SEAL = "seal";
     private static final ObjectMapper JSON = JsonMapper.builder()
             .addModule(new JavaTimeModule())
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
@@ -60,6 +62,12 @@ public record InputForm(
         ENTITLEMENT,
         @JsonProperty("vbs")
         VBS
+    }
+
+    @JsonProperty(SEAL)
+    @Schema(name = SEAL, deprecated = true, readOnly = true, description = "Deprecated name of `signature`")
+    public String seal() {
+        return signature;
     }
 
     /// Made-up contents, with no package around them.
@@ -129,7 +137,7 @@ public record InputForm(
 
     String json() {
         try {
-            return JSON.writeValueAsString(this);
+            return JSON.writeValueAsString(JSON.<ObjectNode>valueToTree(this).without(SEAL));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("An input always has a JSON form", e);
         }
@@ -137,7 +145,11 @@ public record InputForm(
 
     static InputForm read(String json) {
         try {
-            return JSON.readValue(json, InputForm.class);
+            ObjectNode stored = JSON.readValue(json, ObjectNode.class);
+            if (stored.has(SEAL)) {
+                stored.set("signature", stored.remove(SEAL));
+            }
+            return JSON.treeToValue(stored, InputForm.class);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("A stored input is no JSON of ours", e);
         }

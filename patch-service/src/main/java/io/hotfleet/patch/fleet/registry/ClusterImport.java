@@ -40,7 +40,7 @@ final class ClusterImport {
             if (before == null) {
                 created++;
                 add(transaction, fleet, fleet.units() + created, body, WindowBody.stored(body.window()));
-            } else if (!before.equals(body.toString())) {
+            } else if (!Fingerprints.sameCluster(before, body.toString())) {
                 throw new ProblemException(
                         ProblemType.CLUSTER_DIFFERS,
                         "Cluster '%s' was entered with another body; in a live fleet nodes join and leave as machines."

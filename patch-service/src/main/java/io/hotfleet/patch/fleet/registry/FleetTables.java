@@ -75,7 +75,7 @@ final class FleetTables {
     }
 
     private static void requireSame(Told told, String known) {
-        if (!known.equals(told.definition())) {
+        if (!FleetDefinitions.equivalent(known, told.definition())) {
             throw new ProblemException(
                     ProblemType.FLEET_DIFFERS, "Fleet '%s' was made with another body.".formatted(told.id()));
         }

@@ -84,7 +84,7 @@ final class MachineImport {
             String before = known.putIfAbsent(body.machine(), body.fingerprint());
             if (before == null) {
                 one(body, clusters, "/" + i);
-            } else if (!before.equals(body.fingerprint())) {
+            } else if (!Fingerprints.sameMachine(before, body.fingerprint())) {
                 throw new ProblemException(
                         ProblemType.MACHINE_DIFFERS,
                         "Machine '%s' was entered with another body.".formatted(body.machine()));

@@ -3,6 +3,7 @@ package io.hotfleet.cli.command;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.cli.Home;
 import io.hotfleet.cli.output.Messages;
 import io.hotfleet.cli.supervisor.StackStatus;
@@ -19,21 +20,27 @@ import picocli.CommandLine.Option;
         description = "Shows each member's address, process, health and memory.",
         footer = {"", "Exit code 0 if every member is ready, else 1."})
 final class StatusCommand implements Callable<Integer> {
-    @Option(names = "--json", description = "as JSON")
+    @Option(names = "--json", description = "as JSON; keeperPid is a deprecated name of supervisorPid")
     private boolean json;
 
     @Override
     public Integer call() throws JsonProcessingException {
-        Optional<StackStatus> status = SupervisorClient.find(Home.current()).flatMap(SupervisorClient::status);
+        Optional<SupervisorClient> supervisor = SupervisorClient.find(Home.current());
+        Optional<StackStatus> status = supervisor.flatMap(SupervisorClient::status);
         if (status.isEmpty()) {
             Messages.print("nothing runs");
             return 1;
+        }
+        if (supervisor.get().outdated()) {
+            Messages.print("an earlier release started this stack; ./hotfleet up replaces it");
         }
         if (json) {
             JsonMapper mapper = JsonMapper.builder()
                     .enable(SerializationFeature.INDENT_OUTPUT)
                     .build();
-            System.out.println(mapper.writeValueAsString(status.get()));
+            ObjectNode shown = mapper.valueToTree(status.get());
+            shown.put("keeperPid", status.get().supervisorPid());
+            System.out.println(mapper.writeValueAsString(shown));
         } else {
             print(status.get());
         }

@@ -57,6 +57,10 @@ public final class StackLease implements AutoCloseable {
         try {
             for (int tries = 0; tries < TRIES_MAX; tries++) {
                 Optional<SupervisorClient> running = SupervisorClient.find(home);
+                if (running.isPresent() && running.get().outdated()) {
+                    Takeover.replace(home, running.get(), progress);
+                    continue;
+                }
                 SupervisorClient supervisor =
                         running.isPresent() ? running.get() : SupervisorLaunch.start(home, ports, progress);
                 Optional<InputStream> stream = supervisor.lease(console);

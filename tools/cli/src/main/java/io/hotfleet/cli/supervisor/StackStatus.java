@@ -1,12 +1,14 @@
 package io.hotfleet.cli.supervisor;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import io.hotfleet.cli.Service;
 import java.util.List;
 
 /// What `status` shows.
 ///
 /// @param stays started by `up`, so it does not end with its last lease
-public record StackStatus(boolean stays, int leases, long supervisorPid, List<Member> members) {
+public record StackStatus(
+        boolean stays, int leases, @JsonAlias("keeperPid") long supervisorPid, List<Member> members) {
     /// @param state `ready`, `not ready`, `ended`, or `external` for a PostgreSQL that is not ours
     /// @param pid 0 if there is no process of ours
     public record Member(

@@ -1,5 +1,6 @@
 package io.hotfleet.cli.supervisor;
 
+import io.hotfleet.cli.Failure;
 import io.hotfleet.cli.Home;
 import io.hotfleet.cli.access.StackKey;
 import io.hotfleet.cli.process.Activity;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -84,9 +86,13 @@ public final class Supervisor {
 
     private static FileLock lock(FileChannel channel) throws IOException, InterruptedException {
         AtomicReference<FileLock> lock = new AtomicReference<>();
+        Optional<ProcessHandle> command = ProcessHandle.current().parent();
         new ProgressWait("an earlier supervisor to end", Activity.UNSEEN, WaitLimits.current(), System.out::println)
                 .until(() -> {
                     lock.set(channel.tryLock());
+                    if (lock.get() == null && !ProcessHandle.current().parent().equals(command)) {
+                        throw Failure.of("the command that needed the stack has ended");
+                    }
                     return lock.get() != null;
                 });
         return lock.get();

@@ -43,6 +43,15 @@ public final class SupervisorClient {
         return call("GET", "/status", StackStatus.class);
     }
 
+    /// Whether its stack can only be shown and stopped, not used: see [Takeover].
+    public boolean outdated() {
+        return state.outdated();
+    }
+
+    long pid() {
+        return state.supervisor().pid();
+    }
+
     /// Makes the stack stay.
     public boolean pin() {
         return call("POST", "/pin", Boolean.class).orElse(false);

@@ -39,7 +39,13 @@ final class SupervisorLaunch {
             process.destroy();
             throw e;
         }
-        return SupervisorClient.find(home).orElseThrow(() -> Failure.of("the supervisor has ended; its log: " + log));
+        SupervisorClient supervisor =
+                SupervisorClient.find(home).orElseThrow(() -> Failure.of("the supervisor has ended; its log: " + log));
+        if (supervisor.pid() != process.pid()) {
+            // ours would wait for the lock and start a stack that nobody asked for
+            process.destroy();
+        }
+        return supervisor;
     }
 
     private static Process launch(Home home, PortPlan ports) {

@@ -1,17 +1,24 @@
 package io.hotfleet.cli.supervisor;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotfleet.cli.Home;
 import io.hotfleet.cli.process.PrivateFile;
 import io.hotfleet.cli.process.ProcessMark;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Map;
 import java.util.Optional;
 
 /// How to reach the supervisor; the file is readable by its owner alone.
 ///
 /// @param secret without which the supervisor answers nobody
-record SupervisorState(ProcessMark supervisor, int port, String secret) {
+/// @param outdated whether it is a launcher of format 1, which calls itself `keeper`; not part of the file
+record SupervisorState(ProcessMark supervisor, int port, String secret, boolean outdated) {
+    SupervisorState(ProcessMark supervisor, int port, String secret) {
+        this(supervisor, port, secret, false);
+    }
+
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     /// The state of a supervisor that lives.
@@ -20,8 +27,13 @@ record SupervisorState(ProcessMark supervisor, int port, String secret) {
             if (!Files.exists(home.state())) {
                 return Optional.empty();
             }
-            SupervisorState state = JSON.readValue(home.state().toFile(), SupervisorState.class);
-            return state.supervisor().alive() ? Optional.of(state) : Optional.empty();
+            JsonNode file = JSON.readTree(home.state().toFile());
+            boolean outdated = file.has("keeper");
+            return Optional.ofNullable(
+                            JSON.treeToValue(file.get(outdated ? "keeper" : "supervisor"), ProcessMark.class))
+                    .filter(ProcessMark::alive)
+                    .map(mark -> new SupervisorState(
+                            mark, file.path("port").asInt(), file.path("secret").asText(), outdated));
         } catch (IOException e) {
             // half a file cannot be; one of another version can
             return Optional.empty();
@@ -29,6 +41,8 @@ record SupervisorState(ProcessMark supervisor, int port, String secret) {
     }
 
     void write(Home home) throws IOException {
-        PrivateFile.write(home.state(), JSON.writeValueAsString(this));
+        PrivateFile.write(
+                home.state(),
+                JSON.writeValueAsString(Map.of("supervisor", supervisor, "port", port, "secret", secret)));
     }
 }

@@ -1,0 +1,63 @@
+package io.hotfleet.simulator.rehearsal.request;
+
+import io.hotfleet.simulator.client.Release;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
+/// The text of a request's releases and parameters that goes into its fingerprint.
+///
+/// Only the hash is stored, so the text must never change for a request that a release accepted. It is spelled out
+/// here and does not follow the Java records. Append a new field only when it differs from its default.
+@NullMarked
+final class RequestText {
+    private RequestText() {}
+
+    static String current(List<Release> overlay, RehearsalParameters parameters) {
+        return text(overlay, row -> ", channels=" + row.channels(), "RehearsalParameters", parameters);
+    }
+
+    /// Empty for a request with channels, which format 1 did not have.
+    static Optional<String> ofFormat1(List<Release> overlay, RehearsalParameters parameters) {
+        return overlay.stream().allMatch(row -> row.channels() == null)
+                ? Optional.of(text(overlay, _ -> "", "Terms", parameters))
+                : Optional.empty();
+    }
+
+    private static String text(
+            List<Release> overlay, Function<Release, String> suffix, String label, RehearsalParameters parameters) {
+        return "%s\n%s[period=Period[from=%s, to=%s], seed=%s, pricePlan=%s, runs=%s, detail=%s]"
+                .formatted(
+                        overlay.stream()
+                                .map(row -> "Release[" + fields(row) + suffix.apply(row) + "]")
+                                .toList(),
+                        label,
+                        parameters.period().from(),
+                        parameters.period().to(),
+                        parameters.seed(),
+                        parameters.pricePlan(),
+                        parameters.runs(),
+                        parameters.detail());
+    }
+
+    private static String fields(Release row) {
+        return ("product=%s, month=%s, releaseDate=%s, kind=%s, kb=%s, build=%s, revision=%s, planned=%s,"
+                        + " restart=%s, track=%s, baseline=%s, confidence=%s, source=%s, note=%s")
+                .formatted(
+                        row.product(),
+                        row.month(),
+                        row.releaseDate(),
+                        row.kind(),
+                        row.kb(),
+                        row.build(),
+                        row.revision(),
+                        row.planned(),
+                        row.restart(),
+                        row.track(),
+                        row.baseline(),
+                        row.confidence(),
+                        row.source(),
+                        row.note());
+    }
+}
