@@ -29,6 +29,8 @@ final class FakePatchService implements AutoCloseable {
     /// Those that gave a command back.
     final List<JsonNode> deferrals = Collections.synchronizedList(new ArrayList<>());
     final Set<String> alive = ConcurrentHashMap.newKeySet();
+    /// The highest sequence number in each machine's heartbeats.
+    final Map<String, Integer> beatSeqs = new ConcurrentHashMap<>();
     /// Machines that the fleet does not have.
     final Set<String> strangers = ConcurrentHashMap.newKeySet();
     /// What the fleet tells of machines.
@@ -140,6 +142,7 @@ final class FakePatchService implements AutoCloseable {
                         .setStatusCode(422)
                         .end("{\"type\": \"urn:hotfleet:problem:unknown-machine\", \"status\": 422}");
             } else {
+                beatSeqs.merge(machine, beats.get(0).get("seq").asInt(), Math::max);
                 alive.add(machine);
                 request.response().end("{\"received\": 1}");
             }

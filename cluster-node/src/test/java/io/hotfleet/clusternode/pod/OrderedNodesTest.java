@@ -126,6 +126,12 @@ class OrderedNodesTest {
 
         assertThat(patch.reports.getFirst().get("outcome").asText()).isEqualTo("OFFLINE");
         assertThat(patch.reports.getFirst().get("machine").asText()).isEqualTo("sql-2");
+        int offline = patch.reports.getFirst().get("seq").asInt();
+        assertThat(patch.beatSeqs.get("sql-2")).isLessThan(offline);
+
+        cluster.start("sql-2");
+
+        cluster.await("a heartbeat that follows the report", () -> patch.beatSeqs.get("sql-2") == offline);
     }
 
     @Test

@@ -64,8 +64,10 @@ public final class Heartbeats {
     /// the allowance of a machine that was silent with either lasts until that heartbeat.
     private static final String RESTARTING = """
             update heartbeat set restarting = true where ctid = any (array(
-              select h.ctid from heartbeat h
-              where h.fleet = $1 and h.seen_ms > 0 and h.seen_ms <= $2 and not h.restarting and %s
+              select h.ctid from heartbeat h where h.ctid = any (array(
+                select ctid from heartbeat where fleet = $1 and seen_ms > 0 and not restarting
+                  and seen_ms <= (select case when $2 < resumed_ms then 0 else $2 end from observation)
+                order by seen_ms limit $3)) and %s
               for update skip locked))""".formatted(MAY_RESTART);
 
     private static final String BACK = """
@@ -211,7 +213,7 @@ public final class Heartbeats {
             transaction.write(DOWN, fleet.number(), down, fleet.silentBefore(real));
         }
         if (fleet.heartbeatSeconds() != null) {
-            transaction.write(RESTARTING, fleet.number(), fleet.lateBefore(real));
+            transaction.write(RESTARTING, fleet.number(), fleet.lateBefore(real), CHANGES_MAX);
         }
     }
 

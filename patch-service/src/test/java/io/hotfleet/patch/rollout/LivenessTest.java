@@ -28,7 +28,7 @@ class LivenessTest extends LiveTest {
         assertThat(fleet.commands()).isEmpty();
         assertThat(fleet.slot("sql-1").status()).isEqualTo(409);
 
-        clock.move(Duration.ofSeconds(240));
+        clock.move(Duration.ofMinutes(4));
         fleet.beat("sql-1", "sql-2");
         settle(SECOND);
         assertThat(fleet.commands()).hasSize(1);

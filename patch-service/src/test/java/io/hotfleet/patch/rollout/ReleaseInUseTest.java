@@ -68,14 +68,12 @@ class ReleaseInUseTest extends LiveTest {
     void removalWaitsForARoundThatIsAboutToIssueACommand() {
         CompletableFuture<Answer> removal = database.inTransaction(transaction -> {
             transaction.rows("select from fleet where id = $1 for update", fleet.id());
-            async(() -> {
-                controller.reconcile(term);
-                return term;
-            });
+            CompletableFuture<Void> round =
+                    CompletableFuture.runAsync(() -> controller.reconcile(term), Thread::startVirtualThread);
             awaitBlocked(1);
             CompletableFuture<Answer> started = async(() -> Api.call("DELETE", PATH, null));
             SOON.until(() -> started.isDone() || blocked() == 2);
-            return started;
+            return round.thenCompose(_ -> started);
         });
 
         assertInUse(removal.join(), "of fleet '%s' has an open command");
@@ -112,16 +110,16 @@ class ReleaseInUseTest extends LiveTest {
                 transaction.rows(
                         "select from node where fleet = (select fleet from fleet where id = $1) for update",
                         fleet.id());
-                async(() -> report(fleet, 1));
+                CompletableFuture<Answer> first = async(() -> report(fleet, 1));
                 awaitBlocked(1);
-                List<CompletableFuture<Answer>> both =
-                        List.of(async(() -> report(broken, 1)), async(() -> report(fleet, 2)));
+                List<CompletableFuture<Answer>> all =
+                        List.of(first, async(() -> report(broken, 1)), async(() -> report(fleet, 2)));
                 SOON.until(() ->
                         metrics.get("hotfleet_patch_reports_waiting").gauge().value() == 2);
-                return both;
+                return all;
             });
 
-            assertThat(answers).extracting(answer -> answer.join().status()).containsExactly(500, 200);
+            assertThat(answers).extracting(answer -> answer.join().status()).containsExactly(200, 500, 200);
         } finally {
             database.inTransaction(
                     transaction -> transaction.rows("update fleet set edited = null where id = $1", broken.id()));

@@ -89,6 +89,14 @@ class DeploymentTest {
     }
 
     @Test
+    void licensingServiceAcceptsTheAccountOfPatchService() throws IOException, InterruptedException {
+        try (Tunnel tunnel = Tunnel.to("licensing-service")) {
+            assertThat(status(tunnel, accountToken("patch-service", "hotfleet")))
+                    .isEqualTo(200);
+        }
+    }
+
+    @Test
     void whoMayReadAllButSecretsFindsNoneAndNoPodHasTheSigningKey() {
         String seen = Cluster.kubectl("get", "all,configmaps,events", "-n", Cluster.NAMESPACE, "-o", "json");
         String logs = Stream.of(
