@@ -27,7 +27,7 @@ run_goal() { # goal, options
 # Packages the suite once and makes its start caches. Packaging it again would invalidate them.
 run_on_packages() { # options of the tier, then the user's
   if [ "${HOTFLEET_NO_BUILD:-}" != 1 ]; then
-    run_goal package -q "$@" -DskipTests || return
+    run_goal package "$@" -DskipTests || return
   fi
   if ! has_current_caches; then
     tool=tools/cli learn
