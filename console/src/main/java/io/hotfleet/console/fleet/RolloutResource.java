@@ -74,7 +74,7 @@ class RolloutResource {
                 fleet,
                 now,
                 rollouts.units(fleet, rollout, after),
-                ACTIONS.getOrDefault(now.state(), List.of()),
+                actions(now),
                 rollouts.policy(fleet),
                 rollouts.decisions(fleet, rollout).decisions(),
                 schedule,
@@ -98,5 +98,14 @@ class RolloutResource {
             @PathParam("action") String action) {
         rollouts.steer(fleet, rollout, action);
         return Address.seeOther("/fleets/{fleet}/rollouts/{rollout}", fleet, rollout);
+    }
+
+    /// A hold ends by itself, except after a failed health check, which an operator may accept.
+    private static List<String> actions(Rollout rollout) {
+        boolean unhealthy =
+                rollout.waitingFor() != null && rollout.waitingFor().code().equals("UNHEALTHY");
+        return unhealthy && rollout.state().equals("HELD")
+                ? List.of("resume", "pause", "abort")
+                : ACTIONS.getOrDefault(rollout.state(), List.of());
     }
 }

@@ -166,19 +166,25 @@ public interface Rollouts {
     record RolloutPage(List<Rollout> items) {}
 
     /// @param state RUNNING | HELD | PAUSED | STOPPED | FINISHED | ABORTED
+    /// @param kb of an out-of-band release; null for a month
     /// @param reason null where there is nothing to explain
+    /// @param waitingFor null unless it is running or held
     record Rollout(
             String id,
             String product,
             YearMonth month,
+            String kb,
             String state,
             String reason,
+            Waiting waitingFor,
             Instant appeared,
             Instant started,
             Instant changed,
             int machines,
             int done,
             int failed,
+            int unhealthy,
+            int repaired,
             int heldUnits,
             List<Ring> rings) {
         public boolean ended() {
@@ -186,7 +192,23 @@ public interface Rollouts {
         }
     }
 
-    record Ring(int ring, int machines, int done, int failed, int givenUp, int openUnits, int heldUnits) {}
+    /// @param until null if no time is known
+    record Waiting(String code, String reason, Instant until) {}
+
+    record Ring(
+            int ring,
+            int machines,
+            int done,
+            int failed,
+            int givenUp,
+            int openUnits,
+            int heldUnits,
+            int unhealthy,
+            int repaired) {}
+
+    /// @param kind FAILED | RESTARTED | ROLLED_BACK
+    /// @param detail null where the machine gave none
+    record Incident(String machine, Instant at, String kind, String kb, String detail) {}
 
     /// @param next null on the last page
     record UnitPage(List<Unit> items, String next) {}
@@ -206,6 +228,7 @@ public interface Rollouts {
             int down,
             String installing,
             String held,
+            List<Incident> incidents,
             List<Occurrence> windows) {}
 
     record Occurrence(Instant start, Instant end) {}

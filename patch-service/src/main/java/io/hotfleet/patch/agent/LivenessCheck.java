@@ -9,6 +9,7 @@ import io.hotfleet.patch.planner.Member;
 import io.hotfleet.patch.planner.NodeReport;
 import io.hotfleet.patch.planner.Unit;
 import io.hotfleet.patch.planner.UnitSnapshot;
+import io.hotfleet.patch.planner.WaitCode;
 import io.hotfleet.postgres.Minutes;
 import io.hotfleet.postgres.Transaction;
 import java.time.Instant;
@@ -102,7 +103,8 @@ final class LivenessCheck {
         }
         missing.forEach(member -> awaited.add(member.number()));
         List<String> names = missing.stream().map(Member::name).sorted().toList();
-        return new Decision.Hold(Minutes.NEVER, "waiting for a heartbeat from " + String.join(", ", names));
+        return new Decision.Hold(
+                Minutes.NEVER, WaitCode.HEARTBEAT, "waiting for a heartbeat from " + String.join(", ", names));
     }
 
     /// @param applied the changes that their units have learned of

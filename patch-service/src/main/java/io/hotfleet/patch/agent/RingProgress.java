@@ -7,7 +7,6 @@ import io.hotfleet.patch.planner.Unit;
 import io.hotfleet.patch.planner.UnitState;
 import io.hotfleet.patch.planner.store.StateWriter.Columns;
 import io.hotfleet.patch.policy.FleetPlan;
-import io.hotfleet.patch.policy.HaltedMonths;
 import io.hotfleet.patch.policy.Offer;
 import io.hotfleet.patch.policy.Policy.Ring;
 import io.hotfleet.postgres.Minutes;
@@ -20,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// How far the rings of one fleet are: a count for each offer and ring, kept as units settle.
+/// How far the rings of a rehearsal are: a count for each offer and ring, kept as units settle.
 final class RingProgress implements RingGate {
     private static final String READ =
             "select product, offer, ring, unsettled, settled_at from ring_progress where fleet = $1";
@@ -35,7 +34,7 @@ final class RingProgress implements RingGate {
 
     private final FleetPlan plan;
     private final Topology topology;
-    private final HaltedMonths halts;
+
     private final List<Ring> rings;
     private final Map<Key, Tally> tallies = new HashMap<>();
     private final Map<Key, Tally> changed = new HashMap<>();
@@ -45,8 +44,7 @@ final class RingProgress implements RingGate {
 
     private record Tally(int unsettled, long settledAt) {}
 
-    RingProgress(KnownFleet fleet, HaltedMonths halts) {
-        this.halts = halts;
+    RingProgress(KnownFleet fleet) {
         this.plan = fleet.plan();
         this.topology = fleet.topology();
         this.rings = plan.definition().policy().rings();
@@ -103,16 +101,11 @@ final class RingProgress implements RingGate {
     int settle(Unit unit, UnitState state, long minute) {
         List<Offer> offers = plan.offers(unit.product());
         int settled = state.settled();
-        while (settled < offers.size() && settles(offers.get(settled), unit.ring(), minute)) {
+        while (settled < offers.size() && opens(offers.get(settled), unit.ring()) <= minute) {
             settle(offers.get(settled), unit.ring(), minute);
             settled++;
         }
         return settled;
-    }
-
-    /// What is aborted has nothing left to do; what is paused has.
-    private boolean settles(Offer offer, int ring, long minute) {
-        return halts.aborted(offer) || (!halts.halted(offer) && opens(offer, ring) <= minute);
     }
 
     private void settle(Offer offer, int ring, long minute) {

@@ -9,12 +9,13 @@ import io.hotfleet.patch.fleet.Topology;
 import io.hotfleet.patch.planner.Unit;
 import io.hotfleet.patch.planner.UnitSnapshot;
 import io.hotfleet.postgres.Transaction;
-import java.util.List;
-import java.util.Map;
+import java.util.function.BiConsumer;
 
 /// What only fleets with more than one ring ask the database.
 final class RingTables {
     private static final String DEAL = "update unit set ring = $3 where fleet = $1 and unit = any($2) and ring <> $3";
+    private static final String DEAL_LIVE =
+            "update unit set ring = $3, due = least(due, $4) where fleet = $1 and unit = any($2) and ring <> $3";
     private static final String ACTIVE = """
             select min(ring) from unit
             where fleet = $1 and (command is not null or due < $2) and unit <> all($3)""";
@@ -26,13 +27,27 @@ final class RingTables {
 
     /// Once for each topology: units get their rings. Returns whether it was done now.
     static boolean deal(Transaction transaction, FleetRow fleet, Topology topology) {
+        return deal(
+                transaction, fleet, topology, (ring, units) -> transaction.write(DEAL, fleet.number(), units, ring));
+    }
+
+    /// The same for a live fleet: a unit that changes its ring decides again at a minute.
+    static void deal(Transaction transaction, FleetRow fleet, Topology topology, long minute) {
+        deal(
+                transaction,
+                fleet,
+                topology,
+                (ring, units) -> transaction.write(DEAL_LIVE, fleet.number(), units, ring, (int) minute));
+    }
+
+    private static boolean deal(
+            Transaction transaction, FleetRow fleet, Topology topology, BiConsumer<Integer, Integer[]> assign) {
         if (fleet.ringed() == fleet.topology()) {
             return false;
         }
-        Map<Integer, List<Integer>> units =
-                topology.units().collect(groupingBy(Unit::ring, mapping(Unit::number, toList())));
-        units.forEach(
-                (ring, numbers) -> transaction.write(DEAL, fleet.number(), numbers.toArray(Integer[]::new), ring));
+        topology.units()
+                .collect(groupingBy(Unit::ring, mapping(Unit::number, toList())))
+                .forEach((ring, numbers) -> assign.accept(ring, numbers.toArray(Integer[]::new)));
         transaction.write("update fleet set ringed = topology where fleet = $1", fleet.number());
         return true;
     }

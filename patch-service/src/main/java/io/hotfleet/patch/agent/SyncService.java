@@ -42,6 +42,7 @@ public class SyncService {
     private final Timer duration;
     private final Counter reports;
     private final Counter commands;
+    private final LiveRound.Meters meters;
 
     SyncService(Database database, Fleets fleets, Clock clock, ConcurrencyLimit limit, MeterRegistry metrics) {
         this.database = database;
@@ -51,14 +52,16 @@ public class SyncService {
         this.duration = metrics.timer("hotfleet_patch_step");
         this.reports = metrics.counter("hotfleet_patch_reports");
         this.commands = metrics.counter("hotfleet_patch_commands");
+        this.meters = new LiveRound.Meters(
+                commands,
+                metrics.counter("hotfleet_patch_commands_withdrawn"),
+                metrics.counter("hotfleet_patch_missed_wakeups"));
     }
 
     /// A live fleet's turn; the caller holds the fleet's lock.
     public LiveRound round(
             Transaction transaction, FleetRow fleet, KnownFleet known, LiveFleet live, LiveRound.Moment moment) {
-        Patience patience = Patience.of(live, known.plan().definition().assumptions());
-        Scope scope = new Scope(moment.until(), moment.notBefore(), patience, moment.halts());
-        return new LiveRound(transaction, live, moment.real(), new Sync(transaction, fleet, known, scope), commands);
+        return new LiveRound(transaction, fleet, known, live, moment, meters);
     }
 
     /// A rehearsal's step, to the minute that it asks for.
@@ -78,7 +81,7 @@ public class SyncService {
             long until = until(Minutes.of(request.until()), fleet, known.plan().end());
             List<NodeReport> resolved = resolved(bodies, known.topology());
             StateTables tables = new StateTables(transaction, fleet.number());
-            Result result = measured(new Sync(transaction, fleet, known, Scope.rehearsal(until)).run(resolved));
+            Result result = measured(new Sync(transaction, fleet, known, until).run(resolved));
             List<Command> open =
                     after >= fleet.cursor() ? result.commands() : read(tables, tables.unitsOpen(after, Sync.UNITS_MAX));
             return answer(result, open, known, until);

@@ -1,5 +1,6 @@
 package io.hotfleet.patch.entitlement;
 
+import io.hotfleet.postgres.Minutes;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -59,18 +60,41 @@ public final class Entitlements {
 
     /// The gates, without the baseline, that keep the machine from hotpatching at a minute; empty where none does.
     public List<Gate> gates(int machine, long minute) {
-        Entitlement[] own = machine < byMachine.length && byMachine[machine] != null ? byMachine[machine] : NEVER_ANY;
+        Entitlement latest = latest(machine, minute);
+        return latest == null ? Entitlement.gatesWithout() : latest.gatesAt(minute);
+    }
+
+    /// The machine's last entitlement that has begun by a minute, expired or not; null if there is none.
+    public Entitlement latest(int machine, long minute) {
+        Entitlement[] own = own(machine);
         for (int i = own.length - 1; i >= 0; i--) {
             if (own[i].from() <= minute) {
-                return own[i].gatesAt(minute);
+                return own[i];
             }
         }
-        return Entitlement.gatesWithout();
+        return null;
+    }
+
+    /// The first minute after this one in which the machine's entitlement expires or another begins; or NEVER.
+    public long nextChange(int machine, long minute) {
+        Entitlement[] own = own(machine);
+        long next = Minutes.NEVER;
+        for (int i = own.length - 1; i >= 0; i--) {
+            if (own[i].from() <= minute) {
+                return own[i].until() > minute ? Math.min(next, own[i].until()) : next;
+            }
+            next = own[i].from();
+        }
+        return next;
+    }
+
+    private Entitlement[] own(int machine) {
+        return machine < byMachine.length && byMachine[machine] != null ? byMachine[machine] : NEVER_ANY;
     }
 
     /// All of one machine's, in order of `from`.
     public List<Entitlement> of(int machine) {
-        return machine < byMachine.length && byMachine[machine] != null ? List.of(byMachine[machine]) : List.of();
+        return List.of(own(machine));
     }
 
     private static Entitlement[] merged(Entitlement[] own, Entitlement added) {

@@ -33,7 +33,13 @@ public final class Topology {
     /// @param roles of the machine itself
     /// @param clusteredRoles types of the clustered roles that live on it
     /// @param source null where nobody knows
-    record Kind(String product, Set<String> roles, int position, List<String> clusteredRoles, UpdateSource source) {}
+    record Kind(
+            String product,
+            Set<String> roles,
+            int position,
+            List<String> clusteredRoles,
+            UpdateSource source,
+            long unknownSince) {}
 
     /// By number; 0 is nobody's.
     ///
@@ -56,7 +62,8 @@ public final class Topology {
                     kind.roles(),
                     kind.position(),
                     kind.clusteredRoles().size(),
-                    kind.source());
+                    kind.source(),
+                    kind.unknownSince());
         }
     }
 

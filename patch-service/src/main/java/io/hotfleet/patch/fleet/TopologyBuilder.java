@@ -9,6 +9,7 @@ import io.hotfleet.patch.planner.Member;
 import io.hotfleet.patch.policy.MaintenanceWindow;
 import io.hotfleet.patch.policy.Policy;
 import io.hotfleet.patch.policy.RingAssignment;
+import io.hotfleet.postgres.Minutes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -50,7 +51,7 @@ final class TopologyBuilder {
         names.add(number, name);
         unitOf[number] = unit;
         Set<String> own = roleSets.computeIfAbsent(roles, TopologyBuilder::roleSet);
-        kindOf[number] = place(new Kind(product, own, 0, List.of(), null));
+        kindOf[number] = place(new Kind(product, own, 0, List.of(), null, Minutes.NEVER));
     }
 
     /// After the machine, before its cluster.
@@ -60,7 +61,21 @@ final class TopologyBuilder {
         if (source != null) {
             Kind kind = kinds.get(kindOf[number]);
             kindOf[number] = place(new Kind(
-                    kind.product(), kind.roles(), kind.position(), kind.clusteredRoles(), UpdateSource.parse(source)));
+                    kind.product(),
+                    kind.roles(),
+                    kind.position(),
+                    kind.clusteredRoles(),
+                    UpdateSource.parse(source),
+                    kind.unknownSince()));
+        }
+    }
+
+    /// @param minute null where the machine's installed update was known when it was registered
+    void unknownSince(int number, Integer minute) {
+        if (minute != null) {
+            Kind kind = kinds.get(kindOf[number]);
+            kindOf[number] = place(new Kind(
+                    kind.product(), kind.roles(), kind.position(), kind.clusteredRoles(), kind.source(), minute));
         }
     }
 
@@ -84,8 +99,13 @@ final class TopologyBuilder {
             int machine = names.find(inOrder[position]);
             if (machine != 0 && unitOf[machine] == unit) {
                 Kind alone = kinds.get(kindOf[machine]);
-                kindOf[machine] =
-                        place(new Kind(alone.product(), alone.roles(), position, roles.get(position), alone.source()));
+                kindOf[machine] = place(new Kind(
+                        alone.product(),
+                        alone.roles(),
+                        position,
+                        roles.get(position),
+                        alone.source(),
+                        alone.unknownSince()));
             }
         }
     }

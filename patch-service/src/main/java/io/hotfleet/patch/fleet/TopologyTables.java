@@ -7,7 +7,7 @@ import io.hotfleet.postgres.Transaction;
 /// takes more than one statement.
 final class TopologyTables {
     private static final String MACHINES = """
-            select machine, name, unit, product, roles, window_text, update_source from machine
+            select machine, name, unit, product, roles, window_text, update_source, unknown_since from machine
             where fleet = $1 order by machine""";
     private static final String CLUSTERS =
             "select unit, name, nodes, roles, window_text from cluster where fleet = $1 order by unit";
@@ -23,6 +23,7 @@ final class TopologyTables {
                             row.getInteger(0), row.getString(1), row.getInteger(2), row.getString(3), row.getString(4));
                     reading.window(row.getInteger(2), row.getString(5));
                     reading.source(row.getInteger(0), row.getString(6));
+                    reading.unknownSince(row.getInteger(0), row.getInteger(7));
                 },
                 fleet.number());
         transaction.read(

@@ -4,7 +4,6 @@ import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.planner.store.HoldTables;
-import io.hotfleet.patch.policy.Offer;
 import io.hotfleet.postgres.Sql;
 import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.FleetId;
@@ -74,9 +73,9 @@ class ApprovalResource {
     @Path("{rollout}")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
-            summary = "Approves a month of a product",
+            summary = "Approves a month of a product, or an out-of-band release",
             description =
-                    "With approvalRequired in the policy nothing of it is installed before. The catalogue has to know the month.")
+                    "With approvalRequired in the policy nothing of it is installed before. The catalogue has to know the release.")
     public Approval approve(
             @PathParam("fleet") FleetId fleet, @PathParam("rollout") String rollout, @NotNull ApprovalBody body) {
         return fleets.change(fleet, in -> {
@@ -97,13 +96,14 @@ class ApprovalResource {
     @DELETE
     @Audited("approval")
     @Path("{rollout}")
-    @Operation(summary = "Withdraws an approval", description = "What nodes were told already, they end.")
+    @Operation(summary = "Withdraws an approval", description = "Commands that have not been started are withdrawn.")
     public void withdraw(@PathParam("fleet") FleetId fleet, @PathParam("rollout") String rollout) {
         fleets.run(fleet, in -> {
             // a misspelt one would look withdrawn
             if (in.sql().rows(WITHDRAW, in.fleet(), rollout).rowCount() == 0) {
                 requireOffered(in, rollout);
             }
+            new HoldTables(in.sql(), in.fleet()).wake(in.minute());
         });
     }
 
@@ -111,8 +111,7 @@ class ApprovalResource {
         KnownFleet known = in.known();
         if (known.topology().products().stream()
                 .flatMap(product -> known.plan().offers(product).stream())
-                .noneMatch(
-                        offer -> Offer.rollout(offer.product(), offer.month()).equals(rollout))) {
+                .noneMatch(offer -> offer.rollout().equals(rollout))) {
             throw new ProblemException(
                     ProblemType.ROLLOUT_NOT_FOUND,
                     "Fleet '%s' is offered no '%s'; a rollout is called like 2025-01-windows-server-2025."

@@ -70,7 +70,7 @@ class HoldResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
             summary = "Holds a fleet, or a ring, cluster or role of it",
-            description = "It gets no command and no slot. What nodes were told already, they end.")
+            description = "It gets no command and no slot. Commands that have not been started are withdrawn.")
     public FleetHold place(
             @PathParam("fleet") FleetId fleet,
             @PathParam("hold") @Pattern(regexp = "[A-Za-z0-9][A-Za-z0-9._-]{0,79}") String name,

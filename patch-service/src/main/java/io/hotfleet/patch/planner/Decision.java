@@ -7,7 +7,7 @@ public sealed interface Decision {
     record Act(Command command, long offer, long window) implements Decision {}
 
     /// There is work, but not before `until`: the window is closed or too short, or nodes soak.
-    record Wait(long until) implements Decision {}
+    record Wait(long until, WaitCode code) implements Decision {}
 
     /// There is nothing to do at this minute; `until` is when that may change by itself.
     record Rest(long until) implements Decision {}
@@ -15,5 +15,5 @@ public sealed interface Decision {
     /// There is work, but something else than a time is in its way; `until` is when that may change by itself.
     ///
     /// @param reason as a person says it
-    record Hold(long until, String reason) implements Decision {}
+    record Hold(long until, WaitCode code, String reason) implements Decision {}
 }

@@ -1,6 +1,7 @@
 package io.hotfleet.patch.planner;
 
 import io.hotfleet.patch.catalog.UpdateSource;
+import io.hotfleet.postgres.Minutes;
 import java.util.Set;
 
 /// A machine as its fleet's files describe it; no report changes it.
@@ -10,6 +11,7 @@ import java.util.Set;
 /// @param roles of the machine itself, `wsus` and the like
 /// @param clusteredRoles number of clustered roles that live on it
 /// @param source where it looked for updates when it was entered; null where nobody knows
+/// @param unknownSince the minute of its registration, if its installed update was unknown then; otherwise NEVER
 public record Member(
         int number,
         String name,
@@ -17,4 +19,16 @@ public record Member(
         Set<String> roles,
         int position,
         int clusteredRoles,
-        UpdateSource source) {}
+        UpdateSource source,
+        long unknownSince) {
+    public Member(
+            int number,
+            String name,
+            String product,
+            Set<String> roles,
+            int position,
+            int clusteredRoles,
+            UpdateSource source) {
+        this(number, name, product, roles, position, clusteredRoles, source, Minutes.NEVER);
+    }
+}

@@ -62,6 +62,11 @@ public record Node(
         return new Node(machine, 0, kb, track, true, Fix.NONE, null, 0, 0, 0, Memory.UNKNOWN);
     }
 
+    /// Whether it gets no further attempt at a KB, or at its fix.
+    public boolean hasGivenUp(String what) {
+        return failure != null && failure.of(what) && failure.exhausted();
+    }
+
     public TrackColumns trackColumns() {
         return TrackColumns.of(track);
     }

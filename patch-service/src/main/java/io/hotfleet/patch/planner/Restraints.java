@@ -1,7 +1,10 @@
 package io.hotfleet.patch.planner;
 
+import io.hotfleet.patch.policy.FleetDefinition;
 import io.hotfleet.patch.policy.Offer;
 import io.hotfleet.patch.policy.Policy;
+import io.hotfleet.postgres.Minutes;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,9 +14,14 @@ import java.util.Set;
 ///
 /// @param slots by the number of their unit
 /// @param approved ids of rollouts
-public record Restraints(List<FleetHold> holds, Map<Integer, RestartSlot> slots, Set<String> approved) {
+/// @param fences by the number of their unit
+public record Restraints(
+        List<FleetHold> holds,
+        Map<Integer, RestartSlot> slots,
+        Set<String> approved,
+        Map<Integer, List<RestartFence>> fences) {
 
-    public static final Restraints NONE = new Restraints(List.of(), Map.of(), Set.of());
+    public static final Restraints NONE = new Restraints(List.of(), Map.of(), Set.of(), Map.of());
 
     /// The reason of the first hold that covers it.
     public Optional<String> hold(Unit unit, Policy policy) {
@@ -28,8 +36,28 @@ public record Restraints(List<FleetHold> holds, Map<Integer, RestartSlot> slots,
     }
 
     public Optional<String> missingApproval(Offer offer, Policy policy) {
-        return Optional.of(Offer.rollout(offer.product(), offer.month()))
+        return Optional.of(offer.rollout())
                 .filter(rollout -> policy.needsApproval() && !approved.contains(rollout))
                 .map("%s waits for its approval"::formatted);
+    }
+
+    public List<RestartFence> fences(Unit unit) {
+        return fences.getOrDefault(unit.number(), List.of());
+    }
+
+    /// Why a machine may not go down while another node may be carrying out a withdrawn command. Without heartbeats
+    /// nothing but a report shows that that node is up, so time alone does not end the wait.
+    ///
+    /// @param machine 0 for a neighbour of the cluster
+    public Optional<String> fence(Unit unit, int machine, long minute, FleetDefinition fleet) {
+        boolean expires = fleet.heartbeatSeconds() != null;
+        return fences(unit).stream()
+                .filter(fence -> fence.machine() != machine && (!expires || fence.until() > minute))
+                .max(Comparator.comparingLong(RestartFence::until))
+                .map(fence -> "%s may have started a restart that was withdrawn; waiting for %s %s"
+                        .formatted(
+                                unit.member(fence.machine()).name(),
+                                expires ? "its result, at most until" : "its result, or any report after",
+                                Minutes.instant(fence.until())));
     }
 }

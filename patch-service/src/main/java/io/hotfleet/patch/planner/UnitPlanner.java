@@ -40,8 +40,8 @@ public final class UnitPlanner {
         return new UnitPlanner(selector, now);
     }
 
-    /// One node's work; `selected` is null for a fix.
-    private record Work(Member member, SelectedUpdate selected) {
+    /// One node's work; `selected` is null for a fix, `doubt` unless the choice depends on an unknown fact.
+    private record Work(Member member, SelectedUpdate selected, Obstacle doubt) {
         boolean restart() {
             return selected == null || selected.restart();
         }
@@ -53,12 +53,12 @@ public final class UnitPlanner {
 
     public Decision decide(UnitSnapshot snapshot, long minute) {
         long retry = Minutes.NEVER;
-        String held = null;
+        Obstacle held = null;
         for (boolean fixes : new boolean[] {true, false}) {
             for (int i = 0; i < snapshot.nodes().size(); i++) {
                 Node node = snapshot.nodes().get(i);
-                Work work = work(snapshot, i, minute, fixes);
-                String obstacle = work == null ? null : obstacle(snapshot, work);
+                Work work = node.online() ? work(snapshot, i, minute, fixes) : null;
+                Obstacle obstacle = work == null ? null : obstacle(snapshot, work, minute);
                 if (work == null || obstacle != null) {
                     held = held == null ? obstacle : held;
                     continue;
@@ -73,65 +73,112 @@ public final class UnitPlanner {
             }
         }
         long next = Math.min(retry, nextOffer(snapshot.unit(), minute));
-        String missing = held == null ? missing(snapshot, minute) : held;
-        return missing == null || retry < Minutes.NEVER ? new Rest(next) : new Hold(next, missing);
+        Obstacle missing = held == null ? missing(snapshot, minute) : held;
+        return missing == null || retry < Minutes.NEVER
+                ? new Rest(next)
+                : new Hold(next, missing.code(), missing.reason());
     }
 
-    /// Null if the node has nothing to do, or cannot be reached.
+    /// Why a live unit would not be given its open command any more; empty if it would. The commanded machine may be
+    /// down, as it may be restarting, and the window was checked when the command was given.
+    public Optional<String> objection(UnitSnapshot snapshot, long minute) {
+        Command open = snapshot.state().open();
+        if (isExternal()) {
+            return Optional.of("another tool installs the updates");
+        }
+        Work work = work(snapshot, snapshot.indexOf(open.machine()), minute, open.action() == Action.FIX);
+        if (work == null || (work.selected() != null && !work.name().equals(open.kb()))) {
+            return Optional.of(
+                    work != null && work.doubt() != null
+                            ? work.doubt().reason()
+                            : "%s is no longer offered to it".formatted(open.kb() == null ? "its fix" : open.kb()));
+        }
+        return Optional.ofNullable(obstacle(snapshot, work, minute)).map(Obstacle::reason);
+    }
+
+    /// The first minute after this one in which time alone may change what a live unit does; or NEVER.
+    public long nextChange(Unit unit, long minute) {
+        long next = nextOffer(unit, minute);
+        for (RestartFence fence : restraints.fences(unit)) {
+            next = fence.until() > minute ? Math.min(next, fence.until()) : next;
+        }
+        for (Member member : unit.members()) {
+            next = Math.min(next, selector.entitlements().nextChange(member.number(), minute));
+        }
+        return next;
+    }
+
+    /// Null if the node has nothing to do.
     private Work work(UnitSnapshot snapshot, int index, long minute, boolean fixes) {
         Node node = snapshot.nodes().get(index);
         Member member = snapshot.unit().members().get(index);
-        if (!node.online()) {
-            return null;
-        }
         Work work;
         if (fixes) {
-            work = node.fix() == Node.Fix.PENDING ? new Work(member, null) : null;
+            work = node.fix() == Node.Fix.PENDING ? new Work(member, null, null) : null;
         } else {
-            work = selector.choose(node, member, snapshot.unit().ring(), minute)
-                    .map(selected -> new Work(member, selected))
+            work = new LiveSelector(selector)
+                    .select(node, member, snapshot.unit().ring(), minute)
+                    .map(selection -> new Work(member, selection.update(), selection.doubt()))
                     .orElse(null);
         }
-        boolean givenUp = work != null
-                && node.failure() != null
-                && node.failure().of(work.name())
-                && node.failure().exhausted();
-        return givenUp ? null : work;
+        return work == null || node.hasGivenUp(work.name()) ? null : work;
     }
 
     /// What is in the way: a restraint, or it would break the cluster, or fits no window whatsoever. Null if nothing
     /// is.
-    private String obstacle(UnitSnapshot snapshot, Work work) {
-        String restraint = restraints == null ? null : restraint(snapshot.unit(), work);
+    private Obstacle obstacle(UnitSnapshot snapshot, Work work, long minute) {
+        Obstacle restraint = restraints == null ? null : restraint(snapshot.unit(), work);
         if (restraint != null || isExternal()) {
             return restraint;
         }
-        ClusterState cluster = snapshot.cluster();
-        if (cluster != null
-                && work.restart()
-                && !cluster.quorum().mayDrain(work.member().position())) {
-            return cluster.obstacle(snapshot.unit().members());
+        Obstacle cluster = snapshot.cluster() != null && work.restart() ? peers(snapshot, work.member(), minute) : null;
+        if (cluster != null) {
+            return cluster;
         }
         MaintenanceWindow window = snapshot.unit().window();
         long seconds = longestSeconds(snapshot.unit(), work);
         return window == null || seconds <= window.seconds()
                 ? null
-                : "%s on %s lasts up to %d minutes, the window %d"
-                        .formatted(
-                                work.name(),
-                                work.member().name(),
-                                Math.ceilDiv(seconds, SECONDS_A_MINUTE),
-                                window.seconds() / SECONDS_A_MINUTE);
+                : new Obstacle(
+                        WaitCode.WINDOW_TOO_SHORT,
+                        "%s on %s lasts up to %d minutes, the window %d"
+                                .formatted(
+                                        work.name(),
+                                        work.member().name(),
+                                        Math.ceilDiv(seconds, SECONDS_A_MINUTE),
+                                        window.seconds() / SECONDS_A_MINUTE));
+    }
+
+    /// Why the rest of its cluster cannot do without a node now; null if it can.
+    private Obstacle peers(UnitSnapshot snapshot, Member member, long minute) {
+        ClusterState cluster = snapshot.cluster();
+        Unit unit = snapshot.unit();
+        Optional<String> refusal = cluster.refusal(member, unit.members(), minute);
+        if (refusal.isPresent()) {
+            return new Obstacle(cluster.quorum().downCount() > 0 ? WaitCode.NODE_DOWN : WaitCode.QUORUM, refusal.get());
+        }
+        return restraints == null
+                ? null
+                : restraints
+                        .fence(unit, member.number(), minute, plan.definition())
+                        .map(reason -> new Obstacle(WaitCode.WITHDRAWN_COMMAND, reason))
+                        .orElse(null);
     }
 
     /// Where others install, a slot is the work going on, not something in its way.
-    private String restraint(Unit unit, Work work) {
+    private Obstacle restraint(Unit unit, Work work) {
         Policy policy = plan.definition().policy();
         return restraints
                 .hold(unit, policy)
+                .map(reason -> new Obstacle(WaitCode.HOLD, reason))
+                .or(() -> Optional.ofNullable(work.doubt()))
                 .or(() -> Optional.ofNullable(work.selected())
-                        .flatMap(selected -> restraints.missingApproval(selected.offer(), policy)))
-                .or(() -> restraints.slot(unit).filter(_ -> !isExternal()).map(RestartSlot::obstacle))
+                        .flatMap(selected -> restraints.missingApproval(selected.offer(), policy))
+                        .map(reason -> new Obstacle(WaitCode.APPROVAL, reason)))
+                .or(() -> restraints
+                        .slot(unit)
+                        .filter(_ -> !isExternal())
+                        .map(slot -> new Obstacle(WaitCode.SLOT, slot.obstacle())))
                 .orElse(null);
     }
 
@@ -140,16 +187,20 @@ public final class UnitPlanner {
     }
 
     /// Who would have work, but cannot be reached; null if nobody.
-    private String missing(UnitSnapshot snapshot, long minute) {
+    private Obstacle missing(UnitSnapshot snapshot, long minute) {
         for (int i = 0; i < snapshot.nodes().size(); i++) {
             Node node = snapshot.nodes().get(i);
             Member member = snapshot.unit().members().get(i);
             if (!node.online()) {
-                Optional<SelectedUpdate> selected =
-                        selector.choose(node, member, snapshot.unit().ring(), minute);
+                Optional<Selection> selected = new LiveSelector(selector)
+                        .select(node, member, snapshot.unit().ring(), minute);
                 if (selected.isPresent()) {
-                    return "%s is down and gets %s when it is back"
-                            .formatted(member.name(), selected.get().kb());
+                    return new Obstacle(
+                            WaitCode.NODE_DOWN,
+                            "%s is down and gets %s when it is back"
+                                    .formatted(
+                                            member.name(),
+                                            selected.get().update().kb()));
                 }
             }
         }
@@ -158,11 +209,11 @@ public final class UnitPlanner {
 
     private Decision timed(UnitSnapshot snapshot, Work work, long minute) {
         if (isExternal()) {
-            return new Wait(nextOffer(snapshot.unit(), minute));
+            return new Wait(nextOffer(snapshot.unit(), minute), WaitCode.EXTERNAL_INSTALLER);
         }
         long soaked = soaked(snapshot);
         if (soaked > minute) {
-            return new Wait(soaked);
+            return new Wait(soaked, WaitCode.CLUSTER_SOAK);
         }
         MaintenanceWindow window = snapshot.unit().window();
         if (window == null) {
@@ -170,13 +221,13 @@ public final class UnitPlanner {
         }
         MaintenanceWindow.Span span = window.at(minute);
         if (span.start() > minute) {
-            return new Wait(span.start());
+            return new Wait(span.start(), WaitCode.WINDOW);
         }
         boolean fits =
                 minute * SECONDS_A_MINUTE + longestSeconds(snapshot.unit(), work) <= span.end() * SECONDS_A_MINUTE;
         return fits
                 ? act(snapshot.unit(), work, minute, span.start())
-                : new Wait(window.at(span.end()).start());
+                : new Wait(window.at(span.end()).start(), WaitCode.WINDOW);
     }
 
     private Act act(Unit unit, Work work, long minute, long window) {

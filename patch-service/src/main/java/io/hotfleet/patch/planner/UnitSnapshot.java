@@ -48,6 +48,11 @@ public record UnitSnapshot(Unit unit, UnitState state, List<Node> nodes, Cluster
                 .formatted(unit.member(open.machine()).name(), open.kb() == null ? "its fix" : open.kb());
     }
 
+    /// The snapshot after its open command was withdrawn.
+    public UnitSnapshot withdrawn(long minute) {
+        return with(state.withdrawn(minute));
+    }
+
     /// Somebody looks at it at a minute, whatever becomes of its command.
     public UnitSnapshot due(long minute) {
         return with(state.idle(minute));
@@ -65,9 +70,9 @@ public record UnitSnapshot(Unit unit, UnitState state, List<Node> nodes, Cluster
                 UnitSnapshot acting = with(state.commanded(command.numbered(cursor)));
                 yield cluster == null || offer == 0 ? acting : acting.with(cluster.working(offer, window));
             }
-            case Decision.Wait(long until) -> with(state.idle(until));
+            case Decision.Wait wait -> with(state.idle(wait.until()));
             case Decision.Rest(long until) -> with(state.idle(until));
-            case Decision.Hold(long until, String _) -> with(state.idle(until));
+            case Decision.Hold hold -> with(state.idle(hold.until()));
         };
     }
 }

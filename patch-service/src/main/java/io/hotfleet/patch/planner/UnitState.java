@@ -52,6 +52,10 @@ public record UnitState(int unit, long at, long due, long restedFrom, int settle
         return new UnitState(unit, now, again, restedFrom, settled, deferrals + 1, null);
     }
 
+    UnitState withdrawn(long minute) {
+        return new UnitState(unit, at, minute, restedFrom, settled, deferrals, null);
+    }
+
     UnitState answered(long minute) {
         long now = Math.max(at, minute);
         return new UnitState(unit, now, now, now, settled, 0, null);

@@ -51,16 +51,26 @@ public record UpdateSelector(FleetPlan plan, Entitlements entitlements, RingGate
 
     /// Empty if there is nothing for it.
     public Optional<SelectedUpdate> choose(Node node, Member member, int ring, long minute) {
+        return choose(node, member, ring, minute, gates(node, minute));
+    }
+
+    /// The same for a machine that fails these gates.
+    Optional<SelectedUpdate> choose(Node node, Member member, int ring, long minute, List<Gate> gates) {
         Dated installed = plan.row(member.product(), node.kb());
         List<Offer> offers = plan.offers(member.product());
-        Query query = new Query(node, member, ring, minute, installed, gates(node, minute));
+        Query query = new Query(node, member, ring, minute, installed, gates);
         SelectedUpdate regular = regular(offers, query);
+        if (regular != null && plan.definition().live() && node.hasGivenUp(regular.kb())) {
+            // A later out-of-band release may be the fix for what failed.
+            SelectedUpdate fix = outOfBand(offers.subList(regular.offer().index(), offers.size()), query);
+            return Optional.of(fix == null ? regular : fix);
+        }
         return Optional.ofNullable(regular == null ? outOfBand(offers, query) : regular);
     }
 
     /// What licensing-service says; and a live machine that tells that its VBS does not run cannot hotpatch, whatever
     /// was true when it was asked.
-    private List<Gate> gates(Node node, long minute) {
+    List<Gate> gates(Node node, long minute) {
         List<Gate> gates = entitlements.gates(node.machine(), minute);
         boolean told = plan.definition().live() && node.memory().deniesVbs();
         return gates.isEmpty() && told ? List.of(Gate.VBS_NOT_RUNNING) : gates;

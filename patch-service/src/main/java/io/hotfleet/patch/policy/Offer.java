@@ -29,9 +29,10 @@ public sealed interface Offer {
 
     Offer numbered(int place);
 
-    /// The id of the rollout that brings a month's offers: month first, so that ids are in order of time.
-    static String rollout(String product, YearMonth month) {
-        return month + "-" + product;
+    /// The id of its rollout: month first, so that ids are in order of time. An out-of-band release adds its KB.
+    default String rollout() {
+        String month = month() + "-" + product();
+        return this instanceof OutOfBand fix ? month + "-" + fix.row().release().kb() : month;
     }
 
     /// A month's one regular offer; what is missing is null, and where there is a baseline the others are.

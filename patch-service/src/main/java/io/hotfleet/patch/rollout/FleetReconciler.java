@@ -1,14 +1,18 @@
 package io.hotfleet.patch.rollout;
 
 import io.hotfleet.patch.agent.LiveRound;
+import io.hotfleet.patch.agent.LiveUnits;
 import io.hotfleet.patch.agent.SyncService;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveFleet;
+import io.hotfleet.patch.planner.RingGate;
+import io.hotfleet.patch.planner.RolloutGates;
 import io.hotfleet.patch.planner.store.HoldTables;
+import io.hotfleet.patch.policy.FailureGate;
 import io.hotfleet.patch.policy.FleetPlan;
-import io.hotfleet.patch.policy.HaltedMonths;
 import io.hotfleet.patch.policy.Offer;
+import io.hotfleet.patch.policy.Policy;
 import io.hotfleet.patch.rollout.RolloutState.Finished;
 import io.hotfleet.patch.rollout.RolloutState.Running;
 import io.hotfleet.postgres.Transaction;
@@ -16,10 +20,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/// One fleet's turn, under the lock of its row: rollouts are counted, new ones begin, then what is due is decided.
+/// One fleet's turn, under the lock of its row: units learn what happened, rollouts are counted, begin and move through
+/// their rings, then what is due is decided.
 final class FleetReconciler {
     /// A decision that came due so many rounds ago is taken for its minute, an older one for now.
     private static final int ROUNDS_LATE_MAX = 4;
@@ -29,89 +38,221 @@ final class FleetReconciler {
     private final KnownFleet known;
     private final LiveFleet live;
     private final RolloutTables tables;
-    private final RolloutCounts counts;
+    private final HoldTables holds;
+    private final FleetMemory memory;
+    private final Instant real;
+    private final long minute;
+    private final Map<RolloutId, Rollout> rollouts = new LinkedHashMap<>();
+    private final Map<RolloutId, RingState> adopted = new HashMap<>();
     private final List<RolloutEvent> events = new ArrayList<>();
-    private final HaltedMonths halts = new HaltedMonths();
 
-    FleetReconciler(Transaction transaction, FleetRow fleet, KnownFleet known, LiveFleet live, RolloutCounts counts) {
-        this.counts = counts;
+    FleetReconciler(
+            Transaction transaction,
+            FleetRow fleet,
+            KnownFleet known,
+            LiveFleet live,
+            FleetMemory memory,
+            Instant real) {
+        this.memory = memory;
         this.transaction = transaction;
         this.fleet = fleet;
         this.known = known;
         this.live = live;
+        this.real = real;
+        this.minute = live.minute(real, fleet.clock());
         this.tables = new RolloutTables(transaction, fleet.number());
+        this.holds = new HoldTables(transaction, fleet.number());
     }
 
     /// What is to be told once it is committed.
     ///
     /// @param commands whether nodes have something new to do
     /// @param more whether something had to stay for the next turn
-    /// @param counts as they are then
-    record Turn(List<RolloutEvent> events, boolean commands, boolean more, RolloutCounts counts) {}
+    /// @param memory as it is then
+    record Turn(List<RolloutEvent> events, boolean commands, boolean more, FleetMemory memory) {}
 
-    Turn reconcile(SyncService sync, Instant real, Duration tick) {
-        long minute = live.minute(real, fleet.clock());
+    Turn reconcile(SyncService sync, Duration tick) {
         long late = Math.max(1, live.clock().minutesIn(tick.multipliedBy(ROUNDS_LATE_MAX)));
-        new HoldTables(transaction, fleet.number()).expire(real, live.heartbeatSeconds() != null, minute);
-        LiveRound round = sync.round(
-                transaction, fleet, known, live, new LiveRound.Moment(real, minute + 1, minute - late, halts));
-        round.learn();
-        counts.begin(fleet, known);
-        counts.changed(round.units());
-        advance(minute);
-        begin(minute);
-        counts.counted();
-        halts.addAll(Rollouts.halted(transaction, fleet.number()).get());
-        LiveRound.Decided decided = round.decide();
-        counts.changed(round.units());
-        return new Turn(events, decided.commands() > 0, decided.more(), counts);
+        Supplier<List<Rollout>> stored = tables.all();
+        holds.expire(real, live.heartbeatSeconds() != null, minute);
+        memory.wakeIfCatalogueChanged(transaction, fleet.number(), known, minute);
+        LiveRound round =
+                sync.round(transaction, fleet, known, live, new LiveRound.Moment(real, minute, minute - late));
+        boolean upToDate = round.learn();
+        stored.get().forEach(rollout -> rollouts.put(rollout.key().id(), rollout));
+        adopt();
+        memory.counts().changed(round.units());
+        advance(upToDate);
+        LiveRound.Decided decided = round.decide(gates(), memory.sweep(fleet, known.topology(), real));
+        memory.counts().changed(round.units());
+        return new Turn(events, decided.commands() > 0, decided.more(), memory);
     }
 
-    private void advance(long minute) {
-        for (Rollout rollout : Rollouts.movable(tables, plan(), minute)) {
-            RolloutProgress progress = counts.progress(tables, rollout.key(), rollout.appeared());
-            tables.keep(rollout.key().id(), progress);
-            Rollout now = rollout.with(rollout.next(progress, plan(), minute), minute);
-            if (now != rollout) {
-                tables.write(now);
-                events.add(RolloutEvent.changed(fleet.id(), now));
-            }
+    /// Takes over rollouts that an earlier version stored. There a month's rollout also covered its out-of-band
+    /// releases. Those that have appeared keep its approval, and stay halted if it was halted after they appeared.
+    private void adopt() {
+        List<Rollout> earlier = rollouts.values().stream()
+                .filter(rollout -> rollout.rings().opened().isEmpty())
+                .toList();
+        if (earlier.isEmpty()) {
+            return;
         }
-    }
-
-    /// Each regular offer that has appeared since the newest rollout of its product; at first, the newest alone.
-    private void begin(long minute) {
-        Map<String, Long> newest = new HashMap<>();
-        tables.newest().forEach(known -> newest.put(known.product(), known.appeared()));
-        known.topology().products().forEach(product -> appeared(product, minute, newest.get(product))
-                .forEach(offer -> begin(offer, minute)));
-    }
-
-    private List<Offer.Regular> appeared(String product, long minute, Long newest) {
-        List<Offer.Regular> found = new ArrayList<>();
-        for (Offer any : plan().offers(product)) {
-            if (any instanceof Offer.Regular offer && offer.appears() <= minute) {
-                if (newest == null) {
-                    found.clear();
-                }
-                if (newest == null || offer.appears() > newest) {
-                    found.add(offer);
+        RingGate stored = LiveUnits.storedRings(transaction, fleet.number(), known);
+        for (Rollout month : earlier) {
+            write(month.with(month.offer(plan())
+                    .map(offer -> RingState.adopted(offer, stored, policy(), minute))
+                    .orElse(RingState.first(month.appeared()))));
+            for (Offer fix : withoutRollout(month.key().product())) {
+                if (fix instanceof Offer.OutOfBand
+                        && fix.month().equals(month.key().month())) {
+                    boolean halted = month.state().halted() && fix.appears() <= month.changed();
+                    RingState rings = RingState.adopted(fix, stored, policy(), minute);
+                    RolloutId id = new RolloutId(fix.rollout());
+                    tables.copyApproval(month.key().id(), id);
+                    adopted.put(id, rings);
+                    if (halted) {
+                        write(Rollout.begun(fix, month.state(), rings, minute));
+                    }
                 }
             }
         }
+    }
+
+    /// @param upToDate whether the units have learned everything that was reported
+    private void advance(boolean upToDate) {
+        UnitReader reader = new UnitReader(transaction, fleet, known, live, gates(), minute);
+        List<Rollout> open = rollouts.values().stream()
+                .filter(rollout -> !rollout.state().ended())
+                .toList();
+        List<Rollout> candidates = known.topology().products().stream()
+                .flatMap(product -> withoutRollout(product).stream())
+                .map(offer -> Rollout.begun(
+                        offer,
+                        new Running(),
+                        adopted.getOrDefault(new RolloutId(offer.rollout()), RingState.first(offer.appears())),
+                        minute))
+                .toList();
+        List<RolloutId> aborted = rollouts.values().stream()
+                .filter(rollout -> rollout.state() instanceof RolloutState.Aborted)
+                .map(rollout -> rollout.key().id())
+                .toList();
+        memory.counts()
+                .count(reader, Stream.concat(open.stream(), candidates.stream()).toList(), aborted);
+        open.forEach(rollout -> advance(reader, rollout, upToDate));
+        candidates.forEach(rollout -> begin(reader, rollout, upToDate));
+    }
+
+    private void advance(UnitReader reader, Rollout before, boolean upToDate) {
+        RolloutCount count = memory.counts().of(before);
+        RolloutProgress progress = count.progress();
+        Rollout now = throughRings(reader, before, progress, upToDate);
+        if (before.state().halted() || progress.outstanding() == 0) {
+            now = now.with(now.state().next(progress, null, null), minute);
+            now = now.waitingFor(now.failedHealthCheck() ? now.waiting() : null);
+        } else {
+            RolloutCount.Verdict verdict = count.verdict(reader, now);
+            now = now.with(now.state().next(progress, verdict.stop(), verdict.hold()), minute)
+                    .waitingFor(verdict.waiting());
+        }
+        tables.keep(now.key().id(), progress);
+        if (now != before) {
+            write(now);
+        }
+        if (now.version() != before.version()) {
+            events.add(RolloutEvent.changed(fleet.id(), now));
+        }
+        if (now.gate(policy()).status() != before.gate(policy()).status()
+                || now.rings().open() < before.rings().open()) {
+            wake(now, progress);
+        }
+    }
+
+    /// A rollout that finishes opens the rings for older offers that follow it, but no machine needs those any more
+    /// unless it was given up.
+    private void wake(Rollout rollout, RolloutProgress progress) {
+        if (!rollout.state().ended() || progress.total().givenUp() > 0) {
+            holds.wakeAll(minute);
+        }
+    }
+
+    /// Opens each further ring whose predecessor is complete, has soaked and is healthy.
+    private Rollout throughRings(UnitReader reader, Rollout rollout, RolloutProgress progress, boolean upToDate) {
+        if (rollout.offer(plan()).isEmpty()) {
+            return rollout;
+        }
+        FailureGate gate = policy().failureGate();
+        Rollout now = rollout.with(rollout.rings().following(progress, minute));
+        while (upToDate
+                && !now.state().halted()
+                && now.rings().soakEnds(policy()) <= minute
+                && progress.breach(gate, now.accepted()).isEmpty()
+                && progress.unhealthy(gate, now.accepted(), now.rings()).isEmpty()
+                && reader.hasSeenAll(now, real)) {
+            holds.wakeRing(now.rings().open(), minute);
+            now = now.with(now.rings().opening(minute).following(progress, minute));
+        }
+        return now;
+    }
+
+    /// The offers that have appeared and lack a rollout: each month since the newest one that has a rollout, at first
+    /// the newest alone; and the out-of-band releases that no month has replaced.
+    private List<Offer> withoutRollout(String product) {
+        OptionalLong newest = rollouts.values().stream()
+                .filter(rollout ->
+                        rollout.key().kb() == null && rollout.key().product().equals(product))
+                .filter(rollout -> rollout.offer(plan()).isPresent())
+                .mapToLong(Rollout::appeared)
+                .max();
+        List<Offer> found = new ArrayList<>();
+        long lastMonth = Long.MIN_VALUE;
+        for (Offer offer : plan().offers(product)) {
+            if (offer.appears() > minute) {
+                break;
+            }
+            if (offer instanceof Offer.Regular) {
+                lastMonth = offer.appears();
+                found.removeIf(earlier -> newest.isEmpty() || earlier instanceof Offer.OutOfBand);
+            }
+            if (offer.appears() > (offer instanceof Offer.Regular ? newest.orElse(Long.MIN_VALUE) : lastMonth)) {
+                found.add(offer);
+            }
+        }
+        found.removeIf(offer -> rollouts.containsKey(new RolloutId(offer.rollout())));
         return found;
     }
 
-    private void begin(Offer.Regular offer, long minute) {
-        Rollout.Key key = Rollout.Key.of(offer.product(), offer.month());
-        RolloutProgress progress = counts.progress(tables, key, offer.appears());
-        boolean nothing = progress.outstanding() == 0;
-        Rollout begun = Rollout.begun(key, offer.appears(), nothing ? new Finished(null) : new Running(), minute);
-        tables.write(begun);
-        tables.keep(key.id(), progress);
-        if (!nothing) {
-            events.add(RolloutEvent.started(fleet.id(), begun));
+    /// An out-of-band release gets its rollout once it concerns a machine.
+    private void begin(UnitReader reader, Rollout candidate, boolean upToDate) {
+        RolloutCount count = memory.counts().of(candidate);
+        RolloutProgress progress = count.progress();
+        if (candidate.key().kb() != null && progress.total().machines() == 0) {
+            return;
         }
+        if (progress.outstanding() == 0) {
+            write(Rollout.begun(candidate.offer(plan()).orElseThrow(), new Finished(null), candidate.rings(), minute));
+        } else {
+            Rollout begun = throughRings(reader, candidate, progress, upToDate);
+            write(begun.waitingFor(count.verdict(reader, begun).waiting()));
+            events.add(RolloutEvent.started(fleet.id(), begun));
+            if (begun.key().kb() != null) {
+                // Units that were decided before it began found the release closed.
+                holds.wakeAll(minute);
+            }
+        }
+        tables.keep(candidate.key().id(), progress);
+    }
+
+    private void write(Rollout rollout) {
+        tables.write(rollout);
+        rollouts.put(rollout.key().id(), rollout);
+    }
+
+    private RolloutGates gates() {
+        return Rollouts.gates(plan(), rollouts.values());
+    }
+
+    private Policy policy() {
+        return plan().definition().policy();
     }
 
     private FleetPlan plan() {

@@ -8,23 +8,20 @@ import java.util.Comparator;
 import java.util.List;
 
 /// A unit on a page. Clusters and stand-alone machines are each read along their index of names, and merged.
-///
-/// @param window as it is stored; null for any time
-/// @param machines those of the product that was asked for
-record ListedUnit(String name, int number, boolean cluster, String window, List<Integer> machines) {
+record ListedUnit(String name, int number) {
     private static final String CLUSTERS = """
-            select c.name, c.unit, true, c.window_text, k.machines from cluster c
-              cross join lateral (
-                select array_agg(m.machine) from unnest(c.nodes) n (name)
-                  cross join lateral (select * from machine where fleet = $1 and name = n.name offset 0) m
-                where m.unit = c.unit and m.product = $2) k (machines)
-            where c.fleet = $1 and c.name > $3 and k.machines is not null
+            select c.name, c.unit from cluster c
+            where c.fleet = $1 and c.name > $3 and exists (
+              select from unnest(c.nodes) n (name)
+                cross join lateral (select * from machine where fleet = $1 and name = n.name offset 0) m
+              where m.unit = c.unit and m.product = $2 offset 0)
             order by c.name limit $4""";
     private static final String MACHINES = """
-            select m.name, m.unit, false, m.window_text, array[m.machine] from machine m
+            select m.name, m.unit from machine m
             where m.fleet = $1 and m.product = $2 and m.name > $3 and m.name < $5
               and not exists (select from cluster c where c.fleet = $1 and c.unit = m.unit offset 0)
             order by m.name limit $4""";
+
     private static final String AFTER_ALL_NAMES = Character.toString(Character.MAX_CODE_POINT);
 
     static List<ListedUnit> page(Transaction transaction, int fleet, String product, PageRequest page) {
@@ -42,11 +39,6 @@ record ListedUnit(String name, int number, boolean cluster, String window, List<
     }
 
     private static ListedUnit of(Row row) {
-        return new ListedUnit(
-                row.getString(0),
-                row.getInteger(1),
-                row.getBoolean(2),
-                row.getString(3),
-                List.of(row.getArrayOfIntegers(4)));
+        return new ListedUnit(row.getString(0), row.getInteger(1));
     }
 }

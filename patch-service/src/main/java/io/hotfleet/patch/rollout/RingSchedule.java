@@ -1,8 +1,6 @@
 package io.hotfleet.patch.rollout;
 
-import io.hotfleet.patch.planner.RingGate;
 import io.hotfleet.patch.policy.FleetPlan;
-import io.hotfleet.patch.policy.Offer;
 import io.hotfleet.patch.policy.Policy;
 import io.hotfleet.postgres.Minutes;
 import java.time.Instant;
@@ -15,22 +13,19 @@ import java.util.Optional;
 /// @param at the fleet's time
 record RingSchedule(Instant at, List<ScheduledRing> rings) {
     /// @param name null where the policy gives none
-    /// @param opens null while a ring before it is not through
+    /// @param opens null while a ring before it is not through, or has not passed its health check
     /// @param soakLeftMinutes until it opens, 0 once it has; null with `opens`
     /// @param failuresMax one more stops the rollout; null without a failure gate
     record ScheduledRing(int ring, String name, Instant opens, Long soakLeftMinutes, Integer failuresMax) {}
 
-    static RingSchedule of(Rollout rollout, RolloutProgress progress, FleetPlan plan, RingGate gate, long minute) {
+    static RingSchedule of(Rollout rollout, RolloutProgress progress, FleetPlan plan, long minute) {
         Policy policy = plan.definition().policy();
-        Optional<Offer> offer = plan.offers(rollout.key().product()).stream()
-                .filter(one -> one.month().equals(rollout.key().month()) && one.appears() >= rollout.appeared())
-                .findFirst();
         List<ScheduledRing> rings = new ArrayList<>();
         for (RolloutProgress.Ring ring : progress.rings()) {
             // The counts may be older than the policy.
             if (ring.ring() < policy.rings().size()) {
                 Optional<Long> opens =
-                        offer.map(one -> gate.opens(one, ring.ring())).filter(at -> at < Minutes.NEVER);
+                        Optional.of(opens(rollout, policy, ring.ring(), minute)).filter(at -> at < Minutes.NEVER);
                 rings.add(new ScheduledRing(
                         ring.ring(),
                         policy.rings().get(ring.ring()).name(),
@@ -42,5 +37,17 @@ record RingSchedule(Instant at, List<ScheduledRing> rings) {
             }
         }
         return new RingSchedule(Minutes.instant(minute), rings);
+    }
+
+    private static long opens(Rollout rollout, Policy policy, int ring, long minute) {
+        RingState state = rollout.rings();
+        if (ring < state.opened().size()) {
+            return state.opened().get(ring);
+        }
+        if (ring == 0 || rollout.state() instanceof RolloutState.Finished) {
+            return rollout.appeared();
+        }
+        long soakEnds = state.soakEnds(policy);
+        return ring == state.open() && soakEnds > minute ? soakEnds : Minutes.NEVER;
     }
 }

@@ -1,55 +1,97 @@
 package io.hotfleet.patch.rollout;
 
+import io.hotfleet.patch.planner.RolloutGates;
+import io.hotfleet.patch.planner.WaitCode;
 import io.hotfleet.patch.policy.FleetPlan;
 import io.hotfleet.patch.policy.Offer;
+import io.hotfleet.patch.policy.Policy;
 import java.time.YearMonth;
 import java.util.Arrays;
-import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
-/// One month of one product in one fleet.
+/// One month of one product in one fleet, or one out-of-band release.
 ///
 /// @param appeared minute in which its release appeared, `started` and `changed` minutes of the fleet's time
-/// @param version count of its changes
+/// @param version count of the changes of its state
 /// @param accepted failures of each ring that somebody resumed in spite of
-record Rollout(Key key, long appeared, RolloutState state, long started, long changed, int version, int[] accepted) {
+/// @param waiting as the leader last found it; null unless it is running, held, or stopped by its health check
+record Rollout(
+        Key key,
+        long appeared,
+        RolloutState state,
+        long started,
+        long changed,
+        int version,
+        int[] accepted,
+        RingState rings,
+        Waiting waiting) {
     private static final int[] NONE = {};
 
-    record Key(RolloutId id, String product, YearMonth month) {
-        static Key of(String product, YearMonth month) {
-            return new Key(RolloutId.of(product, month), product, month);
+    /// @param kb of an out-of-band release; null for a month
+    record Key(RolloutId id, String product, YearMonth month, String kb) {
+        static Key of(Offer offer) {
+            String kb =
+                    offer instanceof Offer.OutOfBand fix ? fix.row().release().kb() : null;
+            return new Key(new RolloutId(offer.rollout()), offer.product(), offer.month(), kb);
         }
     }
 
-    static Rollout begun(Key key, long appeared, RolloutState state, long minute) {
-        return new Rollout(key, appeared, state, minute, minute, 1, NONE);
+    static Rollout begun(Offer offer, RolloutState state, RingState rings, long minute) {
+        return new Rollout(Key.of(offer), offer.appears(), state, minute, minute, 1, NONE, rings, null);
+    }
+
+    /// Empty if its releases were deleted from the catalogue, or the policy no longer admits them.
+    Optional<Offer> offer(FleetPlan plan) {
+        return plan.offers(key.product()).stream()
+                .filter(offer ->
+                        offer.month().equals(key.month()) && Key.of(offer).equals(key))
+                .findAny();
     }
 
     /// Itself where nothing changes.
     Rollout with(RolloutState now, long minute) {
-        return now.equals(state) ? this : new Rollout(key, appeared, now, started, minute, version + 1, accepted);
+        return now.equals(state)
+                ? this
+                : new Rollout(key, appeared, now, started, minute, version + 1, accepted, rings, waiting);
     }
 
-    /// The state that the progress of its machines asks for.
-    RolloutState next(RolloutProgress progress, FleetPlan plan, long minute) {
-        return state.next(progress, plan.definition().policy().failureGate(), accepted, offersOutOfBand(plan, minute));
+    /// Itself where nothing changes.
+    Rollout with(RingState now) {
+        return now.equals(rings)
+                ? this
+                : new Rollout(key, appeared, state, started, changed, version, accepted, now, waiting);
     }
 
-    /// Whether an out-of-band release of its month has appeared, and no later month that would take its place.
-    boolean offersOutOfBand(FleetPlan plan, long minute) {
-        List<Offer> offers = plan.offers(key.product()).stream()
-                .filter(offer -> offer.appears() <= minute)
-                .toList();
-        return offers.stream()
-                        .anyMatch(offer -> offer instanceof Offer.OutOfBand
-                                && offer.month().equals(key.month()))
-                && offers.stream()
-                        .noneMatch(offer ->
-                                offer instanceof Offer.Regular && offer.month().isAfter(key.month()));
+    /// Itself where nothing changes.
+    Rollout waitingFor(Waiting now) {
+        return Objects.equals(now, waiting)
+                ? this
+                : new Rollout(key, appeared, state, started, changed, version, accepted, rings, now);
     }
 
     Rollout accepting(int[] failures) {
         return Arrays.equals(failures, accepted)
                 ? this
-                : new Rollout(key, appeared, state, started, changed, version, failures.clone());
+                : new Rollout(key, appeared, state, started, changed, version, failures.clone(), rings, waiting);
+    }
+
+    /// Whether it shows a failed health check as the reason why it is held or stopped.
+    boolean failedHealthCheck() {
+        return (state instanceof RolloutState.Held || state instanceof RolloutState.Stopped)
+                && waiting != null
+                && waiting.code() == WaitCode.UNHEALTHY;
+    }
+
+    RolloutGates.Entry gate(Policy policy) {
+        RolloutGates.Status status =
+                switch (state) {
+                    case RolloutState.Running _, RolloutState.Held _ -> RolloutGates.Status.ACTIVE;
+                    case RolloutState.Paused _, RolloutState.Stopped _ -> RolloutGates.Status.HALTED;
+                    case RolloutState.Aborted _ -> RolloutGates.Status.ABORTED;
+                    case RolloutState.Finished _ -> RolloutGates.Status.FINISHED;
+                };
+        return new RolloutGates.Entry(
+                key.id().value(), key.product(), appeared, status, rings.opened(), rings.soakEnds(policy));
     }
 }

@@ -56,7 +56,7 @@ public final class RolloutController {
     private final Timer duration;
     private final RoundWatch watch;
     private final CountDownLatch stopped = new CountDownLatch(1);
-    private final Map<FleetId, RolloutCounts> counts = new HashMap<>();
+    private final Map<FleetId, FleetMemory> memories = new HashMap<>();
     private final BulkEntry entering = new BulkEntry();
     private long counting;
     private boolean behind;
@@ -131,7 +131,7 @@ public final class RolloutController {
     /// A turn for each of the next fleets, in a term.
     public void reconcile(long term) {
         if (term != counting) {
-            counts.clear();
+            memories.clear();
             counting = term;
         }
         watch.begun(EVERY_FLEET);
@@ -155,14 +155,14 @@ public final class RolloutController {
                 FleetRow fleet = fleets.lock(transaction, id);
                 LiveFleet live = LiveFleetTables.require(transaction, fleet.number(), id);
                 // nobody knows what a round has counted that was not committed: what is repeated begins anew
-                RolloutCounts counted = Optional.ofNullable(counts.remove(id)).orElseGet(RolloutCounts::new);
+                FleetMemory memory = Optional.ofNullable(memories.remove(id)).orElseGet(FleetMemory::new);
                 if (entering.goesOn(fleet.number(), fleet.machines())) {
-                    return new Turn(List.of(), false, false, counted);
+                    return new Turn(List.of(), false, false, memory);
                 }
-                return new FleetReconciler(transaction, fleet, fleets.known(transaction, fleet), live, counted)
-                        .reconcile(sync, real, tick);
+                return new FleetReconciler(transaction, fleet, fleets.known(transaction, fleet), live, memory, real)
+                        .reconcile(sync, tick);
             });
-            counts.put(id, turn.counts());
+            memories.put(id, turn.memory());
             behind |= turn.more();
             if (turn.commands()) {
                 changes.changed(id);

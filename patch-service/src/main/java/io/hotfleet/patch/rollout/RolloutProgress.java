@@ -1,36 +1,88 @@
 package io.hotfleet.patch.rollout;
 
 import io.hotfleet.patch.policy.FailureGate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /// How far a rollout is.
 ///
-/// @param rings in order
-/// @param hold why the first unit that must wait does so; null if none does
-record RolloutProgress(List<Ring> rings, String hold) {
+/// @param rings those that have machines, in order
+record RolloutProgress(List<Ring> rings) {
     private static final int FIGURES_A_RING = 7;
+    private static final int HEALTH_FIGURES_A_RING = 4;
 
+    /// Counts of one ring, or one unit's share of them.
+    ///
     /// @param done machines that have the release, or a newer one
     /// @param failed machines whose last attempt failed, `givenUp` those of them that get no further one
     /// @param openUnits units with a machine that is neither done nor given up, `heldUnits` those that must wait
-    record Ring(int ring, int machines, int done, int failed, int givenUp, int openUnits, int heldUnits) {
+    /// @param notOffered machines from which the policy or their update source withholds the month
+    /// @param unhealthy machines that installed it and are down, restarted without a command, or rolled it back
+    /// @param rolledBack those of `unhealthy` that rolled it back; they are among `givenUp`, too
+    /// @param repaired machines that are done after a failed attempt
+    record Ring(
+            int ring,
+            int machines,
+            int done,
+            int failed,
+            int givenUp,
+            int openUnits,
+            int heldUnits,
+            int notOffered,
+            int unhealthy,
+            int rolledBack,
+            int repaired) {
+
+        static Ring empty(int ring) {
+            return new Ring(ring, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        }
+
+        /// @param sign 1 to add, -1 to subtract
+        Ring plus(Ring other, int sign) {
+            return new Ring(
+                    ring,
+                    machines + sign * other.machines,
+                    done + sign * other.done,
+                    failed + sign * other.failed,
+                    givenUp + sign * other.givenUp,
+                    openUnits + sign * other.openUnits,
+                    heldUnits + sign * other.heldUnits,
+                    notOffered + sign * other.notOffered,
+                    unhealthy + sign * other.unhealthy,
+                    rolledBack + sign * other.rolledBack,
+                    repaired + sign * other.repaired);
+        }
+
+        /// Machines that keep the ring from being complete.
+        int pending() {
+            return machines - done - failed - notOffered;
+        }
+
         /// Its own of the failures that were accepted.
         int among(int[] accepted) {
             return ring < accepted.length ? accepted[ring] : 0;
         }
     }
 
-    /// Back from [#figures].
-    static RolloutProgress of(Integer[] figures) {
-        return new RolloutProgress(
-                Stream.of(figures)
-                        .gather(Gatherers.windowFixed(FIGURES_A_RING))
-                        .map(f -> new Ring(f.get(0), f.get(1), f.get(2), f.get(3), f.get(4), f.get(5), f.get(6)))
-                        .toList(),
-                null);
+    /// Back from [#figures] and [#health].
+    ///
+    /// @param health null where it was not stored
+    static RolloutProgress of(Integer[] figures, Integer[] health) {
+        int count = figures.length / FIGURES_A_RING;
+        boolean hasHealth = health != null && health.length == count * HEALTH_FIGURES_A_RING;
+        List<Ring> rings = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            List<Integer> f = List.of(figures).subList(i * FIGURES_A_RING, (i + 1) * FIGURES_A_RING);
+            List<Integer> h = hasHealth
+                    ? List.of(health).subList(i * HEALTH_FIGURES_A_RING, (i + 1) * HEALTH_FIGURES_A_RING)
+                    : List.of(0, 0, 0, 0);
+            rings.add(new Ring(
+                    f.get(0), f.get(1), f.get(2), f.get(3), f.get(4), f.get(5), f.get(6), h.get(0), h.get(1), h.get(2),
+                    h.get(3)));
+        }
+        return new RolloutProgress(rings);
     }
 
     Integer[] figures() {
@@ -39,39 +91,39 @@ record RolloutProgress(List<Ring> rings, String hold) {
                 .toArray(Integer[]::new);
     }
 
-    int machines() {
-        return rings.stream().mapToInt(Ring::machines).sum();
+    Integer[] health() {
+        return rings.stream()
+                .flatMap(r -> Stream.of(r.notOffered, r.unhealthy, r.rolledBack, r.repaired))
+                .toArray(Integer[]::new);
     }
 
-    int done() {
-        return rings.stream().mapToInt(Ring::done).sum();
+    /// All zero for a ring without machines.
+    Ring ring(int number) {
+        return rings.stream().filter(ring -> ring.ring() == number).findAny().orElse(Ring.empty(number));
     }
 
-    int failed() {
-        return rings.stream().mapToInt(Ring::failed).sum();
+    Ring total() {
+        return first(Integer.MAX_VALUE);
     }
 
-    int heldUnits() {
-        return rings.stream().mapToInt(Ring::heldUnits).sum();
+    /// The sum of so many rings.
+    Ring first(int count) {
+        return rings.stream()
+                .filter(ring -> ring.ring() < count)
+                .reduce(Ring.empty(0), (sum, ring) -> sum.plus(ring, 1));
     }
 
     int outstanding() {
-        return machines() - done() - givenUp();
-    }
-
-    boolean held() {
-        return heldUnits() > 0
-                && heldUnits() == rings.stream().mapToInt(Ring::openUnits).sum();
-    }
-
-    String holdInWords() {
-        int others = heldUnits() - 1;
-        return others > 0 ? "%s (and %d more)".formatted(hold, others) : hold;
+        Ring total = total();
+        return total.machines() - total.done() - total.givenUp();
     }
 
     /// Null where all machines are done.
     String givenUpInWords() {
-        return givenUp() == 0 ? null : "%d of %d machines were given up".formatted(givenUp(), machines());
+        Ring total = total();
+        return total.givenUp() == 0
+                ? null
+                : "%d of %d machines were given up".formatted(total.givenUp(), total.machines());
     }
 
     /// Empty while every ring bears its failures; those that were accepted do not count.
@@ -79,14 +131,30 @@ record RolloutProgress(List<Ring> rings, String hold) {
         return gate == null
                 ? Optional.empty()
                 : rings.stream()
-                        .flatMap(ring -> breach(ring, gate, accepted).stream())
+                        .flatMap(ring -> gate
+                                .breach(failures(ring, accepted), ring.machines())
+                                .map(breach -> "ring %d: %s".formatted(ring.ring(), breach))
+                                .stream())
                         .findFirst();
     }
 
-    private static Optional<String> breach(Ring ring, FailureGate gate, int[] accepted) {
-        int before = ring.among(accepted);
-        return gate.breach(Math.max(0, ring.failed() - before), ring.machines())
-                .map(breach -> "ring %d: %s".formatted(ring.ring(), breach));
+    /// The first open ring that fails the health check: its unhealthy machines count as failures. Without a gate, one
+    /// is too many.
+    Optional<Ring> unhealthy(FailureGate gate, int[] accepted, RingState state) {
+        return rings.stream()
+                .filter(ring -> ring.ring() < state.open() && ring.unhealthy() > state.acceptedIn(ring.ring()))
+                .filter(ring -> {
+                    int further = Math.min(
+                            ring.unhealthy() - ring.rolledBack(), ring.unhealthy() - state.acceptedIn(ring.ring()));
+                    return gate == null
+                            || gate.breach(failures(ring, accepted) + further, ring.machines())
+                                    .isPresent();
+                })
+                .findFirst();
+    }
+
+    private static int failures(Ring ring, int[] accepted) {
+        return Math.max(0, ring.failed() - ring.among(accepted));
     }
 
     /// The failures of each ring.
@@ -95,9 +163,5 @@ record RolloutProgress(List<Ring> rings, String hold) {
         int[] failures = new int[last + 1];
         rings.forEach(ring -> failures[ring.ring()] = ring.failed());
         return failures;
-    }
-
-    private int givenUp() {
-        return rings.stream().mapToInt(Ring::givenUp).sum();
     }
 }

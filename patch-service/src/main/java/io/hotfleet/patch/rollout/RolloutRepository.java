@@ -10,7 +10,7 @@ class RolloutRepository implements PanacheRepositoryBase<StoredRollout, StoredRo
     private static final String LOCK = "select fleet from fleet where fleet = :fleet for no key update";
     private static final String WAKE = """
             update unit set due = :minute
-            where fleet = :fleet and command is null and (due is null or due > :minute)""";
+            where fleet = :fleet and (due is null or due > :minute)""";
 
     /// Until the transaction ends nobody else changes anything of the fleet. The item is null where there is no such
     /// rollout, any more.
@@ -22,7 +22,7 @@ class RolloutRepository implements PanacheRepositoryBase<StoredRollout, StoredRo
                 .chain(_ -> findById(new StoredRollout.Key(fleet, rollout)));
     }
 
-    /// Units that wait for something may find that it is there.
+    /// All units decide again, and those with a command check whether it is still wanted.
     Uni<Integer> wake(int fleet, long minute) {
         return getSession().chain(session -> session.createNativeQuery(WAKE)
                 .setParameter("fleet", fleet)

@@ -25,7 +25,9 @@ import org.jboss.resteasy.reactive.RestResponse;
 
 @Path("/api/v1/fleets/{fleet}/rollouts")
 @Produces(MediaType.APPLICATION_JSON)
-@Tag(name = "Rollouts", description = "One a month and product of a live fleet")
+@Tag(
+        name = "Rollouts",
+        description = "One for each month and product of a live fleet, and one for each out-of-band release")
 @RunOnVirtualThread
 class RolloutResource {
     private final RolloutService rollouts;
@@ -80,7 +82,9 @@ class RolloutResource {
     @POST
     @Audited("rollout")
     @Path("{rollout}/pause")
-    @Operation(summary = "Begins nothing new for a rollout", description = "What nodes were told already, they end.")
+    @Operation(
+            summary = "Begins nothing new for a rollout",
+            description = "Commands that have not been started are withdrawn.")
     public RestResponse<RolloutView> pause(
             @PathParam("fleet") FleetId fleet,
             @PathParam("rollout") RolloutId rollout,
@@ -92,7 +96,7 @@ class RolloutResource {
     @Audited("rollout")
     @Path("{rollout}/resume")
     @Operation(
-            summary = "Goes on with a paused or stopped rollout",
+            summary = "Goes on with a paused or stopped rollout, or one that failed its health check",
             description = "The failures that there are by now do not stop it again, further ones do.")
     public RestResponse<RolloutView> resume(
             @PathParam("fleet") FleetId fleet,
@@ -104,7 +108,10 @@ class RolloutResource {
     @POST
     @Audited("rollout")
     @Path("{rollout}/abort")
-    @Operation(summary = "Ends a rollout", description = "Machines without its release wait for the following month's.")
+    @Operation(
+            summary = "Ends a rollout",
+            description =
+                    "Commands that have not been started are withdrawn. Machines without its release wait for a later one.")
     public RestResponse<RolloutView> abort(
             @PathParam("fleet") FleetId fleet,
             @PathParam("rollout") RolloutId rollout,

@@ -1,16 +1,14 @@
 package io.hotfleet.patch.rollout;
 
-import io.hotfleet.patch.agent.LiveUnits;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.Fleets;
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveFleet;
 import io.hotfleet.patch.fleet.LiveFleetTables;
-import io.hotfleet.patch.planner.RingGate;
+import io.hotfleet.patch.policy.Offer;
 import io.hotfleet.patch.rollout.RolloutTables.Filter;
 import io.hotfleet.postgres.Database;
 import io.hotfleet.postgres.EntityTransaction;
-import io.hotfleet.postgres.Minutes;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;
@@ -21,9 +19,11 @@ import io.hotfleet.rest.Versioned;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /// Rollouts as people see and steer them; any instance may, under the fleet's lock.
 @ApplicationScoped
@@ -50,72 +50,98 @@ class RolloutService {
 
     private record Moved(Rollout before, Rollout now) {}
 
-    Page<RolloutView> page(FleetId fleet, Filter filter, int limit) {
-        return database.snapshot(transaction -> {
-            FleetRow row = live(transaction, fleets.read(transaction, fleet));
-            RolloutTables tables = new RolloutTables(transaction, row.number());
+    /// A fleet and its rollouts as of one moment.
+    private record Reading(Transaction transaction, FleetRow row, LiveFleet live, long minute, List<Rollout> all) {
+        Rollout require(RolloutId id) {
+            return all.stream()
+                    .filter(rollout -> rollout.key().id().equals(id))
+                    .findAny()
+                    .orElseThrow(() -> notFound(row.id(), id));
+        }
 
-            List<RolloutView> views = tables.page(filter, limit + 1).stream()
-                    .map(rollout -> view(transaction, row, rollout))
+        RolloutTables tables() {
+            return new RolloutTables(transaction, row.number());
+        }
+    }
+
+    /// A rollout with what it waits for now, and its counts.
+    private record Counted(Rollout rollout, RolloutProgress progress) {
+        RolloutView view() {
+            return RolloutView.of(rollout, progress);
+        }
+    }
+
+    Page<RolloutView> page(FleetId fleet, Filter filter, int limit) {
+        return read(fleet, in -> {
+            List<RolloutView> views = count(in, in.tables().page(filter, limit + 1)).stream()
+                    .map(Counted::view)
                     .toList();
             return Page.of(views, limit, view -> view.id().value());
         });
     }
 
     Versioned<RolloutView> one(FleetId fleet, RolloutId id) {
-        return database.snapshot(transaction -> {
-            FleetRow row = live(transaction, fleets.read(transaction, fleet));
-            RolloutTables tables = new RolloutTables(transaction, row.number());
-            Rollout rollout = require(tables, fleet, id);
-            return new Versioned<>(view(transaction, row, rollout), rollout.version());
+        return read(fleet, in -> {
+            Counted counted = count(in, id);
+            return new Versioned<>(counted.view(), counted.rollout().version());
         });
     }
 
     Page<UnitView> units(FleetId fleet, RolloutId id, PageRequest page) {
-        return database.snapshotByKeys(transaction -> {
-            FleetRow row = fleets.read(transaction, fleet);
-            long minute = minute(transaction, row);
-            RolloutTables tables = new RolloutTables(transaction, row.number());
-            Rollout rollout = require(tables, fleet, id);
-            List<UnitView> units = tables.units(fleets.plan(transaction, row), rollout, page, minute);
+        return read(fleet, in -> {
+            Rollout rollout = in.require(id);
+            UnitReader reader = reader(in);
+            Offer offer = rollout.offer(reader.plan()).orElse(null);
+            List<ListedUnit> listed = ListedUnit.page(
+                    in.transaction(), in.row().number(), rollout.key().product(), page);
+            List<UnitView> units = reader.read(listed.stream().mapToInt(ListedUnit::number)).stream()
+                    .map(unit -> UnitView.of(new UnitProgress(reader, unit, rollout, offer)))
+                    .toList();
             return Page.of(units, page.limit(), UnitView::unit);
         });
     }
 
     RingSchedule rings(FleetId fleet, RolloutId id) {
-        return database.snapshot(transaction -> {
-            FleetRow row = fleets.read(transaction, fleet);
-            long minute = minute(transaction, row);
-            Rollout rollout = require(new RolloutTables(transaction, row.number()), fleet, id);
-            KnownFleet known = fleets.known(transaction, row);
-            RingGate gate = LiveUnits.gate(transaction, row.number(), known);
-            return RingSchedule.of(rollout, progress(transaction, row, rollout), known.plan(), gate, minute);
+        return read(fleet, in -> {
+            Counted counted = count(in, id);
+            return RingSchedule.of(
+                    counted.rollout(), counted.progress(), fleets.plan(in.transaction(), in.row()), in.minute());
         });
     }
 
     DecisionLog decisions(FleetId fleet, RolloutId id) {
-        return database.snapshot(transaction -> {
-            FleetRow row = live(transaction, fleets.read(transaction, fleet));
-            require(new RolloutTables(transaction, row.number()), fleet, id);
-            return DecisionLog.read(transaction, row.number(), id);
-        });
+        return read(
+                fleet,
+                in -> DecisionLog.read(
+                        in.transaction(),
+                        in.row().number(),
+                        in.require(id).key().id()));
     }
 
     /// @param ifMatch the version that somebody wants to change; null for any
     Versioned<RolloutView> pause(FleetId fleet, RolloutId id, String ifMatch) {
-        return move(fleet, id, ifMatch, RolloutState::pause);
+        return move(
+                fleet,
+                id,
+                ifMatch,
+                (rollout, at) -> rollout.with(rollout.state().pause(), at.minute()));
     }
 
-    /// The failures that there are do not stop it again.
+    /// The failures that there are do not stop it again, nor do the machines of a failed health check that it shows.
     Versioned<RolloutView> resume(FleetId fleet, RolloutId id, String ifMatch) {
-        return move(fleet, id, ifMatch, RolloutState::resume);
+        return move(fleet, id, ifMatch, RolloutService::resumed);
     }
 
     Versioned<RolloutView> abort(FleetId fleet, RolloutId id, String ifMatch) {
-        return move(fleet, id, ifMatch, RolloutState::abort);
+        return move(
+                fleet,
+                id,
+                ifMatch,
+                (rollout, at) -> rollout.with(rollout.state().abort(), at.minute()));
     }
 
-    private Versioned<RolloutView> move(FleetId fleet, RolloutId id, String ifMatch, UnaryOperator<RolloutState> move) {
+    private Versioned<RolloutView> move(
+            FleetId fleet, RolloutId id, String ifMatch, BiFunction<Rollout, Standing, Rollout> move) {
         Standing standing = standing(fleet, id);
         Moved moved = EntityTransaction.run(() -> rollouts.locked(standing.fleet(), id.value())
                 .onItem()
@@ -132,22 +158,22 @@ class RolloutService {
     }
 
     private Standing standing(FleetId fleet, RolloutId id) {
-        return database.snapshot(transaction -> {
-            FleetRow row = fleets.read(transaction, fleet);
-            LiveFleet live = LiveFleetTables.require(transaction, row.number(), fleet);
-            RolloutTables tables = new RolloutTables(transaction, row.number());
-            Rollout rollout = require(tables, fleet, id);
-            RolloutProgress progress = progress(transaction, row, rollout);
-            return new Standing(row.number(), progress, live.clock().minute(clock.instant()));
-        });
+        return read(fleet, in -> new Standing(in.row().number(), count(in, id).progress(), in.minute()));
     }
 
-    private static Moved moved(StoredRollout stored, Standing standing, UnaryOperator<RolloutState> move) {
+    private static Rollout resumed(Rollout before, Standing standing) {
+        Rollout now = before.failedHealthCheck()
+                ? before.with(new RolloutState.Running(), standing.minute())
+                        .with(before.rings().accepting(standing.progress()))
+                : before.with(before.state().resume(), standing.minute());
+        return now == before
+                ? before
+                : now.accepting(standing.progress().failures()).waitingFor(null);
+    }
+
+    private static Moved moved(StoredRollout stored, Standing standing, BiFunction<Rollout, Standing, Rollout> move) {
         Rollout before = stored.rollout();
-        Rollout now = before.with(move.apply(before.state()), standing.minute());
-        if (resumes(before, now)) {
-            now = now.accepting(standing.progress().failures());
-        }
+        Rollout now = move.apply(before, standing);
         if (now != before) {
             stored.take(now);
         }
@@ -155,39 +181,54 @@ class RolloutService {
     }
 
     private Uni<Integer> wake(Standing standing, Moved moved) {
-        return resumes(moved.before(), moved.now())
-                ? rollouts.wake(standing.fleet(), Math.min(standing.minute(), Minutes.NEVER - 1))
-                : Uni.createFrom().item(0);
+        return moved.now() == moved.before()
+                ? Uni.createFrom().item(0)
+                : rollouts.wake(standing.fleet(), standing.minute());
     }
 
-    private static boolean resumes(Rollout before, Rollout now) {
-        return before.state().halted() && !now.state().halted();
+    private <T> T read(FleetId fleet, Function<Reading, T> work) {
+        return database.snapshotByKeys(transaction -> {
+            FleetRow row = fleets.read(transaction, fleet);
+            LiveFleet live = LiveFleetTables.require(transaction, row.number(), fleet);
+            List<Rollout> all =
+                    new RolloutTables(transaction, row.number()).all().get();
+            return work.apply(new Reading(transaction, row, live, live.minute(clock.instant(), row.clock()), all));
+        });
     }
 
-    private RolloutView view(Transaction transaction, FleetRow fleet, Rollout rollout) {
-        return RolloutView.of(rollout, progress(transaction, fleet, rollout));
+    private UnitReader reader(Reading in) {
+        KnownFleet known = fleets.known(in.transaction(), in.row());
+        return new UnitReader(
+                in.transaction(), in.row(), known, in.live(), Rollouts.gates(known.plan(), in.all()), in.minute());
     }
 
-    private RolloutProgress progress(Transaction transaction, FleetRow fleet, Rollout rollout) {
-        RolloutTables tables = new RolloutTables(transaction, fleet.number());
-        Optional<RolloutProgress> kept = fleet.machines() > COUNTED_MACHINES_MAX
-                ? tables.kept(rollout.key().id())
-                : Optional.empty();
-        return kept.orElseGet(
-                () -> tables.progress(fleets.plan(transaction, fleet), rollout.key(), rollout.appeared()));
+    private Counted count(Reading in, RolloutId id) {
+        return count(in, List.of(in.require(id))).getFirst();
     }
 
-    private long minute(Transaction transaction, FleetRow row) {
-        return LiveFleetTables.require(transaction, row.number(), row.id()).minute(clock.instant(), row.clock());
-    }
-
-    private static FleetRow live(Transaction transaction, FleetRow row) {
-        LiveFleetTables.require(transaction, row.number(), row.id());
-        return row;
-    }
-
-    private static Rollout require(RolloutTables tables, FleetId fleet, RolloutId id) {
-        return tables.find(id).stream().findFirst().orElseThrow(() -> notFound(fleet, id));
+    private List<Counted> count(Reading in, List<Rollout> listed) {
+        Map<RolloutId, Counted> found = new HashMap<>();
+        if (in.row().machines() > COUNTED_MACHINES_MAX) {
+            listed.forEach(rollout -> in.tables()
+                    .kept(rollout.key().id())
+                    .ifPresent(kept -> found.put(rollout.key().id(), new Counted(rollout, kept))));
+        }
+        List<Rollout> others = listed.stream()
+                .filter(rollout -> !found.containsKey(rollout.key().id()))
+                .toList();
+        if (!others.isEmpty()) {
+            UnitReader reader = reader(in);
+            RolloutCounts counts = new RolloutCounts();
+            counts.count(reader, others, List.of());
+            for (Rollout rollout : others) {
+                RolloutCount count = counts.of(rollout);
+                Rollout now = rollout.state().ended()
+                        ? rollout
+                        : rollout.waitingFor(count.verdict(reader, rollout).waiting());
+                found.put(rollout.key().id(), new Counted(now, count.progress()));
+            }
+        }
+        return listed.stream().map(rollout -> found.get(rollout.key().id())).toList();
     }
 
     private static ProblemException notFound(FleetId fleet, RolloutId id) {

@@ -1,10 +1,8 @@
 package io.hotfleet.patch.rollout;
 
-import io.hotfleet.patch.policy.FailureGate;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Where a rollout stands; its methods are the moves there are.
@@ -113,24 +111,19 @@ sealed interface RolloutState {
 
     /// The state that the progress of its machines asks for.
     ///
-    /// @param outOfBand whether its month has such releases on offer: they are not counted, so that there may be
-    ///     something to stop though all machines are done
-    default RolloutState next(RolloutProgress progress, FailureGate gate, int[] accepted, boolean outOfBand) {
-        boolean isOver = progress.outstanding() == 0 && !outOfBand;
-        Optional<RolloutState> stopped = progress.breach(gate, accepted).map(Stopped::new);
-        return switch (this) {
-            case Running _, Held _ -> stopped.filter(_ -> !isOver).orElseGet(() -> running(progress));
-            case Paused _, Stopped _ -> isOver ? new Finished(progress.givenUpInWords()) : this;
-            case Finished _ -> stopped.filter(_ -> outOfBand).orElse(this);
-            case Aborted _ -> this;
-        };
-    }
-
-    private static RolloutState running(RolloutProgress progress) {
+    /// @param stop why the failure gate stops it; null if it does not
+    /// @param hold why it cannot go on by itself; null if it can
+    default RolloutState next(RolloutProgress progress, String stop, String hold) {
+        if (ended()) {
+            return this;
+        }
         if (progress.outstanding() == 0) {
             return new Finished(progress.givenUpInWords());
         }
-        return progress.held() ? new Held(progress.holdInWords()) : new Running();
+        if (halted()) {
+            return this;
+        }
+        return stop != null ? new Stopped(stop) : hold != null ? new Held(hold) : new Running();
     }
 
     private ProblemException over(String what) {

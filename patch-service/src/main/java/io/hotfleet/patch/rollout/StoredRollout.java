@@ -45,15 +45,38 @@ class StoredRollout {
 
     int[] accepted;
 
+    @Column(name = "accepted_unhealthy")
+    Integer[] acceptedUnhealthy;
+
+    @Column(updatable = false)
+    String kb;
+
+    @Column(updatable = false)
+    Integer[] opened;
+
+    @Column(name = "soak_from", updatable = false)
+    Integer soakFrom;
+
+    @Column(name = "wait_code", updatable = false)
+    String waitCode;
+
+    @Column(name = "wait_reason", updatable = false)
+    String waitReason;
+
+    @Column(name = "wait_until", updatable = false)
+    Integer waitUntil;
+
     Rollout rollout() {
         return new Rollout(
-                new Rollout.Key(new RolloutId(key.rollout()), product, YearMonth.parse(month)),
+                new Rollout.Key(new RolloutId(key.rollout()), product, YearMonth.parse(month), kb),
                 appeared,
                 RolloutState.of(state, reason),
                 started,
                 changed,
                 version,
-                accepted);
+                accepted,
+                RingState.stored(opened, soakFrom, acceptedUnhealthy),
+                Waiting.stored(waitCode, waitReason, waitUntil));
     }
 
     /// The version is not taken over: it counts by itself.
@@ -62,5 +85,6 @@ class StoredRollout {
         reason = now.state().reason();
         changed = Math.toIntExact(now.changed());
         accepted = now.accepted();
+        acceptedUnhealthy = now.rings().accepted().toArray(Integer[]::new);
     }
 }

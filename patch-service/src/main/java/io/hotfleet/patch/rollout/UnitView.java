@@ -1,11 +1,18 @@
 package io.hotfleet.patch.rollout;
 
+import io.hotfleet.patch.planner.Command;
+import io.hotfleet.patch.planner.Member;
+import io.hotfleet.patch.planner.Obstacle;
+import io.hotfleet.patch.planner.Unit;
+import io.hotfleet.patch.planner.UnitSnapshot;
+import io.hotfleet.patch.planner.WaitCode;
+import io.hotfleet.patch.planner.store.Incidents;
 import io.hotfleet.patch.policy.MaintenanceWindow;
 import io.hotfleet.postgres.Minutes;
-import io.vertx.sqlclient.Row;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// How far a rollout is in one unit.
@@ -13,6 +20,8 @@ import java.util.stream.Stream;
 /// @param unit a cluster's name, or a stand-alone machine's
 /// @param installing the machine that has a command to answer; null if none has
 /// @param held what it must wait for; null if it need not
+/// @param heldCode the stable code of `held`
+/// @param incidents with the rollout's releases, also those that a retry repaired
 /// @param windows those that are open or begin within five weeks; null where it may be updated at any time
 record UnitView(
         String unit,
@@ -25,26 +34,52 @@ record UnitView(
         int down,
         String installing,
         String held,
+        WaitCode heldCode,
+        List<IncidentView> incidents,
         List<Occurrence> windows) {
     /// From one Patch Tuesday to the next at most.
     private static final long AHEAD_MINUTES = Duration.ofDays(35).toMinutes();
 
     record Occurrence(Instant start, Instant end) {}
 
-    /// @param counts the unit's number, then all from `ring` to `held`
-    static UnitView of(ListedUnit unit, Row counts, long minute) {
+    /// @param detail as the machine reported it; null where it gave none
+    record IncidentView(String machine, Instant at, Incidents.Kind kind, String kb, String detail) {}
+
+    static UnitView of(UnitProgress progress) {
+        UnitSnapshot snapshot = progress.facts().snapshot();
+        Unit unit = snapshot.unit();
+        RolloutProgress.Ring tally = progress.tally();
+        Command open = snapshot.state().open();
+        Optional<Obstacle> held = progress.held();
         return new UnitView(
                 unit.name(),
                 unit.cluster(),
-                counts.getInteger(1),
-                counts.getInteger(2),
-                counts.getInteger(3),
-                counts.getInteger(4),
-                counts.getInteger(5),
-                counts.getInteger(6),
-                counts.getString(7),
-                counts.getString(8),
-                unit.window() == null ? null : ahead(MaintenanceWindow.parse(unit.window()), minute));
+                unit.ring(),
+                tally.machines(),
+                tally.done(),
+                tally.failed(),
+                tally.givenUp(),
+                (int) progress.members().stream()
+                        .filter(member -> !snapshot.node(member.number()).online())
+                        .count(),
+                progress.members().stream()
+                        .filter(member -> open != null && open.machine() == member.number())
+                        .map(Member::name)
+                        .findAny()
+                        .orElse(null),
+                held.map(Obstacle::reason).orElse(null),
+                held.map(Obstacle::code).orElse(null),
+                progress.incidents().stream()
+                        .map(one -> new IncidentView(
+                                unit.member(one.machine()).name(),
+                                Minutes.instant(one.at()),
+                                one.kind(),
+                                one.kb(),
+                                one.detail()))
+                        .toList(),
+                unit.window() == null
+                        ? null
+                        : ahead(unit.window(), progress.reader().minute()));
     }
 
     private static List<Occurrence> ahead(MaintenanceWindow window, long minute) {

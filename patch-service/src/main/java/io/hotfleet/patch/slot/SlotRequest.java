@@ -7,10 +7,11 @@ import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.planner.Member;
 import io.hotfleet.patch.planner.RestartSlot;
 import io.hotfleet.patch.planner.Restraints;
+import io.hotfleet.patch.planner.RolloutGates;
 import io.hotfleet.patch.planner.Unit;
+import io.hotfleet.patch.planner.UnitSnapshot;
 import io.hotfleet.patch.planner.store.HoldTables;
 import io.hotfleet.patch.planner.store.SlotTables;
-import io.hotfleet.patch.policy.HaltedMonths;
 import io.hotfleet.patch.policy.MaintenanceWindow;
 import io.hotfleet.patch.policy.Policy;
 import io.hotfleet.patch.rollout.Rollouts;
@@ -150,17 +151,17 @@ public record SlotRequest(LiveTransaction in, String holder, MaintenanceWindow.S
                 .flatMap(unit -> unit.members().stream())
                 .map(Member::number)
                 .toArray(Integer[]::new);
-        Supplier<HaltedMonths> halts = Rollouts.halted(in, known.plan());
+        Supplier<RolloutGates> rollouts = Rollouts.gates(in, known);
         Supplier<Restraints> restraints = new HoldTables(in.sql(), in.fleet()).restraints(numbers);
         Supplier<List<Integer>> silent = Heartbeats.silent(in.sql(), in.live(), machines, in.real());
         IntSupplier elsewhere = new SlotTables(in.sql(), in.fleet()).besides(numbers);
-        LiveUnits states = LiveUnits.read(
+        Map<Integer, UnitSnapshot> states = LiveUnits.read(
                 in.sql(),
                 in.fleet(),
                 known,
                 units.stream().filter(unit -> !unit.members().isEmpty()).toList());
         return new SlotRules(
-                known, states, restraints.get(), halts.get(), Set.copyOf(silent.get()), elsewhere.getAsInt());
+                known, states, restraints.get(), rollouts.get(), Set.copyOf(silent.get()), elsewhere.getAsInt());
     }
 
     private SlotTables tables() {

@@ -1,24 +1,28 @@
 package io.hotfleet.patch.slot;
 
-import io.hotfleet.patch.agent.LiveUnits;
 import io.hotfleet.patch.calendar.Cadence;
 import io.hotfleet.patch.catalog.KnownIssue;
 import io.hotfleet.patch.catalog.Release;
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.planner.Command;
+import io.hotfleet.patch.planner.LiveSelector;
 import io.hotfleet.patch.planner.Member;
 import io.hotfleet.patch.planner.Node;
+import io.hotfleet.patch.planner.Obstacle;
 import io.hotfleet.patch.planner.Restraints;
 import io.hotfleet.patch.planner.RingGate;
-import io.hotfleet.patch.planner.SelectedUpdate;
+import io.hotfleet.patch.planner.RolloutGates;
+import io.hotfleet.patch.planner.Selection;
 import io.hotfleet.patch.planner.Unit;
+import io.hotfleet.patch.planner.UnitPlanner;
 import io.hotfleet.patch.planner.UnitSnapshot;
 import io.hotfleet.patch.planner.UpdateSelector;
-import io.hotfleet.patch.policy.HaltedMonths;
 import io.hotfleet.patch.policy.MaintenanceWindow;
 import io.hotfleet.patch.policy.Offer;
 import io.hotfleet.patch.policy.Policy;
 import io.hotfleet.postgres.Minutes;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -28,9 +32,9 @@ import java.util.Set;
 /// @param slotsElsewhere of other units than those that ask
 record SlotRules(
         KnownFleet known,
-        LiveUnits units,
+        Map<Integer, UnitSnapshot> units,
         Restraints restraints,
-        HaltedMonths halts,
+        RolloutGates rollouts,
         Set<Integer> silent,
         int slotsElsewhere) {
 
@@ -41,17 +45,20 @@ record SlotRules(
     ///
     /// @param span the fleet's minutes that have to lie in the unit's window
     Optional<String> refusal(Candidate who, MaintenanceWindow.Span span) {
-        Optional<UnitSnapshot> unit =
-                Optional.ofNullable(units.snapshots().get(who.unit().number()));
+        Optional<UnitSnapshot> unit = Optional.ofNullable(units.get(who.unit().number()));
         Optional<String> refusal = restraints
                 .hold(who.unit(), policy())
                 .or(() -> unit.flatMap(snapshot -> others(snapshot, who, span.start())));
         if (refusal.isPresent()) {
             return refusal;
         }
-        // an open command is its own by now, and was judged when it was given; but it may have lain beyond its window
+        // An open command is its own by now. Until it has its slot it has not started, and may have become obsolete.
         if (unit.filter(snapshot -> snapshot.state().open() != null).isPresent()) {
-            return restraints.slot(who.unit()).isPresent() ? Optional.empty() : window(who.unit(), span);
+            return restraints.slot(who.unit()).isPresent()
+                    ? Optional.empty()
+                    : window(who.unit(), span).or(() -> new UnitPlanner(selector(rollouts))
+                            .under(restraints)
+                            .objection(unit.get(), span.start()));
         }
         if (!policy().coordinated()) {
             return Optional.of(
@@ -77,9 +84,16 @@ record SlotRules(
                 return Optional.of("%s is down; a node goes down only while all others are up".formatted(other.name()));
             }
         }
+        Optional<String> fence = restraints.fence(
+                who.unit(),
+                who.member() == null ? 0 : who.member().number(),
+                minute,
+                known.plan().definition());
         return snapshot.cluster() == null || who.member() == null
-                ? Optional.empty()
-                : snapshot.cluster().refusal(who.member(), who.unit().members(), minute);
+                ? fence
+                : snapshot.cluster()
+                        .refusal(who.member(), who.unit().members(), minute)
+                        .or(() -> fence);
     }
 
     private static Optional<String> window(Unit unit, MaintenanceWindow.Span wanted) {
@@ -97,7 +111,7 @@ record SlotRules(
                 : Optional.empty();
     }
 
-    /// Whoever else installs takes the newest month, so that one has to be free.
+    /// Whoever else installs takes the newest month, or an out-of-band release after it, so those have to be free.
     private Optional<String> month(UnitSnapshot snapshot, Member member, long minute) {
         int ring = snapshot.unit().ring();
         Offer newest = known.plan().offers(member.product()).reversed().stream()
@@ -117,17 +131,39 @@ record SlotRules(
             return Optional.empty();
         }
         Node node = snapshot.node(member.number());
-        Optional<Offer> next = new UpdateSelector(known.plan(), known.entitlements(), RingGate.ALL)
-                .choose(node, member, ring, minute)
-                .map(SelectedUpdate::offer);
+        LiveSelector selector = new LiveSelector(selector(RingGate.ALL));
+        Optional<Selection> selection = selector.select(node, member, ring, minute);
+        Optional<Offer> next = selection.map(selected -> selected.update().offer());
+        List<Offer> fixes = known.plan().offers(member.product()).reversed().stream()
+                .filter(offer -> offer.appears() > newest.appears() && offer.appears() <= minute)
+                .filter(offer ->
+                        selector.towards(offer, node, member, minute, rollouts).isPresent())
+                .toList();
+        // The newest of them decides, unless one is paused or stopped: the installer may take any.
+        Optional<Offer> fix = fixes.stream()
+                .filter(offer -> rollouts.of(offer)
+                        .filter(rollout -> rollout.status() == RolloutGates.Status.HALTED)
+                        .isPresent())
+                .findFirst()
+                .or(() -> fixes.stream().findFirst());
         Offer.Dated has = known.plan().row(member.product(), node.kb());
-        if (has != null && has.appears() >= newest.appears()) {
-            // what it was entered with may be assumed: only its own report frees it from the month
-            return next.or(() -> Optional.of(newest).filter(_ -> node.restarts() + node.hotpatches() == 0))
-                    .flatMap(offer -> closed(offer, ring, minute));
-        }
-        return closed(newest, ring, minute)
-                .or(() -> next.equals(Optional.of(newest)) ? Optional.empty() : withheld(newest, member));
+        boolean lacksMonth = has == null || has.appears() < newest.appears();
+        // what it was entered with may be assumed: only its own report frees it from the month
+        boolean judgesMonth = fix.isEmpty()
+                ? lacksMonth || next.isPresent() || node.restarts() + node.hotpatches() == 0
+                : lacksMonth && !rollouts.isAborted(newest);
+        return Optional.of(newest)
+                .filter(_ -> judgesMonth)
+                .flatMap(month -> closed(month, ring, minute))
+                .or(() -> selection.map(Selection::doubt).map(Obstacle::reason))
+                .or(() -> fix.flatMap(offer -> closed(offer, ring, minute)))
+                .or(() -> lacksMonth && fix.isEmpty() && !next.equals(Optional.of(newest))
+                        ? withheld(newest, member)
+                        : Optional.empty());
+    }
+
+    private UpdateSelector selector(RingGate rings) {
+        return new UpdateSelector(known.plan(), known.entitlements(), rings);
     }
 
     /// A failure of an unknown release belongs to no rollout, and would pass the failure gate.
@@ -139,16 +175,32 @@ record SlotRules(
     }
 
     private Optional<String> closed(Offer offer, int ring, long minute) {
-        String rollout = Offer.rollout(offer.product(), offer.month());
-        if (halts.halted(offer)) {
-            return Optional.of(rollout + (halts.aborted(offer) ? " is aborted" : " is paused or stopped"));
+        if (rollouts.opens(offer, ring) <= minute) {
+            return restraints.missingApproval(offer, policy());
         }
-        long opens = units.rings().opens(offer, ring);
-        if (opens > minute) {
-            String when = opens == Minutes.NEVER ? "when the rings before it are done" : "at " + Minutes.instant(opens);
-            return Optional.of("%s opens for ring %s %s".formatted(rollout, policy().ringName(ring), when));
+        RolloutGates.Entry rollout = rollouts.of(offer).orElse(null);
+        if (rollout == null) {
+            return ring == 0
+                    ? restraints.missingApproval(offer, policy())
+                    : Optional.of(offer.rollout() + " has not started yet");
         }
-        return restraints.missingApproval(offer, policy());
+        return Optional.of(
+                switch (rollout.status()) {
+                    case ABORTED -> rollout.id() + " is aborted";
+                    case HALTED -> rollout.id() + " is paused or stopped";
+                    case ACTIVE, FINISHED ->
+                        "%s opens for ring %s %s"
+                                .formatted(rollout.id(), policy().ringName(ring), when(rollout, ring, minute));
+                });
+    }
+
+    private static String when(RolloutGates.Entry rollout, int ring, long minute) {
+        if (ring != rollout.opened().size() || rollout.soakEnds() == Minutes.NEVER) {
+            return "when the rings before it are done";
+        }
+        return rollout.soakEnds() > minute
+                ? "at " + Minutes.instant(rollout.soakEnds())
+                : "when the rings before it have passed their health check";
     }
 
     /// Why our own rollout would pass the month over, where the policy is the cause.

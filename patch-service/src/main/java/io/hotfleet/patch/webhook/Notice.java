@@ -33,13 +33,22 @@ record Notice(String id, String fleet, String type, String subject, Instant at, 
     }
 
     String title() {
+        if (data.hasNonNull("kb")) {
+            return "Out-of-band update %s for %s in %s"
+                    .formatted(data.path("kb").asText(), data.path("product").asText(), fleet);
+        }
         return "Updates of %s for %s in %s"
                 .formatted(data.path("month").asText(), data.path("product").asText(), fleet);
     }
 
     String description(Target target) {
-        return "%d of %d machines lack the updates of this month.\nWhere the fleet asks for approvals: PUT /api/v1/fleets/%s/approvals/%s"
-                        .formatted(totals().machines() - totals().done(), totals().machines(), fleet, subject)
+        return "%d of %d machines lack %s.\nWhere the fleet asks for approvals: PUT /api/v1/fleets/%s/approvals/%s"
+                        .formatted(
+                                totals().machines() - totals().done(),
+                                totals().machines(),
+                                data.hasNonNull("kb") ? data.path("kb").asText() : "the updates of this month",
+                                fleet,
+                                subject)
                 + (target.report() == null ? "" : "\nRehearsal: " + target.report());
     }
 

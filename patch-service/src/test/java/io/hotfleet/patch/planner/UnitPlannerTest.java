@@ -141,9 +141,9 @@ class UnitPlannerTest {
     private static String decided(Scene scene, UnitSnapshot snapshot, String at) {
         return switch (new UnitPlanner(scene.selector()).decide(snapshot, Scene.minute(at))) {
             case Act(Command command, long _, long _) -> "act " + told(command, snapshot);
-            case Wait(long until) -> "wait until " + Minutes.instant(until);
+            case Wait wait -> "wait until " + Minutes.instant(wait.until());
             case Rest(long until) -> "rest until " + Minutes.instant(until);
-            case Hold(long _, String reason) -> "held: " + reason;
+            case Hold hold -> "held: " + hold.reason();
         };
     }
 

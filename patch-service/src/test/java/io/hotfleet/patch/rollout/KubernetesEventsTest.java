@@ -22,8 +22,17 @@ import org.junit.jupiter.api.Test;
 @EnableKubernetesMockClient(crud = true)
 @Tag("service")
 class KubernetesEventsTest {
-    private static final Rollout APRIL = Rollout.begun(
-            Rollout.Key.of("windows-server-2025", YearMonth.of(2025, 4)), 29_000_000, new Running(), 29_000_001);
+    private static final Rollout APRIL = new Rollout(
+            new Rollout.Key(
+                    new RolloutId("2025-04-windows-server-2025"), "windows-server-2025", YearMonth.of(2025, 4), null),
+            29_000_000,
+            new Running(),
+            29_000_001,
+            29_000_001,
+            1,
+            new int[0],
+            RingState.first(29_000_000),
+            null);
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-23T20:00:00Z"), ZoneOffset.UTC);
 
     KubernetesClient kubernetes;

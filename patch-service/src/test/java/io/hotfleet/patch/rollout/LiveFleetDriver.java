@@ -16,6 +16,8 @@ public final class LiveFleetDriver {
     private final String id;
     private final Map<String, Integer> seqs = new HashMap<>();
     private long cursor;
+    private String product = PRODUCT;
+    private String installed = "KB5048667";
 
     /// @param body what the fleet is told
     public LiveFleetDriver(String body) {
@@ -31,6 +33,13 @@ public final class LiveFleetDriver {
         return "fleets/" + id + below;
     }
 
+    /// The product and the update of the machines that are registered from now on.
+    public LiveFleetDriver having(String product, String kb) {
+        this.product = product;
+        this.installed = kb;
+        return this;
+    }
+
     public LiveFleetDriver cluster(String name, int nodes, String window) {
         List<String> names = new ArrayList<>();
         for (int i = 1; i <= nodes; i++) {
@@ -44,7 +53,7 @@ public final class LiveFleetDriver {
     public LiveFleetDriver machines(String cluster, List<String> names) {
         List<Map<String, Object>> bodies = new ArrayList<>();
         for (String name : names) {
-            Map<String, Object> body = new HashMap<>(Map.of("machine", name, "product", PRODUCT, "kb", "KB5048667"));
+            Map<String, Object> body = new HashMap<>(Map.of("machine", name, "product", product, "kb", installed));
             body.put("cluster", cluster);
             bodies.add(body);
         }
@@ -54,14 +63,52 @@ public final class LiveFleetDriver {
 
     /// All gates pass.
     public LiveFleetDriver entitled(List<String> names) {
+        return entitled(names, "2020-01-01T00:00:00Z", "2030-01-01T00:00:00Z", Map.of());
+    }
+
+    /// @param verdict the fields in which each entry differs from one that passes all gates
+    public LiveFleetDriver entitled(List<String> names, String from, String until, Map<String, Object> verdict) {
         List<Map<String, Object>> items = new ArrayList<>();
         for (String name : names) {
-            items.add(Map.of("machine", name, "hotpatch", true, "gates", List.of(), "from", "2020-01-01T00:00:00Z"));
+            Map<String, Object> item =
+                    new HashMap<>(Map.of("machine", name, "hotpatch", true, "gates", List.of(), "from", from));
+            item.putAll(verdict);
+            items.add(item);
         }
-        String claims = Api.text(Map.of(
-                "iss", "hotfleet-licensing", "fleet", id, "validUntil", "2030-01-01T00:00:00Z", "entitlements", items));
+        String claims =
+                Api.text(Map.of("iss", "hotfleet-licensing", "fleet", id, "validUntil", until, "entitlements", items));
         Api.put(path("/entitlements"), Map.of("jws", Signer.sign(claims))).ok();
         return this;
+    }
+
+    /// All open commands, each as `machine KB`, followed by ` restart` if it needs one.
+    public List<String> open() {
+        return Api.get(path("/changes"))
+                .get("items")
+                .valueStream()
+                .map(command -> "%s %s%s"
+                        .formatted(
+                                command.get("machine").asText(),
+                                command.get("kb").asText(),
+                                command.get("restart").asBoolean() ? " restart" : ""))
+                .toList();
+    }
+
+    /// Sends one report with the machine's next number.
+    public void report(String machine, Map<String, Object> fields) {
+        Map<String, Object> report = new HashMap<>(fields);
+        report.put("machine", machine);
+        report.put("seq", seqs.merge(machine, 1, Integer::sum));
+        Api.post(path("/reports"), List.of(report)).ok();
+    }
+
+    public JsonNode rollout(String rollout) {
+        return Api.get(path("/rollouts/" + rollout));
+    }
+
+    /// @param action pause, resume or abort
+    public void steer(String rollout, String action) {
+        Api.post(path("/rollouts/" + rollout + "/" + action), "").ok();
     }
 
     public void beat(String... machines) {

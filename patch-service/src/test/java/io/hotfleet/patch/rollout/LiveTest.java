@@ -1,7 +1,10 @@
 package io.hotfleet.patch.rollout;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.hotfleet.patch.leadership.Terms;
 import io.hotfleet.patch.testing.MovableClock;
+import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -18,6 +21,12 @@ public abstract class LiveTest {
     @Inject
     Terms terms;
 
+    @Inject
+    MeterRegistry meters;
+
+    /// The count of missed wake-ups with which the test has to end.
+    double missedWakeUpsExpected;
+
     protected long term;
     protected LiveFleetDriver fleet;
 
@@ -25,6 +34,7 @@ public abstract class LiveTest {
     protected void lead() {
         clock.freeze();
         term = terms.begin("test");
+        missedWakeUpsExpected = missedWakeUps();
     }
 
     @AfterEach
@@ -33,6 +43,11 @@ public abstract class LiveTest {
             fleet.remove();
         }
         clock.thaw();
+        assertThat(missedWakeUps()).as("units that only the sweep woke").isEqualTo(missedWakeUpsExpected);
+    }
+
+    double missedWakeUps() {
+        return meters.counter("hotfleet_patch_missed_wakeups").count();
     }
 
     /// Time passes; then one round decides, and a second one counts.

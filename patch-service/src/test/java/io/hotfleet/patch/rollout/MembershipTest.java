@@ -158,7 +158,7 @@ class MembershipTest extends LiveTest {
         return Stream.of(
                 argumentSet("what a node has when it is new", "KB5046617", true, "KB5051987 CUMULATIVE BASELINE"),
                 argumentSet("the baseline of the quarter", "KB5050009", true, "KB5052105 HOTPATCH HOTPATCH"),
-                argumentSet("the baseline, no entitlement", "KB5050009", false, "KB5051987 CUMULATIVE LICENCE"));
+                argumentSet("the baseline, not eligible", "KB5050009", false, "KB5051987 CUMULATIVE LICENCE"));
     }
 
     /// February 2025, a month for hotpatches.
@@ -173,6 +173,13 @@ class MembershipTest extends LiveTest {
 
         enter("sql-2", kb, "sql").ok();
         fleet.entitled(entitled ? List.of("sql-1", "sql-2") : List.of("sql-1"));
+        if (!entitled) {
+            fleet.entitled(
+                    List.of("sql-2"),
+                    "2020-01-01T00:00:00Z",
+                    "2030-01-01T00:00:00Z",
+                    Map.of("hotpatch", false, "gates", List.of("LICENCE")));
+        }
         List<JsonNode> commands = round();
         commands.forEach(fleet::done);
 

@@ -31,7 +31,7 @@ class RolloutCountsTest extends LiveTest {
              "policy": {"rings": [{"name": "canary", "sharePercent": 30, "soakMinutes": 0},
                                   {"name": "broad", "sharePercent": 100, "soakMinutes": 0}]}}""";
 
-    private final RolloutCounts counts = new RolloutCounts();
+    private final FleetMemory memory = new FleetMemory();
     private int compared;
 
     @Inject
@@ -79,22 +79,29 @@ class RolloutCountsTest extends LiveTest {
     private FleetRow round(Transaction transaction) {
         FleetRow row = fleets.lock(transaction, new FleetId(fleet.id()));
         LiveFleet live = LiveFleetTables.require(transaction, row.number(), row.id());
-        new FleetReconciler(transaction, row, fleets.known(transaction, row), live, counts)
-                .reconcile(sync, clock.instant(), TICK);
+        new FleetReconciler(transaction, row, fleets.known(transaction, row), live, memory, clock.instant())
+                .reconcile(sync, TICK);
         return row;
     }
 
     private FleetRow compare(Transaction transaction) {
         FleetRow row = fleets.lock(transaction, new FleetId(fleet.id()));
         KnownFleet known = fleets.known(transaction, row);
-        RolloutTables tables = new RolloutTables(transaction, row.number());
-        counts.begin(row, known);
-        for (Rollout rollout : tables.in(RolloutState.names(state -> !state.ended()))) {
-            RolloutProgress all = tables.progress(known.plan(), rollout.key(), rollout.appeared());
-            RolloutProgress remembered = counts.progress(tables, rollout.key(), rollout.appeared());
-            assertThat(remembered.rings()).isEqualTo(all.rings());
-            assertThat(List.of(remembered.held(), String.valueOf(remembered.hold())))
-                    .isEqualTo(List.of(all.held(), all.held() ? all.hold() : "null"));
+        LiveFleet live = LiveFleetTables.require(transaction, row.number(), row.id());
+        List<Rollout> stored =
+                new RolloutTables(transaction, row.number()).all().get();
+        List<Rollout> open =
+                stored.stream().filter(rollout -> !rollout.state().ended()).toList();
+        UnitReader reader =
+                new UnitReader(transaction, row, known, live, Rollouts.gates(known.plan(), stored), row.clock() - 1);
+        RolloutCounts fresh = new RolloutCounts();
+        fresh.count(reader, open, List.of());
+        memory.counts().count(reader, open, List.of());
+        for (Rollout rollout : open) {
+            RolloutCount all = fresh.of(rollout);
+            RolloutCount remembered = memory.counts().of(rollout);
+            assertThat(remembered.progress()).isEqualTo(all.progress());
+            assertThat(remembered.verdict(reader, rollout)).isEqualTo(all.verdict(reader, rollout));
             compared++;
         }
         return row;

@@ -53,25 +53,14 @@ class RolloutStateTest {
                 "ABORTED,  done,      ABORTED,  -",
             })
     void progressMovesIt(Name from, String progress, Name to, String reason) {
-        RolloutState next = RolloutState.of(from, "why").next(progress(progress), GATE, new int[0], false);
+        RolloutProgress counts = progress(progress);
+        RolloutState next = RolloutState.of(from, "why")
+                .next(
+                        counts,
+                        counts.breach(GATE, new int[0]).orElse(null),
+                        progress.equals("waiting") ? "quorum" : null);
 
         assertThat(next).isEqualTo(RolloutState.of(to, reason));
-    }
-
-    @ParameterizedTest(name = "{0}, {1} accepted")
-    @CsvSource({
-        "RUNNING,  0, STOPPED",
-        "RUNNING,  2, FINISHED",
-        "FINISHED, 0, STOPPED",
-        "FINISHED, 2, FINISHED",
-        "PAUSED,   0, PAUSED",
-        "STOPPED,  0, STOPPED",
-        "ABORTED,  0, ABORTED",
-    })
-    void whileOutOfBandReleasesAreOfferedItCanBeHaltedThoughAllAreDone(Name from, int accepted, Name to) {
-        RolloutState next = RolloutState.of(from, "why").next(progress("done"), GATE, new int[] {accepted}, true);
-
-        assertThat(next.name()).isEqualTo(to);
     }
 
     @ParameterizedTest
@@ -93,16 +82,15 @@ class RolloutStateTest {
 
     private static RolloutProgress progress(String words) {
         return switch (words) {
-            case "under way" -> progress(new Ring(0, 4, 1, 1, 0, 3, 2));
-            case "waiting" -> new RolloutProgress(List.of(new Ring(0, 4, 1, 0, 0, 1, 1)), "quorum");
-            case "failing" -> progress(new Ring(0, 4, 1, 2, 0, 3, 0));
-            case "done" -> progress(new Ring(0, 4, 4, 2, 0, 0, 0));
-            case "given up" -> progress(new Ring(0, 4, 3, 1, 1, 0, 0));
+            case "under way", "waiting" -> progress(1, 1, 0);
+            case "failing" -> progress(1, 2, 0);
+            case "done" -> progress(4, 0, 0);
+            case "given up" -> progress(3, 1, 1);
             default -> throw new IllegalArgumentException(words);
         };
     }
 
-    private static RolloutProgress progress(Ring ring) {
-        return new RolloutProgress(List.of(ring), null);
+    private static RolloutProgress progress(int done, int failed, int givenUp) {
+        return new RolloutProgress(List.of(new Ring(0, 4, done, failed, givenUp, 4 - done - givenUp, 0, 0, 0, 0, 0)));
     }
 }

@@ -186,7 +186,9 @@ class RolloutTest extends LiveTest {
         assertThat(stopped.get("state").asText()).isEqualTo("STOPPED");
         assertThat(stopped.get("reason").asText()).isEqualTo("ring 0: 2 of 3 machines failed, at most 1 may");
         assertThat(meanwhile).isEmpty();
-        assertThat(fleet.commands()).hasSize(2);
+        assertThat(fleet.commands())
+                .as("two retries, and the command that the stop withdrew")
+                .hasSize(3);
     }
 
     @Test

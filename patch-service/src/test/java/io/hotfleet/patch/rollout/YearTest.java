@@ -45,7 +45,8 @@ class YearTest extends LiveTest {
         assertThat(most).isEqualTo(3);
         assertThat(mostCoordinated).isEqualTo(1);
         assertThat(hotpatch.rollouts())
-                .hasSize(13)
+                .as("13 months and two out-of-band hotpatches")
+                .hasSize(15)
                 .allSatisfy(rollout -> assertThat(rollout.get("state").asText()).isEqualTo("FINISHED"));
         List.of(uncoordinated, clusterAware, hotpatch).forEach(LiveFleetDriver::remove);
     }

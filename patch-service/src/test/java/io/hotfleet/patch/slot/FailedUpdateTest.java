@@ -9,6 +9,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// What the failures of another installer do to slots.
 @QuarkusTest
 class FailedUpdateTest extends LiveTest {
+    private static final String OCTOBER = "2025-10-windows-server-2025";
 
     @Test
     void failuresOfAnotherInstallerStopTheRollout() {
@@ -41,7 +43,7 @@ class FailedUpdateTest extends LiveTest {
     }
 
     @Test
-    void aFailedOutOfBandReleaseStopsAMonthThatHadFinished() {
+    void aFailedOutOfBandReleaseStopsItsOwnRollout() {
         fleet = new LiveFleetDriver("""
                 {"clock": {"at": "2025-10-15T00:00:00Z"},
                  "policy": {"installer": "external", "outOfBand": "all", "failureGate": {"number": 0}}}""");
@@ -49,17 +51,24 @@ class FailedUpdateTest extends LiveTest {
         report("a", 1, "KB5066835", "RESTARTED");
         report("b", 1, "KB5066835", "RESTARTED");
         settle(Duration.ofDays(10));
-        assertThat(fleet.rollouts().findValuesAsText("state")).containsExactly("FINISHED");
+        assertThat(Stream.of(OCTOBER, OCTOBER + "-KB5070773")
+                        .map(id -> fleet.rollout(id).get("state").asText()))
+                .containsExactly("FINISHED", "RUNNING");
 
         report("a", 2, "KB5070773", "FAILED");
         assertThat(fleet.slot("b").body().path("detail").asText()).contains("is paused or stopped");
         settle(Duration.ofMinutes(1));
-        assertThat(fleet.rollouts().findValuesAsText("state")).containsExactly("STOPPED");
+        assertThat(Stream.of(OCTOBER, OCTOBER + "-KB5070773")
+                        .map(id -> fleet.rollout(id).get("state").asText()))
+                .containsExactly("FINISHED", "STOPPED");
         assertThat(fleet.slot("b").body().path("detail").asText()).contains("is paused or stopped");
 
-        Api.post(fleet.path("/rollouts/2025-10-windows-server-2025/resume"), "").ok();
+        Api.post(fleet.path("/rollouts/2025-10-windows-server-2025-KB5070773/resume"), "")
+                .ok();
         settle(Duration.ZERO);
-        assertThat(fleet.rollouts().findValuesAsText("state")).containsExactly("FINISHED");
+        assertThat(Stream.of(OCTOBER, OCTOBER + "-KB5070773")
+                        .map(id -> fleet.rollout(id).get("state").asText()))
+                .containsExactly("FINISHED", "RUNNING");
         fleet.slot("b").ok();
     }
 

@@ -6,6 +6,7 @@ import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.packaging.PackageDigests;
 import io.hotfleet.patch.planner.Command;
 import io.hotfleet.patch.planner.Member;
+import io.hotfleet.patch.planner.Node;
 import io.hotfleet.patch.planner.store.StateTables;
 import io.hotfleet.postgres.Database;
 import io.hotfleet.postgres.Transaction;
@@ -27,15 +28,25 @@ final class ChangeTables {
             select u.unit, u.at, u.due, u.rested_from, u.settled, u.command, u.command_at, u.command_machine, u.command_fix,
               u.command_kb, u.command_hotpatch, u.command_restart, u.command_roles, u.command_reason, m.name, m.product
             """;
-    private static final String OF_FLEET = COLUMNS + """
+
+    /// A late report for a withdrawn command may have made its replacement needless. The leader withdraws that in its
+    /// next round, but the machine may ask before.
+    private static final String STILL_NEEDED = """
+            not exists (
+              select from node n where n.fleet = $1 and n.machine = u.command_machine
+                and (n.kb = u.command_kb or u.command_fix and n.fix = %d) offset 0)""".formatted(Node.Fix.DONE.ordinal());
+
+    private static final String OF_FLEET = (COLUMNS + """
             from open_command o
               cross join lateral (select * from unit where fleet = $1 and unit = o.unit offset 0) u
               cross join lateral (select * from machine where fleet = $1 and machine = u.command_machine offset 0) m
-            where o.fleet = $1 and o.command > $2 and u.command = o.command order by o.command limit $3""";
-    private static final String OF_MACHINE = COLUMNS + """
+            where o.fleet = $1 and o.command > $2 and o.withdrawn is null and u.command = o.command and %s
+            order by o.command limit $3""").formatted(STILL_NEEDED);
+    private static final String OF_MACHINE = (COLUMNS + """
             from machine m join unit u on u.fleet = m.fleet and u.unit = m.unit and u.command_machine = m.machine
               cross join lateral (select from open_command where fleet = $1 and command = u.command offset 0) o
-            where m.fleet = $1 and m.name = $4 and u.command > $2 order by u.command limit $3""";
+            where m.fleet = $1 and m.name = $4 and u.command > $2 and %s
+            order by u.command limit $3""").formatted(STILL_NEEDED);
 
     private final Database database;
     private final Fleets fleets;

@@ -10,12 +10,14 @@ import io.hotfleet.patch.planner.ReportApplier;
 import io.hotfleet.patch.planner.Unit;
 import io.hotfleet.patch.planner.UnitSnapshot;
 import io.hotfleet.patch.planner.UnitState;
+import io.hotfleet.patch.planner.store.HoldTables;
 import io.hotfleet.patch.planner.store.NodeTallies;
 import io.hotfleet.patch.planner.store.OpenCommands;
 import io.hotfleet.patch.planner.store.PendingReports;
 import io.hotfleet.patch.planner.store.SlotTables;
 import io.hotfleet.patch.planner.store.StateTables;
 import io.hotfleet.patch.planner.store.StateWriter;
+import io.hotfleet.patch.planner.store.WithdrawnCommands;
 import io.hotfleet.postgres.Transaction;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.Row;
@@ -27,7 +29,7 @@ import java.util.TreeMap;
 
 /// Takes one machine out of a live fleet whose row is locked: its history stays, everything else of it goes.
 final class MachineRemoval {
-    private static final List<String> OF_MACHINE = List.of("machine", "node", "heartbeat", "entitlement");
+    private static final List<String> OF_MACHINE = List.of("machine", "node", "heartbeat", "entitlement", "incident");
     private static final String LOCK = "select from node where fleet = $1 and machine = $2 for update";
     private static final List<String> OF_UNIT = List.of("unit", "unit_hold");
     private static final String CHANGED = "update fleet set topology = topology + 1, swept = 0 where fleet = $1";
@@ -55,6 +57,10 @@ final class MachineRemoval {
         if (left) {
             new SlotTables(transaction, fleet.number()).remove(name, null, minute);
             transaction.write(CHANGED, fleet.number());
+            // A node that was only listed has no unit to wake, but its cluster may have been waiting for its vote.
+            if (member.isEmpty()) {
+                new HoldTables(transaction, fleet.number()).wake(minute);
+            }
         }
         return left;
     }
@@ -101,6 +107,7 @@ final class MachineRemoval {
         tables.byMachine(tables.nodes(List.of(member.number())))
                 .forEach((_, node) -> tallies.leave(fleet.number(), member.product(), node));
         tallies.writeUnderLock(transaction);
+        new WithdrawnCommands(transaction, fleet.number()).forgetMachine(unit.number(), member.number());
         OF_MACHINE.forEach(table -> delete(table, "machine", member.number()));
         Transaction.await(tables.units(List.of(unit.number()))).forEach(row -> callOff(tables.unit(row), member, unit));
     }

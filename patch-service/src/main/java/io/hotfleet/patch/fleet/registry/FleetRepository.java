@@ -15,8 +15,8 @@ class FleetRepository implements PanacheRepositoryBase<StoredFleet, Integer> {
     private static final String LOCK = "select fleet from fleet where id = :id for no key update";
     private static final String CHANGED = "update fleet set topology = topology + 1, swept = 0 where fleet = :fleet";
     private static final String WAKE = """
-            update unit set due = least(due, (select clock from fleet f where f.fleet = :fleet))
-            where fleet = :fleet and command is null""";
+            update unit set due = least(due, (select clock - 1 from fleet f where f.fleet = :fleet))
+            where fleet = :fleet""";
     private static final String ONE_RING = "update unit set ring = 0 where fleet = :fleet and ring <> 0";
     private static final String NODES_WINDOW = """
             update machine m set window_text = :window from cluster c

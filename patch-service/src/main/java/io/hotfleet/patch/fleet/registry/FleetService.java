@@ -36,7 +36,7 @@ class FleetService {
         update node set fix = 1 where fleet = $1 and machine = any($2) and fix = 0 returning machine\
         """;
     private static final String FIX_DUE = """
-        update unit set due = least(due, $3) where fleet = $1 and unit = any($2) and command is null\
+        update unit set due = least(due, $3) where fleet = $1 and unit = any($2)\
         """;
 
     private final Database database;

@@ -33,9 +33,9 @@ final class MachineImport {
             "select name, unit, nodes, window_text from cluster where fleet = $1 and name = any($2)";
     private static final String ADD_MACHINES = """
             insert into machine (fleet, machine, unit, name, product, roles, window_text, baseline, on_track, fingerprint,
-              update_source)
+              update_source, unknown_since)
             select $1, n.* from unnest($2::int[], $3::int[], $4::text[], $5::text[], $6::text[], $7::text[], $8::text[],
-              $9::bool[], $10::text[], $11::text[]) n""";
+              $9::bool[], $10::text[], $11::text[], $12::int[]) n""";
     private static final String ADD_NODES = """
             insert into node (fleet, machine, seq, kb, baseline, on_track, online, fix, failures, retry_at, restarts,
               hotpatches, down_seconds, hooks, patch_kib, retained_kib)
@@ -207,7 +207,8 @@ final class MachineImport {
                         e -> e.body().updateSource() == null
                                 ? null
                                 : e.body().updateSource().text(),
-                        String[]::new));
+                        String[]::new),
+                column(this::unknownSince, Integer[]::new));
         transaction.write(
                 ADD_NODES,
                 fleet.number(),
@@ -233,6 +234,14 @@ final class MachineImport {
             tallies.enter(fleet.number(), one.body().product(), node);
         }
         tallies.writeUnderLock(transaction);
+    }
+
+    /// Null unless the catalogue lacks what a live machine has installed.
+    private Integer unknownSince(Entered machine) {
+        String kb = machine.start().kb();
+        boolean known = kb != null
+                && plan.catalogue().find(machine.body().product(), kb).isPresent();
+        return known || !plan.definition().live() ? null : (Integer) Math.toIntExact(fleet.clock());
     }
 
     /// Nothing happens before the product's first offer; null if there is none.

@@ -1,8 +1,11 @@
 package io.hotfleet.patch.planner.store;
 
 import io.hotfleet.patch.planner.FleetHold;
+import io.hotfleet.patch.planner.Obstacle;
+import io.hotfleet.patch.planner.RestartFence;
 import io.hotfleet.patch.planner.RestartSlot;
 import io.hotfleet.patch.planner.Restraints;
+import io.hotfleet.patch.planner.WaitCode;
 import io.hotfleet.postgres.Sql;
 import io.hotfleet.postgres.Transaction;
 import java.time.Instant;
@@ -30,10 +33,12 @@ public record HoldTables(Transaction transaction, int fleet) {
                   select to_timestamp(h.seen_ms / 1000.0) from machine m join heartbeat h using (fleet, machine)
                   where m.fleet = $1 and m.name = s.machine) returning 1)
             select from holds union all select from slots""";
-    private static final String WAKE_ALL = "update unit set due = least(due, $2) where fleet = $1 and command is null";
-    private static final String WAKE = """
-            update unit set due = least(due, $2) where fleet = $1 and command is null
-              and unit = any (array(select unit from unit_hold where fleet = $1))""";
+    private static final String WAKE_ALL = "update unit set due = $2 where fleet = $1 and (due is null or due > $2)";
+    private static final String WAKE_RING = WAKE_ALL + " and ring = $3";
+    private static final String WAKE = WAKE_ALL + """
+            \sand unit = any (array(
+              select unit from unit_hold where fleet = $1 union all select unit from open_command where fleet = $1))""";
+    private static final String HELD = "select unit, code, reason from unit_hold where fleet = $1 and unit = any($2)";
 
     /// In order of name.
     public List<FleetHold> all() {
@@ -79,10 +84,26 @@ public record HoldTables(Transaction transaction, int fleet) {
         Supplier<List<FleetHold>> holds = holds();
         Supplier<List<Map.Entry<Integer, RestartSlot>>> slots = new SlotTables(transaction, fleet).of(units);
         Supplier<List<String>> approved = transaction.ask(APPROVED, row -> row.getString(0), fleet);
+        Supplier<Map<Integer, List<RestartFence>>> fences = new WithdrawnCommands(transaction, fleet).fences(units);
         return () -> new Restraints(
                 holds.get(),
                 slots.get().stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)),
-                Set.copyOf(approved.get()));
+                Set.copyOf(approved.get()),
+                fences.get());
+    }
+
+    /// What the leader last found in the way of some units, by unit.
+    public Supplier<Map<Integer, Obstacle>> held(Collection<Integer> units) {
+        Supplier<List<Map.Entry<Integer, Obstacle>>> rows = transaction.ask(
+                HELD,
+                row -> Map.entry(
+                        row.getInteger(0),
+                        new Obstacle(
+                                row.getString(1) == null ? WaitCode.SCHEDULER : WaitCode.valueOf(row.getString(1)),
+                                row.getString(2))),
+                fleet,
+                units.toArray(Integer[]::new));
+        return () -> rows.get().stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /// Removes holds whose time is over, and such slots if their machine has been heard of since.
@@ -94,7 +115,7 @@ public record HoldTables(Transaction transaction, int fleet) {
         }
     }
 
-    /// Units that are held look again.
+    /// Units that are held, or have a command, look again.
     public void wake(long minute) {
         transaction.write(WAKE, fleet, (int) minute);
     }
@@ -102,5 +123,9 @@ public record HoldTables(Transaction transaction, int fleet) {
     /// Those that wait for a window or for another installer, too.
     public void wakeAll(long minute) {
         transaction.write(WAKE_ALL, fleet, (int) minute);
+    }
+
+    public void wakeRing(int ring, long minute) {
+        transaction.write(WAKE_RING, fleet, (int) minute, ring);
     }
 }

@@ -28,7 +28,7 @@ public record SlotTables(Transaction transaction, int fleet) {
               delete from slot where fleet = $1 and machine = coalesce($2, machine) and holder = coalesce($3, holder)
               returning unit)
             update unit set due = least(due, $4), rested_from = greatest(rested_from, $4)
-            where fleet = $1 and command is null and unit = any (array(select unit from gone))""";
+            where fleet = $1 and unit = any (array(select unit from gone))""";
 
     /// Each with the number of its unit.
     Supplier<List<Map.Entry<Integer, RestartSlot>>> of(Collection<Integer> units) {

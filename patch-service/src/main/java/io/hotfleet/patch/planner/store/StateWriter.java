@@ -5,6 +5,7 @@ import io.hotfleet.patch.planner.Command;
 import io.hotfleet.patch.planner.Command.Action;
 import io.hotfleet.patch.planner.Command.Contents;
 import io.hotfleet.patch.planner.Node;
+import io.hotfleet.patch.planner.Obstacle;
 import io.hotfleet.patch.planner.UnitSnapshot;
 import io.hotfleet.patch.planner.UnitState;
 import io.hotfleet.postgres.Minutes;
@@ -66,9 +67,9 @@ public final class StateWriter {
 
     private static final String UNHOLD = "delete from unit_hold where fleet = $1 and unit = any($2)";
     private static final String HOLD = """
-            insert into unit_hold (fleet, unit, since, reason) select $1, n.unit, $3, n.reason
-            from unnest($2::int[], $4::text[]) n (unit, reason)
-            on conflict (fleet, unit) do update set reason = excluded.reason""";
+            insert into unit_hold (fleet, unit, since, reason, code) select $1, n.unit, $3, n.reason, n.code
+            from unnest($2::int[], $4::text[], $5::text[]) n (unit, reason, code)
+            on conflict (fleet, unit) do update set reason = excluded.reason, code = excluded.code""";
 
     private final Transaction transaction;
     private final int fleet;
@@ -181,7 +182,7 @@ public final class StateWriter {
     }
 
     /// Units that were decided, and what they must wait for: null for nothing.
-    public void holds(Map<Integer, String> reasons, long minute) {
+    public void holds(Map<Integer, Obstacle> reasons, long minute) {
         List<Integer> held = new ArrayList<>();
         List<Integer> free = new ArrayList<>();
         reasons.forEach((unit, reason) -> (reason == null ? free : held).add(unit));
@@ -189,8 +190,15 @@ public final class StateWriter {
             transaction.write(UNHOLD, fleet, free.toArray(Integer[]::new));
         }
         if (!held.isEmpty()) {
-            String[] why = held.stream().map(reasons::get).toArray(String[]::new);
-            transaction.write(HOLD, fleet, held.toArray(Integer[]::new), (int) minute, why);
+            Columns<Obstacle> why =
+                    new Columns<>(held.stream().map(reasons::get).toList());
+            transaction.write(
+                    HOLD,
+                    fleet,
+                    held.toArray(Integer[]::new),
+                    (int) minute,
+                    why.of(Obstacle::reason, String[]::new),
+                    why.of(one -> one.code().name(), String[]::new));
         }
     }
 

@@ -1,0 +1,153 @@
+package io.hotfleet.patch.planner.store;
+
+import io.hotfleet.patch.planner.NodeReport;
+import io.hotfleet.patch.planner.NodeReport.Outcome;
+import io.hotfleet.patch.planner.RestartFence;
+import io.hotfleet.patch.planner.store.StateWriter.Columns;
+import io.hotfleet.postgres.Transaction;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Withdraws commands of a live fleet that have not been started. The caller holds the fleet's lock.
+///
+/// A command counts as started once its machine holds a slot or has reported progress for it. An agent may also begin
+/// without doing either, so a withdrawal is never taken as proof that nothing happens:
+///
+/// - The command leaves the feed but keeps its row, so that a late report still answers it.
+/// - A restart in a cluster leaves a [RestartFence], which blocks the other nodes.
+///
+/// A report locks the row of the command that it names. Rows that are locked are skipped here, never waited for.
+@NullMarked
+public record WithdrawnCommands(Transaction transaction, int fleet) {
+    private static final String LOCK = """
+            select command from open_command where fleet = $1 and command = any($2) and withdrawn is null
+            for update skip locked""";
+
+    /// Progress is looked for among the machine's last 100 reports.
+    private static final String WITHDRAW = """
+            with unstarted as materialized (
+              select u.*, n.fence from unnest($2::int[], $3::int[]) n (unit, fence)
+                cross join lateral (select * from unit where fleet = $1 and unit = n.unit offset 0) u
+              where not exists (select from slot where fleet = $1 and unit = n.unit offset 0)
+                and not exists (
+                  select from (
+                    select command from history where fleet = $1 and machine = u.command_machine
+                    order by seq desc limit 100) h
+                  where h.command = u.command offset 0))
+            insert into open_command (fleet, command, unit, withdrawn, fenced_until, command_at, command_machine,
+              command_fix, command_kb, command_hotpatch, command_restart, command_roles, command_reason)
+            select fleet, command, unit, $4, fence, command_at, command_machine,
+              command_fix, command_kb, command_hotpatch, command_restart, command_roles, command_reason
+            from unstarted
+            on conflict (fleet, command) do update set withdrawn = excluded.withdrawn,
+              fenced_until = excluded.fenced_until, command_at = excluded.command_at,
+              command_machine = excluded.command_machine, command_fix = excluded.command_fix,
+              command_kb = excluded.command_kb, command_hotpatch = excluded.command_hotpatch,
+              command_restart = excluded.command_restart, command_roles = excluded.command_roles,
+              command_reason = excluded.command_reason
+            returning unit""";
+    private static final String FENCES = """
+            select unit, command_machine, fenced_until from open_command
+            where fleet = $1 and unit = any($2) and withdrawn is not null and fenced_until is not null""";
+    private static final String LIFT = """
+            update open_command set fenced_until = null where ctid = any (array(
+              select o.ctid from unnest($2::int[], $3::int[], $4::bigint[], $5::text[], $6::int[])
+                  n (unit, machine, command, kb, at)
+                cross join lateral (
+                  select ctid from open_command
+                  where fleet = $1 and unit = n.unit and withdrawn is not null and command_machine = n.machine
+                    and fenced_until is not null and (command <= n.command or command_kb = n.kb or fenced_until <= n.at)
+                  for update skip locked) o))""";
+    private static final String FORGET = """
+            delete from open_command where ctid = any (array(
+              select ctid from open_command
+              where fleet = $1 and unit = any($2) and withdrawn < $3 and (fenced_until is null or $4)
+              for update skip locked))""";
+    private static final String FORGET_MACHINE =
+            "delete from open_command where fleet = $1 and unit = $2 and withdrawn is not null and command_machine = $3";
+
+    /// @param fencedUntil null if the command cannot take a node of a cluster down
+    public record Request(int unit, long command, @Nullable Integer fencedUntil) {}
+
+    /// Numbers of units. Those in neither set have started their command.
+    ///
+    /// @param busy a report for their command is being written, or has been: they have to be looked at again
+    public record Result(Set<Integer> withdrawn, Set<Integer> busy) {}
+
+    public Result withdraw(List<Request> requests, long minute) {
+        if (requests.isEmpty()) {
+            return new Result(Set.of(), Set.of());
+        }
+        Set<Long> locked = Set.copyOf(transaction.list(
+                LOCK, row -> row.getLong(0), fleet, new Columns<>(requests).of(Request::command, Long[]::new)));
+        // A second statement, so that it sees the progress that was reported before the rows were locked.
+        Columns<Request> free = new Columns<>(requests.stream()
+                .filter(request -> locked.contains(request.command()))
+                .toList());
+        List<Integer> withdrawn = transaction.list(
+                WITHDRAW,
+                row -> row.getInteger(0),
+                fleet,
+                free.ints(Request::unit),
+                free.rows().stream().map(Request::fencedUntil).toArray(Integer[]::new),
+                (int) minute);
+        return new Result(
+                Set.copyOf(withdrawn),
+                requests.stream()
+                        .filter(request -> !locked.contains(request.command()))
+                        .map(Request::unit)
+                        .collect(Collectors.toSet()));
+    }
+
+    /// By unit.
+    Supplier<Map<Integer, List<RestartFence>>> fences(Collection<Integer> units) {
+        Supplier<List<Map.Entry<Integer, RestartFence>>> rows = transaction.ask(
+                FENCES,
+                row -> Map.entry(row.getInteger(0), new RestartFence(row.getInteger(1), row.getInteger(2))),
+                fleet,
+                units.toArray(Integer[]::new));
+        return () -> rows.get().stream()
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+    }
+
+    /// Lifts the fences that reports show to be unnecessary. Agents carry out one command after the other, so a fence
+    /// ends with the answer to a later command, with the commanded installation of the same KB, or with any sign of
+    /// life after its time.
+    public void lift(List<NodeReport> reports, ToIntFunction<NodeReport> unit) {
+        Columns<NodeReport> c = new Columns<>(reports.stream()
+                .filter(report -> report.outcome() != Outcome.OFFLINE && report.outcome() != Outcome.PROGRESS)
+                .toList());
+        if (!c.rows().isEmpty()) {
+            transaction.write(
+                    LIFT,
+                    fleet,
+                    c.ints(unit::applyAsInt),
+                    c.ints(NodeReport::machine),
+                    c.of(NodeReport::command, Long[]::new),
+                    c.rows().stream()
+                            .map(report ->
+                                    report.command() != 0 && report.outcome().installs() ? report.kb() : null)
+                            .toArray(String[]::new),
+                    c.ints(NodeReport::at));
+        }
+    }
+
+    /// Removes the commands of some units that were withdrawn before a minute.
+    ///
+    /// @param fenced whether those that still have a fence go, too
+    public void forget(Collection<Integer> units, long before, boolean fenced) {
+        transaction.write(FORGET, fleet, units.toArray(Integer[]::new), (int) Math.max(0, before), fenced);
+    }
+
+    public void forgetMachine(int unit, int machine) {
+        transaction.write(FORGET_MACHINE, fleet, unit, machine);
+    }
+}

@@ -1,0 +1,26 @@
+package io.hotfleet.patch.rollout;
+
+import io.hotfleet.patch.planner.WaitCode;
+import io.hotfleet.postgres.Minutes;
+import java.time.Instant;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// What a rollout or one of its units waits for.
+///
+/// @param until in the fleet's time: when the wait ends, or for a command when its result is overdue; null if no time
+/// is known
+@NullMarked
+record Waiting(WaitCode code, String reason, @Nullable Instant until) {
+    static final Waiting NEXT_ROUND = new Waiting(WaitCode.SCHEDULER, "waiting for the scheduler's next round", null);
+
+    /// @param minute NEVER if no time is known
+    static Waiting until(WaitCode code, String reason, long minute) {
+        return new Waiting(code, reason, minute >= Minutes.NEVER ? null : Minutes.instant(minute));
+    }
+
+    /// From its three columns; null if they are.
+    static @Nullable Waiting stored(@Nullable String code, String reason, @Nullable Integer until) {
+        return code == null ? null : until(WaitCode.valueOf(code), reason, until == null ? Minutes.NEVER : until);
+    }
+}
