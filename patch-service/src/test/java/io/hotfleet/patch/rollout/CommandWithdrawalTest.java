@@ -48,6 +48,17 @@ class CommandWithdrawalTest extends OwnCatalogueTest {
         assertThat(fleet.open()).isEmpty();
     }
 
+    @Test
+    void aShortenedEntitlementExpiresOnTime() {
+        inFebruary("").machines(null, A).entitled(A, SINCE, "2025-12-01T00:00:00Z", NOT_ELIGIBLE);
+        settle(Duration.ZERO);
+
+        fleet.entitled(A, SINCE, "2025-02-12T12:10:00Z", NOT_ELIGIBLE);
+        settle(Duration.ofMinutes(10));
+
+        assertThat(fleet.open()).isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"pause", "abort", "hold", "approval", "peer down", "installer"})
     void aCommandIsWithdrawnAndGetsNoSlot(String cause) {

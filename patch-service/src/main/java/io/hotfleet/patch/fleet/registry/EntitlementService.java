@@ -113,6 +113,11 @@ public class EntitlementService {
                         && old.gates().equals(span.gates()));
     }
 
+    /// A shorter validity is no extension: the unit sleeps until the expiry that it knew.
+    private static boolean isExtension(Entitlement span, List<Entitlement> stored, long minute) {
+        return isStored(span, stored, minute + 1) && !isStored(span, stored, span.until() + 1);
+    }
+
     private static List<String> names(Claims claims) {
         if (claims.entitlements().size() > Batch.ITEMS_MAX) {
             throw ProblemException.tooMany(Batch.ITEMS_MAX);
@@ -166,7 +171,7 @@ public class EntitlementService {
         List<Listed> waking = written.stream()
                 .filter(entry -> changed.contains(entry.machine()))
                 .filter(entry ->
-                        !isStored(entry.entitlement(), stored.getOrDefault(entry.machine(), List.of()), minute + 1))
+                        !isExtension(entry.entitlement(), stored.getOrDefault(entry.machine(), List.of()), minute))
                 .map(entry -> new Listed(listed.get(entry.machine()).place(), entry))
                 .toList();
         wake(transaction, fleet, waking, minute);
