@@ -43,12 +43,17 @@ public record LiveSelector(UpdateSelector selector) {
             }
             choice = ifEligible;
         }
+        Optional<SelectedUpdate> best = choice;
         if (hotpatches && (doubt != null || gates.isEmpty()) && node.track() instanceof Track.Unknown) {
             Optional<SelectedUpdate> ifOnTrack =
                     selector.choose(onTrack(node, member, minute), member, ring, minute, List.of());
             if (differ(ifOnTrack, choice)) {
                 return doubtful(ifOnTrack, choice, unknownTrack(member));
             }
+            best = ifOnTrack;
+        }
+        if (best.filter(this::lacksHotpatch).isPresent()) {
+            return doubtful(choice, choice, missingHotpatch(best.get().offer()));
         }
         return choice.map(update ->
                 new Selection(update, mayHaveAlready(node, member, update) ? unknownUpdate(member, update) : null));
@@ -116,6 +121,22 @@ public record LiveSelector(UpdateSelector selector) {
                 : selector.plan().catalogue().find(member.product(), node.kb()).isEmpty();
         return unknown
                 && (node.restarts() + node.hotpatches() > 0 || update.row().appears() <= member.unknownSince());
+    }
+
+    /// Whether the update is a fall-back only because its month has no hotpatch, although earlier months have one. The
+    /// hotpatch may not have been imported yet.
+    private boolean lacksHotpatch(SelectedUpdate update) {
+        return update.reason() == Reason.Due.NO_HOTPATCH
+                && selector.plan().offers(update.offer().product()).stream()
+                        .limit(update.offer().index())
+                        .anyMatch(offer -> offer instanceof Offer.Regular month && month.hotpatch() != null);
+    }
+
+    private static Obstacle missingHotpatch(Offer month) {
+        return new Obstacle(
+                WaitCode.HOTPATCH_MISSING,
+                "the catalogue has no hotpatch for %s; import it, or import the cumulative update again as a baseline"
+                        .formatted(month.month()));
     }
 
     private static Obstacle unknownTrack(Member member) {

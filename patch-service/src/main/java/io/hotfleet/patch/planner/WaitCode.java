@@ -10,6 +10,7 @@ public enum WaitCode {
     ELIGIBILITY_UNKNOWN,
     INSTALLED_UNKNOWN,
     TRACK_UNKNOWN,
+    HOTPATCH_MISSING,
     HOLD,
     APPROVAL,
     SLOT,

@@ -127,7 +127,10 @@ final class RolloutCount {
 
     private String illness(UnitReader reader, Rollout rollout, int ring) {
         return illnessByRing.computeIfAbsent(ring, _ -> IntStream.range(1, tallies.length)
-                .filter(unit -> tallies[unit] instanceof Ring tally && tally.ring() == ring && tally.unhealthy() > 0)
+                .filter(unit -> {
+                    Ring tally = tallies[unit];
+                    return tally != null && tally.ring() == ring && tally.unhealthy() > 0;
+                })
                 .limit(1)
                 .mapToObj(unit -> reader.progress(unit, rollout).illness())
                 .flatMap(Optional::stream)

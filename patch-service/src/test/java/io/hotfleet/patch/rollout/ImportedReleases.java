@@ -33,6 +33,11 @@ final class ImportedReleases {
         return add(List.of(row(date, "HOTPATCH", hotpatch, "KEEPS"), row(date, "CUMULATIVE", cumulative, "BREAKS")));
     }
 
+    /// One half of a month.
+    ImportedReleases only(String date, String kind, String kb) {
+        return add(List.of(row(date, kind, kb, kind.equals("HOTPATCH") ? "KEEPS" : "BREAKS")));
+    }
+
     ImportedReleases outOfBandHotpatch(String date, String kb) {
         return add(List.of(row(date, "OUT_OF_BAND", kb, "KEEPS")));
     }

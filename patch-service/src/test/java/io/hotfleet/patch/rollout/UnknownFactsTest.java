@@ -75,6 +75,23 @@ class UnknownFactsTest extends OwnCatalogueTest {
     }
 
     @Test
+    void aCumulativeUpdateThatIsImportedBeforeItsHotpatchRestartsOnlyMachinesThatAreNotEligible() {
+        releases.only("2025-03-11", "CUMULATIVE", "KB9000302");
+        inFebruary("").having(ImportedReleases.PRODUCT, "KB9000201").machines(null, List.of("a", "b", "unentitled"));
+        fleet.entitled(A).entitled(List.of("b"), SINCE, LATER, NOT_ELIGIBLE);
+        settle(Duration.ofDays(28));
+        assertThat(fleet.open()).containsExactly("b KB9000302 restart");
+        fleet.commands().forEach(fleet::done);
+        settle(MINUTES);
+        assertThat(status("2025-03-test-server")).isEqualTo("HELD HOTPATCH_MISSING");
+
+        releases.only("2025-03-11", "HOTPATCH", "KB9000301");
+        settle(Duration.ZERO);
+
+        assertThat(fleet.open()).containsExactly("a KB9000301");
+    }
+
+    @Test
     void aBaselineNeedsNoEntitlement() {
         releases.baseline("2025-03-11", "KB9000300");
         inFebruary("").machines(null, A);
