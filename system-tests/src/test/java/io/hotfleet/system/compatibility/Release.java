@@ -1,0 +1,75 @@
+package io.hotfleet.system.compatibility;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hotfleet.system.stack.Cli;
+import io.hotfleet.system.stack.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The recordings of one release.
+///
+/// @param commit abbreviated; the name of its folder
+record Release(String commit) {
+    static final Path FOLDER = Cli.ROOT.resolve("testing/releases");
+
+    /// Every recorded release; there is at least one.
+    static List<Release> all() throws IOException {
+        try (Stream<Path> folders = Files.list(FOLDER)) {
+            List<Release> all = folders.filter(Files::isDirectory)
+                    .sorted()
+                    .map(folder -> new Release(folder.getFileName().toString()))
+                    .toList();
+            if (all.isEmpty()) {
+                throw new AssertionError("No release is recorded in " + FOLDER);
+            }
+            return all;
+        }
+    }
+
+    Path file(String name) {
+        return FOLDER.resolve(commit).resolve(name);
+    }
+
+    JsonNode json(String name) throws IOException {
+        return Json.parse(Files.readString(file(name)));
+    }
+
+    List<String> lines(String name) throws IOException {
+        return Files.readAllLines(file(name));
+    }
+
+    int format() throws IOException {
+        return json("release.json").path("format").asInt();
+    }
+
+    /// The differences that `known-breaks.txt` does not list for this release.
+    List<String> unlisted(Collection<String> differences) throws IOException {
+        List<Pattern> known = Files.readAllLines(FOLDER.resolve("known-breaks.txt")).stream()
+                .filter(line -> line.startsWith(commit + " "))
+                .map(line -> wildcard(line.substring(commit.length()).strip()))
+                .toList();
+        return differences.stream()
+                .filter(difference -> known.stream()
+                        .noneMatch(pattern -> pattern.matcher(difference).matches()))
+                .toList();
+    }
+
+    /// A pattern in which `*` stands for any text.
+    static Pattern wildcard(String text) {
+        return Pattern.compile(
+                Arrays.stream(text.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*")),
+                Pattern.DOTALL);
+    }
+
+    @Override
+    public String toString() {
+        return commit;
+    }
+}

@@ -1,0 +1,92 @@
+package io.hotfleet.system.compatibility;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/// Compares a response with a recorded one. Both are `{"status", "mediaType", "body"}`; a command's status is its exit
+/// code. Fields may be added, and an absent field equals null.
+final class Responses {
+    /// Programs branch on these values, so they are part of a response's shape.
+    private static final Set<String> DECISIVE = Set.of("/status", "/mediaType", "/body/type", "/body/errors[]/pointer");
+    /// Sentences for people.
+    private static final Pattern WORDING = Pattern.compile(".*/(title|detail|held|note|warnings|text)");
+
+    /// What follows the shipped release data, which every build may extend.
+    private static final String CATALOGUE_DIGEST = "/body/catalogue";
+
+    private static final String CATALOGUE_MONTHS = "/body/months";
+
+    private Responses() {}
+
+    /// The fields with their JSON types. Other values are left out, because correcting a wrong result is no break.
+    ///
+    /// @param alsoDecisive further paths whose value counts, or for an array its length
+    static SortedSet<String> shape(JsonNode response, List<String> alsoDecisive) {
+        SortedSet<String> lines = new TreeSet<>();
+        shape("", response, alsoDecisive, lines);
+        return lines;
+    }
+
+    private static void shape(String path, JsonNode value, List<String> alsoDecisive, Set<String> lines) {
+        if (value.isNull()) {
+            return;
+        }
+        if (DECISIVE.contains(path) || alsoDecisive.contains(path)) {
+            lines.add(path + (value.isArray() ? " has length " + value.size() : " = " + value.asText()));
+        } else if (!path.isEmpty()) {
+            lines.add(path + ": " + value.getNodeType().name().toLowerCase(Locale.ROOT));
+        }
+        value.forEachEntry((field, child) -> shape(path + "/" + field, child, alsoDecisive, lines));
+        if (value.isArray()) {
+            value.forEach(item -> shape(path + "[]", item, alsoDecisive, lines));
+        }
+    }
+
+    /// Every recorded value that is different now.
+    ///
+    /// @param ignored paths of values that depend on the time or the process
+    /// @param growing paths of arrays that may have further items, anywhere
+    static List<String> changed(JsonNode recorded, JsonNode today, List<String> ignored, List<String> growing) {
+        return changed("", recorded, today, ignored, growing);
+    }
+
+    private static List<String> changed(
+            String path, JsonNode recorded, JsonNode today, List<String> ignored, List<String> growing) {
+        List<String> changes = new ArrayList<>();
+        if (ignored.contains(path)
+                || path.equals(CATALOGUE_DIGEST)
+                || WORDING.matcher(path).matches()) {
+            return changes;
+        }
+        if (recorded.isObject()) {
+            recorded.forEachEntry((field, value) ->
+                    changes.addAll(changed(path + "/" + field, value, today.path(field), ignored, growing)));
+        } else if (recorded.isArray() && (growing.contains(path) || path.equals(CATALOGUE_MONTHS))) {
+            recorded.valueStream()
+                    .filter(item -> today.valueStream()
+                            .noneMatch(other -> changed(path + "[]", item, other, ignored, growing)
+                                    .isEmpty()))
+                    .forEach(item -> changes.add(path + " lacks " + item));
+        } else if (recorded.isArray() && recorded.size() == today.size()) {
+            for (int i = 0; i < recorded.size(); i++) {
+                changes.addAll(changed(path + "[]", recorded.path(i), today.path(i), ignored, growing));
+            }
+        } else if (!equal(recorded, today)) {
+            changes.add("%s was %s, is %s".formatted(path, recorded, today.isMissingNode() ? "absent" : today));
+        }
+        return changes;
+    }
+
+    private static boolean equal(JsonNode recorded, JsonNode today) {
+        if (recorded.isNumber() && today.isNumber()) {
+            return recorded.decimalValue().compareTo(today.decimalValue()) == 0;
+        }
+        return recorded.equals(today) || (recorded.isNull() && today.isMissingNode());
+    }
+}

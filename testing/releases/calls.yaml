@@ -1,0 +1,161 @@
+# Requests and commands that `record` sends to a release. The tests send them again and compare status and fields.
+# docs/releasing.md lists the fields of a step. The steps remove what they create, because other tests share the stack.
+
+calls:
+  # ---- command line
+  - {run: status --json}
+  - {run: check fleet.yaml --at 2025-06-01 --json - -q, files: {fleet.yaml: "fleet: compat\nservers: [{name: app-1}, {name: app-2, vbs: configured}]\n"}}
+  - {run: rehearse fleet.yaml --from 2025-01 --to 2025-02 --json - -q, files: {fleet.yaml: "fleet: compat\nservers: [{name: app-1}]\n"}}
+  - {run: check broken.yaml -q, files: {broken.yaml: 'fleet: ['}}
+  - {run: check no-such-file.yaml}
+  - {run: rehearse --no-such-option}
+  - {run: import broken.json, files: {broken.json: '[{"kb": 1}]'}}
+  - {run: explain app-1 fleet.yaml --at 2025-06-01 --json - -q, since: 2, files: {fleet.yaml: "fleet: compat\nservers: [{name: app-1}]\n"}}
+  - {run: compliance fleet.yaml --at 2025-06-20 --fail --json - -q, since: 2, files: {fleet.yaml: "fleet: compat\nservers: [{name: app-1, kb: KB5050009}]\n"}}
+  - {run: token --days 0, since: 2}
+
+  # ---- licensing-service
+  - {call: licensing-service PUT /api/v1/fleets/compat, body: {clock: {at: 2025-02-11T17:00:00Z, factor: 0}}}
+  - {call: licensing-service PUT /api/v1/fleets/compat, note: another body, body: {}}
+  - call: licensing-service PUT /api/v1/fleets/compat/machines
+    body:
+      - {machine: web-1, facts: {product: windows-server-2025, edition: standard, platform: on-premises, osBuild: released, installOption: desktop,
+         firmware: uefi-secure-boot, vbs: running, hotPatchTable: 'on', arc: connected, subscription: active, licence: enabled, optIn: true,
+         updateSource: windows-update, cores: 8, kb: KB5050009, roles: []}}
+      - {machine: web-2, facts: {product: windows-server-2025, edition: standard, platform: on-premises, osBuild: released, installOption: desktop,
+         firmware: uefi-secure-boot, vbs: running, hotPatchTable: 'on', arc: connected, subscription: active, licence: enabled, optIn: true,
+         updateSource: windows-update, cores: 8, kb: KB5050009, roles: []}}
+      - {machine: web-3, cluster: old, facts: {product: windows-server-2025, edition: standard, platform: on-premises, osBuild: released, installOption: desktop,
+         firmware: uefi-secure-boot, vbs: configured, hotPatchTable: 'on', arc: connected, subscription: active, licence: enabled, optIn: true,
+         updateSource: windows-update, cores: 8, kb: KB5050009, roles: []}}
+  - {call: licensing-service PATCH /api/v1/fleets/compat/machines, body: [{machine: web-2, at: 2025-02-11T17:00:00Z, facts: {cores: 16}}]}
+  - {call: licensing-service GET /api/v1/fleets/compat}
+  - {call: licensing-service GET /api/v1/fleets/compat/clock}
+  - {call: licensing-service GET /api/v1/fleets/compat/machines/web-3}
+  - {call: licensing-service GET /api/v1/fleets/compat/machines/web-3/enrolment}
+  - {call: 'licensing-service GET /api/v1/fleets/compat/machines?limit=1', same: [/body/items]}
+  - {call: licensing-service GET /api/v1/fleets/compat/fixes}
+  - {call: licensing-service GET /api/v1/fleets/compat/fixes/summary, since: 2}
+  - {call: 'licensing-service GET /api/v1/fleets/compat/costs?from=2025-02&to=2025-12'}
+  - {call: 'licensing-service GET /api/v1/fleets/compat/costs/machines?from=2025-02&to=2025-12'}
+  - {call: 'licensing-service GET /api/v1/fleets/compat/costs/clusters?from=2025-02&to=2025-12'}
+  - {call: licensing-service GET /api/v1/price-plans}
+  - {call: licensing-service GET /.well-known/jwks.json}
+  - {call: licensing-service POST /api/v1/fleets/compat/entitlements, body: {page: {limit: 1}}}
+  - {call: licensing-service POST /api/v1/fleets/compat/entitlements, note: by name, body: {machines: [web-1, web-2]}, keep: {jws: /body/jws}}
+  - {call: licensing-service POST /api/v1/eligibility, body: {at: 2025-01-01T00:00:00Z, machines: [{machine: a, facts: {product: windows-server-2025, vbs: 'off'}}]}}
+  - {call: licensing-service POST /api/v1/fleets/compat/onboarding-tokens, body: {label: compat}, keep: {secret: /body/secret, id: /body/token/id}}
+  - call: licensing-service POST /api/v1/connect
+    headers: {Authorization: 'Bearer ${secret}'}
+    body: {hardwareId: 4C4C4544-0001-4000-8000-000000000001, machine: app-1, facts: {product: windows-server-2025}}
+  - {call: licensing-service GET /api/v1/fleets/compat/onboarding-tokens}
+  - {call: 'licensing-service DELETE /api/v1/fleets/compat/onboarding-tokens/${id}'}
+  - {call: 'licensing-service GET /api/v1/fleets/compat/machines?limit=0'}
+  - {call: licensing-service GET /api/v1/fleets/compat/machines/absent}
+  - {call: licensing-service GET /api/v1/fleets/absent/machines}
+  - {call: licensing-service PUT /api/v1/fleets/compat/machines, note: malformed, body: '[{'}
+  - {call: licensing-service PUT /api/v1/fleets/compat/machines, note: unknown value, body: [{machine: a, facts: {product: windows-server-2025, vbs: maybe}}]}
+  - {call: licensing-service GET /q/metrics}
+
+  # ---- patch-service: catalogue
+  - {call: 'patch-service GET /api/v1/releases?product=windows-server-2025&limit=5', same: [/body/items]}
+  - {call: patch-service GET /api/v1/releases/windows-server-2025/KB5052105}
+  - {call: patch-service GET /api/v1/releases/windows-server-2025/KB5052105/supersedes}
+  - {call: patch-service GET /api/v1/releases/windows-server-2025/KB1}
+  - {call: 'patch-service GET /api/v1/releases?limit=0'}
+  - {call: 'patch-service GET /api/v1/releases?limit=1&colour=red'}
+  - {call: 'patch-service GET /api/v1/releases?limit=1', note: no token, headers: {Authorization: ''}}
+  - {call: patch-service GET /api/v1/products}
+  - {call: 'patch-service GET /api/v1/products/windows-server-2025/calendar?from=2025-01&to=2025-12'}
+  - {call: 'patch-service GET /api/v1/products/windows-server-2025/calendar.ics?from=2025-01&to=2025-12'}
+  - {call: 'patch-service GET /api/v1/products/windows-server-2025/slots?from=2030-01&to=2030-06'}
+  - {call: 'patch-service GET /api/v1/known-issues', since: 2}
+  - {call: patch-service GET /api/v1/packages/trust}
+  - {call: patch-service POST /api/v1/track, body: {at: 2025-11-01T00:00:00Z, machines: [{machine: a, product: windows-server-2025, kb: KB5070881, eligible: true}]}}
+  - {call: patch-service GET /api/v1/leader, until: {/body/leads: true}}
+
+  # ---- a rehearsal's fleet
+  - {call: patch-service PUT /api/v1/fleets/compat-planned, body: {strategy: CUMULATIVE, from: 2025-01, to: 2025-02}}
+  - {call: patch-service PUT /api/v1/fleets/compat-planned, note: another body, body: {strategy: HOTPATCH, from: 2025-01, to: 2025-02}}
+  - {call: patch-service PUT /api/v1/fleets/compat-planned/machines, body: [{machine: a, product: windows-server-2025}]}
+  - {call: patch-service PUT /api/v1/fleets/compat-planned/machines, note: unusual name, body: [{machine: SRV$01, product: windows-server-2025}]}
+  - {call: patch-service PUT /api/v1/fleets/compat-planned/fixes, body: [{machine: absent}]}
+  - {call: patch-service POST /api/v1/fleets/compat-planned/steps, body: {until: 2025-01-15T00:00:00Z, after: 0, reports: []}}
+  - {call: patch-service DELETE /api/v1/fleets/compat-planned/machines/a}
+  - {call: patch-service DELETE /api/v1/fleets/compat-planned}
+
+  # ---- a live fleet
+  - {call: patch-service PUT /api/v1/fleets/compat, body: {strategy: HOTPATCH, clock: {at: 2025-02-11T17:59:00Z, factor: 0}, heartbeatSeconds: 3600}}
+  - {call: patch-service PUT /api/v1/fleets/compat/clusters, body: [{cluster: web, witness: cloud, nodes: [web-1, web-2]}]}
+  - call: patch-service PUT /api/v1/fleets/compat/machines
+    body:
+      - {machine: web-1, product: windows-server-2025, kb: KB5050009, cluster: web}
+      - {machine: web-2, product: windows-server-2025, kb: KB5050009, cluster: web}
+  - {call: patch-service PUT /api/v1/fleets/compat/entitlements, body: {jws: '${jws}'}}
+  - {call: patch-service PUT /api/v1/fleets/compat/entitlements, note: forged, body: {jws: eyJraWQiOiIuLi4ifQ.e30.c2ln}}
+  - {call: patch-service POST /api/v1/fleets/compat/heartbeats, body: [{machine: web-1}, {machine: web-2}]}
+  - {call: patch-service POST /api/v1/fleets/compat/heartbeats, note: unknown machine, body: [{machine: absent}]}
+  - {call: patch-service PUT /api/v1/fleets/compat/clock, body: {factor: 60}}
+  - call: patch-service GET /api/v1/fleets/compat/changes?limit=1
+    until: {/body/items/0: '*'}
+    keep: {id: /body/items/0/id, machine: /body/items/0/machine, kb: /body/items/0/kb}
+  - {call: patch-service POST /api/v1/fleets/compat/rollouts/2025-02-windows-server-2025/pause, same: [/body/state]}
+  - call: patch-service POST /api/v1/fleets/compat/reports
+    body: '[{"machine": "${machine}", "seq": 1, "command": ${id}, "kb": "${kb}", "outcome": "INSTALLED", "vbs": "running", "hooks": 11}]'
+    same: [/body/applied]
+  - {call: patch-service POST /api/v1/fleets/compat/reports, note: number as text, body: [{machine: web-1, seq: '2', outcome: ONLINE}]}
+  - {call: patch-service POST /api/v1/fleets/compat/rollouts/2025-02-windows-server-2025/resume}
+  - {call: patch-service GET /api/v1/fleets/compat/rollouts}
+  - {call: patch-service GET /api/v1/fleets/compat/rollouts/2025-02-windows-server-2025, until: {/body/done: 1}}
+  - {call: patch-service GET /api/v1/fleets/compat/machines}
+  - {call: patch-service GET /api/v1/fleets/compat/summary}
+  - {call: patch-service GET /api/v1/fleets/compat, since: 2}
+  - {call: patch-service GET /api/v1/fleets/compat/status, since: 2}
+  - {call: patch-service GET /api/v1/fleets/compat/policy, since: 2}
+  - {call: patch-service GET /api/v1/fleets/compat/clusters, since: 2}
+  - {call: 'patch-service GET /api/v1/fleets/compat/machines/${machine}/updates', since: 2}
+  - {call: patch-service PUT /api/v1/fleets/compat/holds/accounts, since: 2, body: {cluster: web, reason: annual accounts}}
+  - {call: patch-service PUT /api/v1/fleets/compat/slots/web-1, note: during a hold, since: 2, body: {holder: cau}}
+  - {call: patch-service GET /api/v1/fleets/compat/holds, since: 2}
+  - {call: patch-service DELETE /api/v1/fleets/compat/holds/accounts, since: 2}
+  - {call: 'patch-service GET /api/v1/audit?fleet=compat&limit=1', since: 2}
+  - {call: patch-service GET /q/metrics}
+  - {call: patch-service POST /api/v1/fleets/compat/rollouts/2025-02-windows-server-2025/abort, same: [/body/state]}
+  - {call: patch-service POST /api/v1/fleets/compat/rollouts/2025-02-windows-server-2025/pause, note: ended}
+  - {call: patch-service GET /api/v1/fleets/compat/rollouts/2025-02-windows-server-2025/units, ignore: ['/body/items[]/installing']}
+  - {call: patch-service DELETE /api/v1/fleets/compat}
+  - {call: licensing-service DELETE /api/v1/fleets/compat}
+
+  # ---- a fleet whose restarts another installer asks for
+  - {call: patch-service PUT /api/v1/fleets/compat, note: external, since: 2, body: {strategy: CUMULATIVE, clock: {at: 2025-02-01T00:00:00Z, factor: 0}, policy: {installer: external}}}
+  - {call: patch-service PUT /api/v1/fleets/compat/machines, note: external, since: 2, body: [{machine: app-1, product: windows-server-2025, kb: KB5050009}]}
+  - {call: patch-service PUT /api/v1/fleets/compat/slots/app-1, since: 2, body: {holder: cau, seconds: 3600}}
+  - {call: patch-service GET /api/v1/fleets/compat/slots, since: 2}
+  - {call: patch-service DELETE /api/v1/fleets/compat/slots/app-1, since: 2}
+  - {call: patch-service DELETE /api/v1/fleets/compat, note: external, since: 2}
+
+  # ---- node-simulator
+  - {call: node-simulator PUT /api/v1/fleets/compat, body: {seed: 11, from: 2025-07-09T02:00:00Z, nodes: [{names: 'web-[1-3]', kb: KB5062553}]}}
+  - {call: node-simulator PUT /api/v1/fleets/compat, note: another body, body: {nodes: [{names: other}]}}
+  - {call: node-simulator POST /api/v1/fleets/compat/clock, body: {to: 2025-08-12T18:00:00Z}}
+  - {call: node-simulator POST /api/v1/fleets/compat/nodes/web-2/updates, headers: {Idempotency-Key: offer}, body: {kb: KB5064010}}
+  - {call: node-simulator POST /api/v1/fleets/compat/nodes/web-2/restart, note: reused key, headers: {Idempotency-Key: offer}}
+  - {call: node-simulator POST /api/v1/fleets/compat/clock, note: later, body: {to: 2025-08-12T20:00:00Z}}
+  - {call: node-simulator GET /api/v1/fleets/compat/nodes}
+  - {call: node-simulator GET /api/v1/fleets/compat/nodes/web-2}
+  - {call: 'node-simulator GET /api/v1/fleets/compat/nodes/web-2?at=noon'}
+  - {call: 'node-simulator GET /api/v1/fleets/compat/nodes/web-2/memory?image=rasl2tp.sys'}
+  - {call: 'node-simulator GET /api/v1/fleets/compat/nodes/web-2/hooks?image=rasl2tp.sys'}
+  - {call: node-simulator GET /api/v1/fleets/compat/nodes/web-2/timeline}
+  - {call: node-simulator GET /api/v1/fleets/compat/nodes/web-2/updates}
+  - {call: node-simulator GET /api/v1/fleets/compat/nodes/absent}
+  - {call: node-simulator DELETE /api/v1/fleets/compat}
+  - {call: node-simulator POST /api/v1/checks, files: {fleet.yaml: "fleet: compat\nservers: [{name: app-1, vbs: configured}]\n"}, body: {at: 2025-06-01}}
+  - {call: node-simulator POST /api/v1/rehearsals, body: {fleet: {fleet: compat, servers: [{name: app-1}]}, from: 2025-01, to: 2025-01}, keep: {id: /body/id}, ignore: [/body/progress]}
+  - {call: 'node-simulator GET /api/v1/rehearsals/${id}', until: {/body/state: DONE}}
+  - {call: 'node-simulator GET /api/v1/rehearsals/${id}/report'}
+  - {call: 'node-simulator DELETE /api/v1/rehearsals/${id}'}
+  - {call: node-simulator POST /api/v1/rehearsals, note: months reversed, body: {fleet: {fleet: compat, servers: [{name: app-1}]}, from: 2025-02, to: 2025-01}}
+  - {call: node-simulator GET /api/v1/simulators}
+  - {call: node-simulator GET /q/metrics}
+  - {call: node-simulator GET /q/health/live}

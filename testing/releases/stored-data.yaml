@@ -1,0 +1,171 @@
+# What `record` stores with a release, and what it reads back. docs/releasing.md lists the fields of a step.
+# Every clock stands still when the databases are dumped, so the data opens the same on any later date.
+
+write:
+  - {run: token --role viewer --days 366 --name kept, since: 2, keep: {token: /body}}
+  - {run: token --role viewer --days 366 --name revoked, since: 2, keep: {revoked: /body}}
+  - {run: token --list, since: 2, keep: {revokedId: /body}, match: '(?m)^(\S+) .* revoked$'}
+  - {run: 'token --revoke ${revokedId}', since: 2}
+
+  # an imported release, of a product that no other step uses
+  - call: patch-service POST /api/v1/releases
+    retry: true
+    body:
+      - {product: windows-server-2022-azure-edition, month: 2031-03, releaseDate: 2031-03-11, kind: CUMULATIVE, kb: KB9100001, build: 20348, revision: 9001,
+         planned: false, restart: ALWAYS, track: BREAKS, confidence: assumed, source: compatibility test, note: 'Größe: "1"'}
+
+  # licensing-service: a live fleet, onboarding tokens, a signed list of entitlements
+  - {call: licensing-service PUT /api/v1/fleets/hotpatching, retry: true, body: {clock: {at: 2025-02-11T17:00:00Z, factor: 0}}}
+  - call: licensing-service PUT /api/v1/fleets/hotpatching/machines
+    retry: true
+    body:
+      - {machine: web-1, facts: {product: windows-server-2025, edition: standard, platform: on-premises, osBuild: released, installOption: desktop,
+         firmware: uefi-secure-boot, vbs: running, hotPatchTable: 'on', arc: connected, subscription: active, licence: enabled, optIn: true,
+         updateSource: windows-update, cores: 8, kb: KB5050009, roles: []}}
+      - {machine: web-2, facts: {product: windows-server-2025, edition: datacenter, platform: on-premises, osBuild: released, installOption: core,
+         firmware: uefi-secure-boot, vbs: running, hotPatchTable: 'on', arc: connected, subscription: active, licence: enabled, optIn: true,
+         updateSource: windows-update, cores: 16, kb: KB5050009, roles: []}}
+  - {call: licensing-service POST /api/v1/fleets/hotpatching/entitlements, body: {page: {limit: 1000}}, keep: {jws: /body/jws}}
+  - {call: licensing-service PUT /api/v1/fleets/onboarding, body: {clock: {at: 2025-02-11T17:00:00Z, factor: 0}}}
+  - {call: licensing-service POST /api/v1/fleets/onboarding/onboarding-tokens, body: {label: kept, validHours: 8760, usesMax: 5}, keep: {secret: /body/secret}}
+  - {call: licensing-service POST /api/v1/fleets/onboarding/onboarding-tokens, body: {label: revoked, validHours: 8760}, keep: {revokedSecret: /body/secret, id: /body/token/id}}
+  - {call: 'licensing-service DELETE /api/v1/fleets/onboarding/onboarding-tokens/${id}'}
+  - call: licensing-service POST /api/v1/connect
+    headers: {Authorization: 'Bearer ${secret}'}
+    body: {hardwareId: 4C4C4544-0001-4000-8000-000000000001, machine: app-1, facts: {product: windows-server-2025, vbs: configured}}
+
+  # patch-service: a cumulative rollout over a cluster, stopped after its first node
+  - call: patch-service PUT /api/v1/fleets/restarting
+    retry: true
+    body: {strategy: CUMULATIVE, clock: {at: 2025-02-11T17:59:00Z, factor: 0}, policy: {failureGate: {number: 1}}}
+  - call: patch-service PUT /api/v1/fleets/restarting/clusters
+    retry: true
+    body: [{cluster: sql, witness: cloud, clusteredRoles: [{type: sql-ag, count: 2}], nodes: [sql-1, sql-2, sql-3]}]
+  - call: patch-service PUT /api/v1/fleets/restarting/machines
+    retry: true
+    body:
+      - {machine: sql-1, product: windows-server-2025, kb: KB5050009, cluster: sql}
+      - {machine: sql-2, product: windows-server-2025, kb: KB5050009, cluster: sql}
+      - {machine: sql-3, product: windows-server-2025, kb: KB5050009, cluster: sql}
+  - {call: patch-service PUT /api/v1/fleets/restarting/clock, body: {factor: 60}}
+  - call: patch-service GET /api/v1/fleets/restarting/changes
+    until: {/body/items/0: '*'}
+    keep: {id: /body/items/0/id, machine: /body/items/0/machine}
+  - call: patch-service POST /api/v1/fleets/restarting/reports
+    body: '[{"machine": "${machine}", "seq": 1, "command": ${id}, "kb": "KB5051987", "outcome": "RESTARTED", "downSeconds": 1, "vbs": "running"}]'
+  - {call: 'patch-service GET /api/v1/fleets/restarting/changes?after=${id}', until: {/body/items/0: '*'}}
+  - {call: patch-service PUT /api/v1/fleets/restarting/clock, body: {factor: 0}}
+  - {call: patch-service GET /api/v1/fleets/restarting/rollouts/2025-02-windows-server-2025, until: {/body/done: 1}}
+
+  # a hotpatch rollout, stopped after its first machine
+  - {call: patch-service PUT /api/v1/fleets/hotpatching, retry: true, body: {strategy: HOTPATCH, clock: {at: 2025-02-11T17:59:00Z, factor: 0}}}
+  - call: patch-service PUT /api/v1/fleets/hotpatching/machines
+    body:
+      - {machine: web-1, product: windows-server-2025, kb: KB5050009, eligible: true}
+      - {machine: web-2, product: windows-server-2025, kb: KB5050009, eligible: true}
+  - {call: patch-service PUT /api/v1/fleets/hotpatching/entitlements, body: {jws: '${jws}'}}
+  - {call: patch-service PUT /api/v1/fleets/hotpatching/clock, body: {factor: 60}}
+  - call: patch-service GET /api/v1/fleets/hotpatching/changes
+    until: {/body/items/1/package: HOTPATCH}
+    keep: {id: /body/items/0/id, machine: /body/items/0/machine, digest: /body/items/1/packageDigest}
+  - call: patch-service POST /api/v1/fleets/hotpatching/reports
+    body: '[{"machine": "${machine}", "seq": 1, "command": ${id}, "kb": "KB5052105", "outcome": "INSTALLED", "vbs": "running", "hooks": 11}]'
+  - {call: patch-service GET /api/v1/fleets/hotpatching/rollouts/2025-02-windows-server-2025, until: {/body/done: 1}}
+  - {call: patch-service PUT /api/v1/fleets/hotpatching/clock, body: {factor: 0}}
+
+  # a rehearsal's fleet with windows and a release of its own
+  - call: patch-service PUT /api/v1/fleets/planned
+    retry: true
+    body:
+      strategy: HOTPATCH
+      from: 2025-01
+      to: 2025-12
+      policy: {rings: [{name: canary, sharePercent: 5, soakMinutes: 1440}, {name: broad, sharePercent: 100, soakMinutes: 0}]}
+      releases:
+        - {product: windows-server-2025, month: 2025-05, releaseDate: 2025-05-20, kind: BASELINE, kb: KB9000001, build: 26100, revision: 4200,
+           planned: false, restart: ALWAYS, track: SETS, baseline: KB9000001, confidence: assumed, source: what-if}
+  - call: patch-service PUT /api/v1/fleets/planned/clusters
+    retry: true
+    body: [{cluster: files, window: {day: saturday, start: '22:00', hours: 6, zone: Europe/Berlin}, nodes: [files-1, files-2]}]
+  - call: patch-service PUT /api/v1/fleets/planned/machines
+    retry: true
+    body: [{machine: wsus-1, product: windows-server-2025, kb: KB5048794, roles: [wsus], window: {day: sunday, start: '02:00', hours: 4, zone: UTC}}]
+  - {call: patch-service PUT /api/v1/fleets/onboarding, since: 2, body: {clock: {at: 2025-02-01T00:00:00Z, factor: 0}, policy: {approvalRequired: true}}}
+  - {call: patch-service PUT /api/v1/fleets/onboarding/holds/accounts, since: 2, body: {reason: annual accounts}}
+
+  # node-simulator: a node in the middle of a hotpatch, and two finished rehearsals
+  - call: node-simulator PUT /api/v1/fleets/walk
+    retry: true
+    body: {seed: 11, from: 2025-07-09T02:00:00Z, nodes: [{names: 'web-[1-3]', kb: KB5062553}, {names: dc-1, shape: domain-controller}]}
+  - {call: node-simulator POST /api/v1/fleets/walk/clock, body: {to: 2025-08-12T18:00:00Z}}
+  - {call: node-simulator POST /api/v1/fleets/walk/nodes/web-2/updates, retry: true, headers: {Idempotency-Key: offer}, body: {kb: KB5064010}}
+  - {call: node-simulator POST /api/v1/fleets/walk/clock, body: {to: 2025-08-12T18:01:40Z}}
+  - call: node-simulator POST /api/v1/rehearsals
+    note: form
+    retry: true
+    headers: {Idempotency-Key: form}
+    files:
+      fleet.yaml: "fleet: small\nservers: [{name: 'app-[1-2]'}]\n"
+      releases.json:
+        - {product: windows-server-2025, month: 2025-02, releaseDate: 2025-02-20, kind: BASELINE, kb: KB9000002, build: 26100, revision: 3300,
+           planned: false, restart: ALWAYS, track: SETS, baseline: KB9000002, confidence: assumed, source: what-if}
+    body: {from: 2025-01, to: 2025-02}
+    keep: {rehearsal: /body/id}
+  - {call: 'node-simulator GET /api/v1/rehearsals/${rehearsal}', until: {/body/state: DONE}}
+  - call: node-simulator POST /api/v1/rehearsals
+    note: JSON
+    retry: true
+    headers: {Idempotency-Key: json}
+    body: {fleet: {fleet: tiny, servers: [{name: app-1}]}, from: 2025-01, to: 2025-01}
+    keep: {second: /body/id}
+  - {call: 'node-simulator GET /api/v1/rehearsals/${second}', until: {/body/state: DONE}}
+
+# Run after the dump: once by the release, and by the test on the restored data. The steps above with `retry` follow.
+check:
+  - {call: 'licensing-service GET /api/v1/audit?limit=1000', since: 2, growing: [/body/items]}
+  - {call: 'patch-service GET /api/v1/audit?limit=1000', since: 2, growing: [/body/items]}
+  - {call: 'node-simulator GET /api/v1/audit?limit=1000', since: 2, growing: [/body/items]}
+  - {call: patch-service GET /api/v1/fleets/planned/policy, note: kept token, since: 2, validDays: 360, headers: {Authorization: 'Bearer ${token}'}}
+  - {call: patch-service GET /api/v1/fleets/planned/policy, note: revoked token, since: 2, headers: {Authorization: 'Bearer ${revoked}'}}
+
+  - {call: licensing-service GET /.well-known/jwks.json, growing: [/body/keys]}
+  - {call: licensing-service GET /api/v1/fleets}
+  - {call: licensing-service GET /api/v1/fleets/hotpatching/clock}
+  - {call: licensing-service GET /api/v1/fleets/hotpatching/machines}
+  - {call: 'licensing-service GET /api/v1/fleets/hotpatching/costs?from=2025-02&to=2025-06'}
+  - {call: licensing-service GET /api/v1/fleets/onboarding/machines/app-1}
+  - {call: licensing-service GET /api/v1/fleets/onboarding/onboarding-tokens}
+  - call: licensing-service POST /api/v1/connect
+    note: kept token
+    validDays: 360
+    headers: {Authorization: 'Bearer ${secret}'}
+    body: {hardwareId: 4C4C4544-0001-4000-8000-000000000002, machine: app-2, facts: {product: windows-server-2025, vbs: running}}
+  - call: licensing-service POST /api/v1/connect
+    note: revoked token
+    headers: {Authorization: 'Bearer ${revokedSecret}'}
+    body: {hardwareId: 4C4C4544-0001-4000-8000-000000000003, machine: app-3, facts: {product: windows-server-2025}}
+
+  - {call: patch-service GET /api/v1/releases/windows-server-2022-azure-edition/KB9100001}
+  - {call: patch-service GET /api/v1/packages/trust, ignore: [/body/revocationLists]}
+  - {call: 'patch-service GET /api/v1/packages/${digest}', ignore: [/body]}
+  - {call: patch-service GET /api/v1/fleets/restarting/clock}
+  - {call: patch-service GET /api/v1/fleets/restarting/machines}
+  - {call: patch-service GET /api/v1/fleets/restarting/changes}
+  - {call: patch-service GET /api/v1/fleets/restarting/summary}
+  - {call: patch-service GET /api/v1/fleets/restarting/rollouts/2025-02-windows-server-2025}
+  - {call: patch-service GET /api/v1/fleets/restarting/rollouts/2025-02-windows-server-2025/units}
+  - {call: patch-service GET /api/v1/fleets/hotpatching/machines}
+  - {call: patch-service GET /api/v1/fleets/hotpatching/changes}
+  - {call: patch-service GET /api/v1/fleets/hotpatching/rollouts/2025-02-windows-server-2025}
+  - {call: patch-service PUT /api/v1/fleets/hotpatching/entitlements, body: {jws: '${jws}'}}
+  - {call: patch-service GET /api/v1/fleets/planned/machines}
+  - {call: patch-service GET /api/v1/fleets/onboarding/holds, since: 2}
+  - {call: patch-service GET /api/v1/fleets/onboarding/policy, since: 2}
+
+  - {call: node-simulator GET /api/v1/fleets/walk}
+  - {call: node-simulator GET /api/v1/fleets/walk/nodes/web-2, note: during the hotpatch}
+  - {call: node-simulator POST /api/v1/fleets/walk/clock, body: {to: 2025-08-12T20:00:00Z}}
+  - {call: node-simulator GET /api/v1/fleets/walk/nodes/web-2, note: after the hotpatch}
+  - {call: node-simulator GET /api/v1/fleets/walk/nodes/web-2/updates}
+  - {call: 'node-simulator GET /api/v1/rehearsals/${rehearsal}'}
+  - {call: 'node-simulator GET /api/v1/rehearsals/${rehearsal}/report'}
