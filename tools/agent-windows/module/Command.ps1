@@ -223,7 +223,11 @@ function Complete-Work($State, $Work) {
     foreach ($name in 'command', 'kb', 'outcome', 'drainSeconds', 'installSeconds', 'downSeconds') { $fields[$name] = $Work.$name }
     Add-Report $State $fields $Work.stepMs
     if ($Work.outcome -eq 'FAILED') { Write-AgentLog ERROR "Command $($Work.command) has failed: $($Work.reason)" }
-    if ($Work.kb -and $Work.outcome -in 'INSTALLED', 'RESTARTED') { Add-KnownUpdate $State $Work.kb }
+    if ($Work.kb -and $Work.outcome -in 'INSTALLED', 'RESTARTED') {
+        Add-KnownUpdate $State $Work.kb
+        # Add-Member, because the state of an earlier agent lacks the property.
+        $State | Add-Member -Force -NotePropertyName commanded -NotePropertyValue ([pscustomobject] @{ kb = $Work.kb; atMs = Get-NowMs })
+    }
     # This restart is counted, and is not to be counted again for another update.
     if ($Work.outcome -eq 'RESTARTED') { $State.surveyedMs = Get-NowMs }
     $State.work = $null

@@ -95,6 +95,15 @@ function Add-FailureReport($State) {
     Save-State $State
 }
 
+# A restart that no command and no new update explains may be a crash caused by the last update. The health check of
+# its rollout needs to know of it.
+function Add-RestartReport([pscustomobject] $State, [long] $NowMs) {
+    $last = $State.commanded
+    if ($last -and (Test-RestartedSince $last.atMs) -and @($State.outbox).Count -lt $OutboxMax) {
+        Add-Report $State @{ kb = $last.kb; outcome = 'RESTARTED'; state = 'restarted without a command' } $NowMs
+    }
+}
+
 # Notes what others have installed. While a restart is pending, a listed update may not be in effect yet;
 # a failure cannot wait for it, or the next node would get its slot.
 function Invoke-Survey($State) {
@@ -102,7 +111,9 @@ function Invoke-Survey($State) {
     $nowMs = Get-NowMs
     $outcome = if (Test-RestartedSince $State.surveyedMs) { 'RESTARTED' } else { 'INSTALLED' }
     $new = @(Get-InstalledUpdate | Where-Object { $_.Kb -notin $State.known })
-    foreach ($update in Select-ConfirmedUpdate $new) {
+    $confirmed = @(Select-ConfirmedUpdate $new)
+    if ($outcome -eq 'RESTARTED' -and -not $confirmed.Count) { Add-RestartReport $State $nowMs }
+    foreach ($update in $confirmed) {
         if (@($State.outbox).Count -ge $OutboxMax) { break }
         Add-Report $State @{ kb = $update.Kb; outcome = $outcome } $nowMs
         Add-KnownUpdate $State $update.Kb

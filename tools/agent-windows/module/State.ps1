@@ -74,6 +74,7 @@ function New-State {
         outbox     = @()     # reports that are not acknowledged yet
         work       = $null   # the command under way
         cau        = $null   # the update by Cluster-Aware Updating under way
+        commanded  = $null   # the last update that a command installed, and when
         vbs        = $null   # as last reported
         known      = @(Select-ConfirmedUpdate @(Get-InstalledUpdate) | ForEach-Object { $_.Kb })
         surveyedMs = Get-NowMs

@@ -5,6 +5,7 @@ import static io.hotfleet.system.windows.WindowsFleet.DECEMBER;
 import static io.hotfleet.system.windows.WindowsFleet.HOTPATCH;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.system.stack.OwnStack;
 import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import java.time.Duration;
@@ -58,6 +59,33 @@ class AgentCommandTest {
 
         assertThat(server.calls()).isEqualTo("install");
         assertThat(server.log()).containsOnlyOnce("verify");
+        assertThat(fleet.standing("sql-1")).containsExactly(HOTPATCH, 0, 1);
+    }
+
+    @Test
+    void aRestartWithoutACommandIsReportedOnceAsAnIncidentOfTheLastUpdate() throws IOException {
+        Server server = hotpatching();
+        server.run().succeeded();
+
+        server.boot();
+        server.run().succeeded();
+        server.pass(Duration.ofHours(2));
+        server.run().succeeded();
+
+        assertThat(fleet.standing("sql-1")).containsExactly(HOTPATCH, 1, 1);
+        OwnStack.await(() -> fleet.patch("GET", "/rollouts/2025-02-windows-server-2025/units", null)
+                .findValuesAsText("kind")
+                .contains("RESTARTED"));
+    }
+
+    @Test
+    void aRestartBeforeTheUpdateIsNotBlamedOnIt() throws IOException {
+        Server server = hotpatching();
+        server.boot();
+
+        server.run().succeeded();
+        server.run().succeeded();
+
         assertThat(fleet.standing("sql-1")).containsExactly(HOTPATCH, 0, 1);
     }
 
