@@ -16,6 +16,33 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 class FleetExportTest extends LiveTest {
 
+    /// Dashboards and alert rules depend on these names, which the recorded calls of a release do not cover.
+    @Test
+    void everyReleasedGaugeKeepsItsName() {
+        inJanuary("{}").cluster("sql", 2, "null");
+        settle(Duration.ZERO);
+
+        assertThat(text("/metrics").lines().map(line -> line.replaceAll("^hotfleet_|\\{.*", "")))
+                .contains(
+                        "machines",
+                        "machines_off_track",
+                        "machines_unknown_track",
+                        "machines_down",
+                        "machines_failed",
+                        "machines_held",
+                        "machines_unknown_exposure",
+                        "restarts",
+                        "hotpatches",
+                        "exposure_days",
+                        "catalogue_age_days",
+                        "holds",
+                        "slots",
+                        "slots_overdue",
+                        "rollouts_stopped",
+                        "runs_not_stopped",
+                        "deliveries_dead");
+    }
+
     @Test
     void gaugesFollowTheMachines() {
         inJanuary("{}").cluster("sql", 2, "null");

@@ -94,6 +94,27 @@ class TicketTest extends DeliveryTest {
     }
 
     @Test
+    void anOutOfBandReleaseGetsATicketOfItsOwn() throws IOException {
+        receiver = new Receiver(call -> call.line().startsWith("GET") ? "{'issues': []}" : "{'key': 'OPS-1'}");
+        Api.put(fleet.path("/policy"), Map.of("outOfBand", "all")).ok();
+        Map<String, Object> jira = Map.of("kind", "jira", "url", receiver.url(), "fields", Map.of("project", "OPS"));
+        Api.put(fleet.path("/webhooks/w"), jira).ok();
+
+        // to April 15, and on to the day after the out-of-band release
+        settle(Duration.ofDays(91));
+        fleet.done(fleet.commands().getFirst());
+        dispatch(1);
+        settle(Duration.ofDays(2));
+        dispatch(1);
+
+        assertThat(receiver.of("POST"))
+                .map(call -> call.at("/fields/summary"))
+                .anyMatch(summary -> summary.startsWith("Updates of 2025-04"))
+                .filteredOn(summary -> summary.startsWith("Out-of-band update KB5059087"))
+                .hasSize(1);
+    }
+
+    @Test
     void aChangeThatStaysWhereItIsCountsNotAsClosed() throws IOException {
         receiver = new Receiver(_ -> change(-1));
         hook("'kind': 'servicenow'").ok();
