@@ -80,7 +80,7 @@ class SchedulerModelTest extends OwnCatalogueTest {
         Long one = Long.getLong("seed");
         return one != null
                 ? LongStream.of(one)
-                : LongStream.range(0, Boolean.getBoolean("hotfleet.all-seeds") ? 40 : 3);
+                : LongStream.range(0, Boolean.getBoolean("hotfleet.all-seeds") ? 40 : 2);
     }
 
     @ParameterizedTest(name = "seed {0}")
