@@ -6,6 +6,8 @@ import com.sun.source.util.TreePath;
 import com.sun.source.util.Trees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +29,7 @@ import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
+import org.jspecify.annotations.NullMarked;
 
 /// One service with the libraries of ours that it is made of, as the JDK's compiler understands them: every expression
 /// has a type.
@@ -51,7 +54,9 @@ final class Program {
         DiagnosticCollector<JavaFileObject> said = new DiagnosticCollector<>();
         try (StandardJavaFileManager files = ToolProvider.getSystemJavaCompiler()
                 .getStandardFileManager(said, Locale.ROOT, StandardCharsets.UTF_8)) {
-            files.setLocationFromPaths(StandardLocation.CLASS_PATH, service.foreignJars());
+            List<Path> classPath = new ArrayList<>(service.foreignJars());
+            classPath.add(nullnessAnnotations());
+            files.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
             List<Path> sources = service.sourceFolders().stream()
                     .flatMap(folder -> under(folder, ".java").stream())
                     .toList();
@@ -71,6 +76,12 @@ final class Program {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /// Sources need JSpecify to compile, but it is not packaged.
+    private static Path nullnessAnnotations() {
+        URL jar = NullMarked.class.getProtectionDomain().getCodeSource().getLocation();
+        return Path.of(URI.create(jar.toString()));
     }
 
     /// A program that is understood in part would need less than it does.

@@ -22,9 +22,10 @@ import javax.lang.model.element.VariableElement;
 final class Resources {
     private static final Pattern OPENING = Pattern.compile("getResource(s|AsStream)?|getSystemResource(s|AsStream)?");
 
-    /// Quarkus reads the settings while it builds, and native-image what tells it about itself.
+    /// Quarkus reads the settings and their interceptors while it builds, and native-image what tells it about itself.
     private static final Pattern FOR_THE_BUILD = Pattern.compile(
-            "application.*\\.properties|META-INF/(native-image|beans\\.xml|jandex|microprofile-config).*");
+            "application.*\\.properties|META-INF/(native-image|beans\\.xml|jandex|microprofile-config).*"
+                    + "|META-INF/services/io\\.smallrye\\.config\\.ConfigSourceInterceptor");
 
     private final Program program;
     private final Flow flow;
