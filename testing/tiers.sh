@@ -62,6 +62,11 @@ run_tier() { # arguments of the command
       ;;
   esac
   find_maven
+  case ${1:-} in
+    --unit | --system | --long) ;;
+    --*) [[ $("$maven" --help 2>&1) == *"${1%%=*}"* ]] ||
+      fail "$1 is neither a tier (--unit, --system, --long) nor an option of Maven" 2 ;;
+  esac
   mkdir -p "$checkout/target"
   touch "$started"
   case ${1:-} in
@@ -74,5 +79,5 @@ run_tier() { # arguments of the command
   case " $*" in *" -Dtest="*) required=1 ;; esac
   find "$checkout" -path '*/target/surefire-reports/TEST-*.xml' -newer "$started" -print0 | sort -z | xargs -0 -r cat |
     awk -v required="$required" -f "$checkout/testing/summary.awk" || [ "$status" != 0 ] || status=1
-  return "$status"
+  [ "$status" = 0 ] || fail 'the build or a test failed; the first error above says why' "$status"
 }
