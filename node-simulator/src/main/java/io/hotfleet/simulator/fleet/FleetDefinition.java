@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
 /// Reads what a caller describes: fills in the defaults, checks it, makes a fleet of it.
 final class FleetDefinition {
     private static final int FACTOR = 1;
+    private static final int PRODUCT_CHARACTERS_MAX = 200;
     static final int CORES_MAX = 2_048;
     private static final Instant EARLIEST = Instant.parse("2000-01-01T00:00:00Z");
     static final Instant LATEST = Instant.parse("2100-01-01T00:00:00Z");
@@ -45,6 +46,14 @@ final class FleetDefinition {
         }
         if (told.nodes().contains(null)) {
             throw ProblemException.invalid("/nodes", "every group is an object");
+        }
+        for (int i = 0; i < told.nodes().size(); i++) {
+            // The product becomes part of a request to patch-service, which limits the length of an address.
+            String product = told.nodes().get(i).product();
+            if (product != null && product.length() > PRODUCT_CHARACTERS_MAX) {
+                throw ProblemException.invalid(
+                        "/nodes/" + i + "/product", "must have at most " + PRODUCT_CHARACTERS_MAX + " characters");
+            }
         }
         Instant from = told.from() == null ? now.truncatedTo(ChronoUnit.SECONDS) : told.from();
         if (from.isBefore(EARLIEST) || from.isAfter(LATEST) || from.getNano() != 0) {

@@ -42,6 +42,15 @@ class FleetResourceTest {
     }
 
     @Test
+    void aVeryLongProductIsTheCallersFault() {
+        String body = "{\"nodes\": [{\"names\": \"a\", \"product\": \"%s\"}]}".formatted("0".repeat(5_000));
+        put("long-product", body).statusCode(400).body("errors.pointer", contains("/nodes/0/product"));
+        put("long-product", TWO_GROUPS).statusCode(201);
+
+        put("long-product", body).statusCode(409);
+    }
+
+    @Test
     void releasesOfItsOwnArePartOfADescription() {
         String releases = """
                 "releases": [{"product": "windows-server-2025", "month": "2025-06", "releaseDate": "2025-06-10",
