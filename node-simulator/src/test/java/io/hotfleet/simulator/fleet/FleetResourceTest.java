@@ -43,7 +43,7 @@ class FleetResourceTest {
 
     @Test
     void aVeryLongProductIsTheCallersFault() {
-        String body = "{\"nodes\": [{\"names\": \"a\", \"product\": \"%s\"}]}".formatted("0".repeat(5_000));
+        String body = "{\"nodes\": [{\"names\": \"a\", \"product\": \"%s\"}]}".formatted("0".repeat(4_090));
         put("long-product", body).statusCode(400).body("errors.pointer", contains("/nodes/0/product"));
         put("long-product", TWO_GROUPS).statusCode(201);
 
