@@ -3,6 +3,7 @@
 param([string] $Path)
 
 $portable = @{
+    'Add-Member' = 'Force NotePropertyName NotePropertyValue'
     'Add-Type' = 'AssemblyName'; 'Convert-Path' = 'LiteralPath'; 'ConvertFrom-Json' = ''
     'ConvertTo-Json' = 'InputObject Depth Compress'; 'Export-ModuleMember' = 'Function'; 'ForEach-Object' = ''
     'Get-ChildItem' = 'LiteralPath File'; 'Get-Command' = ''; 'Get-Date' = ''; 'Get-Random' = 'Minimum Maximum'
