@@ -182,7 +182,8 @@ class ConsoleTest {
     }
 
     @Test
-    void aNodeGoesDownBeforeOnesEyesAndAPageSaysWhenItIsOld() {
+    void aNodeGoesDownBeforeOnesEyesAndAPageSaysWhenItIsOld() throws IOException, InterruptedException {
+        SampleFleet.startCommand("steered");
         page.navigate("/fleets/steered/clusters");
         page.locator(".nodes .updating").waitFor();
         page.context().setOffline(true);

@@ -54,6 +54,21 @@ record SampleFleet(HttpClient http, String token, String fleet) {
         }
     }
 
+    /// Has a machine report progress for the fleet's open command, which then cannot be withdrawn.
+    static void startCommand(String fleet) throws IOException, InterruptedException {
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            SampleFleet sample = new SampleFleet(http, SharedStack.token(SharedStack.CLI), fleet);
+            JsonNode command = sample.awaitCommand();
+            String report = """
+                [{"machine": %s, "seq": 1, "command": %s, "kb": %s, "outcome": "PROGRESS", "state": "installing"}]""";
+            sample.send(
+                    "patch-service",
+                    "POST",
+                    "/reports",
+                    report.formatted(command.get("machine"), command.get("id"), command.get("kb")));
+        }
+    }
+
     /// Machines from `web-000000` on; on every tenth VBS does not run.
     static void enterMany(String fleet, int machines) throws IOException, InterruptedException {
         try (HttpClient http = HttpClient.newHttpClient()) {
@@ -115,14 +130,18 @@ record SampleFleet(HttpClient http, String token, String fleet) {
         send(service, "PUT", path, body);
     }
 
-    /// Waits for a command, and has its machine report a restart.
-    String obey() throws IOException, InterruptedException {
-        JsonNode command = Awaitility.await()
+    private JsonNode awaitCommand() {
+        return Awaitility.await()
                 .atMost(Duration.ofMinutes(3))
                 .until(
                         () -> Json.parse(send("patch-service", "GET", "/changes", ""))
                                 .at("/items/0"),
                         JsonNode::isObject);
+    }
+
+    /// Waits for a command, and has its machine report a restart.
+    String obey() throws IOException, InterruptedException {
+        JsonNode command = awaitCommand();
         String report = """
                 [{"machine": %s, "seq": 1, "command": %s, "kb": %s, "outcome": "RESTARTED", "installSeconds": 1260,
                   "downSeconds": 660}]""";
