@@ -11,29 +11,30 @@
 
   <modules>
     <!-- the one whose tests take longest first: two are built at a time -->
+    <module>core</module>
     <module>libs/access</module>
-    <module>libs/service-fixtures</module>
-    <module>libs/windows-facts</module>
+    <module>testing/fixtures</module>
     <module>libs/azure</module>
     <module>libs/rest-conventions</module>
     <module>libs/rest-client</module>
     <module>libs/postgres</module>
-    <module>libs/hotpatch-package</module>
-    <module>libs/node-model</module>
-    <module>node-simulator</module>
     <module>patch-service</module>
-    <module>cluster-node</module>
+    <module>node-simulator</module>
     <module>licensing-service</module>
     <module>console</module>
-    <module>tools/cli</module>
-    <module>tools/images</module>
-    <module>tools/scenarios</module>
-    <module>tools/benchmarks</module>
-    <module>system-tests</module>
+    <module>cli</module>
+    <module>testing/cluster-node</module>
+    <module>packaging/images</module>
+    <module>testing/scenarios</module>
+    <module>testing/benchmarks</module>
+    <module>testing/system-tests</module>
   </modules>
 
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
+    <!-- true in testing/* and packaging/*, which may depend on the programs -->
+    <uses-programs>false</uses-programs>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
@@ -183,8 +184,69 @@
       </dependency>
       <dependency>
         <groupId>io.hotfleet</groupId>
-        <artifactId>windows-facts</artifactId>
+        <artifactId>domain</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hotfleet</groupId>
+        <artifactId>domain</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.hotfleet</groupId>
+        <artifactId>inventory</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hotfleet</groupId>
+        <artifactId>inventory</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.hotfleet</groupId>
+        <artifactId>planner</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hotfleet</groupId>
+        <artifactId>planner</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.hotfleet</groupId>
+        <artifactId>report</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hotfleet</groupId>
+        <artifactId>report</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.hotfleet</groupId>
+        <artifactId>assessment</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hotfleet</groupId>
+        <artifactId>assessment</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.hotfleet</groupId>
+        <artifactId>rehearsal</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hotfleet</groupId>
+        <artifactId>rehearsal</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.zonky.test</groupId>
@@ -425,6 +487,37 @@
                   </ignores>
                 </banDynamicVersions>
                 <banDuplicatePomDependencyVersions/>
+              </rules>
+            </configuration>
+          </execution>
+          <execution>
+            <id>program-dependencies</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <skip>${uses-programs}</skip>
+              <rules>
+                <bannedDependencies>
+                  <message>No module depends on a service, the console, the command, packaging or test code: see ARCHITECTURE.md.</message>
+                  <searchTransitive>false</searchTransitive>
+                  <excludes>
+                    <exclude>io.hotfleet:licensing-service</exclude>
+                    <exclude>io.hotfleet:patch-service</exclude>
+                    <exclude>io.hotfleet:node-simulator</exclude>
+                    <exclude>io.hotfleet:console</exclude>
+                    <exclude>io.hotfleet:cli</exclude>
+                    <exclude>io.hotfleet:images</exclude>
+                    <exclude>io.hotfleet:cluster-node</exclude>
+                    <exclude>io.hotfleet:scenarios</exclude>
+                    <exclude>io.hotfleet:benchmarks</exclude>
+                    <exclude>io.hotfleet:system-tests</exclude>
+                    <exclude>io.hotfleet:service-fixtures</exclude>
+                  </excludes>
+                  <includes>
+                    <include>io.hotfleet:service-fixtures:*:*:test</include>
+                  </includes>
+                </bannedDependencies>
               </rules>
             </configuration>
           </execution>

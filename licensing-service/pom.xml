@@ -21,7 +21,11 @@
     </dependency>
     <dependency>
       <groupId>io.hotfleet</groupId>
-      <artifactId>windows-facts</artifactId>
+      <artifactId>domain</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotfleet</groupId>
+      <artifactId>inventory</artifactId>
     </dependency>
     <dependency>
       <groupId>io.hotfleet</groupId>

@@ -93,7 +93,11 @@
     </dependency>
     <dependency>
       <groupId>io.hotfleet</groupId>
-      <artifactId>windows-facts</artifactId>
+      <artifactId>domain</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotfleet</groupId>
+      <artifactId>rehearsal</artifactId>
     </dependency>
     <dependency>
       <groupId>io.hotfleet</groupId>

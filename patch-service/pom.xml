@@ -93,7 +93,15 @@
     </dependency>
     <dependency>
       <groupId>io.hotfleet</groupId>
-      <artifactId>windows-facts</artifactId>
+      <artifactId>domain</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotfleet</groupId>
+      <artifactId>inventory</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotfleet</groupId>
+      <artifactId>planner</artifactId>
     </dependency>
     <dependency>
       <groupId>io.hotfleet</groupId>

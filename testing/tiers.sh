@@ -30,7 +30,7 @@ run_on_packages() { # options of the tier, then the user's
     run_goal package "$@" -DskipTests || return
   fi
   if ! has_current_caches; then
-    tool=tools/cli learn
+    tool=cli learn
   fi
   run_goal verify -Dquarkus.build.skip=true -Dcyclonedx.skip=true "$@"
 }

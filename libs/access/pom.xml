@@ -11,6 +11,10 @@
 
   <artifactId>access</artifactId>
 
+  <properties>
+    <maven.compiler.release>25</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.bitbucket.b_c</groupId>

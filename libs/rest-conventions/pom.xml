@@ -21,6 +21,10 @@
       <artifactId>access</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.hotfleet</groupId>
+      <artifactId>domain</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-arc</artifactId>
     </dependency>

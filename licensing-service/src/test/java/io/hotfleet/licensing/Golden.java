@@ -11,7 +11,7 @@ public final class Golden {
 
     public static String body(String name) {
         try {
-            return Files.readString(Path.of("../contract/licensing", name + ".json"));
+            return Files.readString(Path.of("../testing/contract/licensing", name + ".json"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -3,7 +3,7 @@ package io.hotfleet.rest;
 import java.util.Locale;
 
 /// Every kind of problem that the services tell their callers: the same fault has the same type, status and title in
-/// each of them. `contract/problems.md` lists them for callers; a test keeps the two equal.
+/// each of them. `testing/contract/problems.md` lists them for callers; a test keeps the two equal.
 public enum ProblemType {
     INVALID(400, "The request is not valid"),
     BAD_JSON(400, "The body is not valid JSON"),

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class ProblemTypeTest {
-    private static final Path TABLE = Path.of("../../contract/problems.md");
+    private static final Path TABLE = Path.of("../../testing/contract/problems.md");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z-]+)` \\| (\\d{3}) \\| ([^|]+) \\| [^|]+ \\|$");
 
     @Test

@@ -105,6 +105,6 @@ class HttpFeedTest {
     }
 
     private static String golden(String name) throws IOException {
-        return Files.readString(Path.of("../contract/patch", name));
+        return Files.readString(Path.of("../testing/contract/patch", name));
     }
 }

@@ -278,7 +278,7 @@ class HttpServicesTest {
     }
 
     private static String golden(String name) throws IOException {
-        return Files.readString(Path.of("..", "contract").resolve(name));
+        return Files.readString(Path.of("..", "testing", "contract").resolve(name));
     }
 
     private static JsonNode json(String name) throws IOException {

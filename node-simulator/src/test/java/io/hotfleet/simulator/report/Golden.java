@@ -11,7 +11,7 @@ import java.nio.file.Path;
 /// Files that say what a renderer must give. `-Dgolden.write=true` writes them anew; read the difference before a
 /// commit.
 final class Golden {
-    static final Path CONTRACT = Path.of("../contract/simulator");
+    static final Path CONTRACT = Path.of("../testing/contract/simulator");
     static final Path RESOURCES = Path.of("src/test/resources/report");
 
     private Golden() {}

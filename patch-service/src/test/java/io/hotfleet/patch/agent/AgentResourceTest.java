@@ -31,7 +31,7 @@ class AgentResourceTest {
 
         JsonNode answer = step(fleet, "2025-02-01T00:00:00Z", 0, "").ok();
 
-        JsonNode golden = Api.tree(Files.readString(Path.of("../contract/patch/step-response.json")));
+        JsonNode golden = Api.tree(Files.readString(Path.of("../testing/contract/patch/step-response.json")));
         assertThat(names(answer)).isEqualTo(names(golden));
         assertThat(names(answer.get("commands").get(0)))
                 .isEqualTo(names(golden.get("commands").get(0)));

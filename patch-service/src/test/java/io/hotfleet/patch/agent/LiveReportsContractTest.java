@@ -13,12 +13,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What live nodes send, as `contract/` has it.
+/// What live nodes send, as `testing/contract/` has it.
 class LiveReportsContractTest {
     @Test
     void everyFieldOfALiveReportIsUnderstood() throws IOException {
         JsonMapper json = JsonMapper.builder().addModule(new JavaTimeModule()).build();
-        String golden = Files.readString(Path.of("../contract/patch/live-reports.json"));
+        String golden = Files.readString(Path.of("../testing/contract/patch/live-reports.json"));
 
         List<ReportBody> reports = List.of(json.readValue(golden, ReportBody[].class));
 

@@ -22,7 +22,7 @@ class CalendarResourceTest {
 
     @Test
     void slotsAnswerTheGoldenBody() throws Exception {
-        JsonNode golden = JSON.readTree(Files.readString(Path.of("../contract/patch/slots.json")));
+        JsonNode golden = JSON.readTree(Files.readString(Path.of("../testing/contract/patch/slots.json")));
 
         String answer = given().queryParam("from", "2026-01")
                 .queryParam("to", "2027-01")

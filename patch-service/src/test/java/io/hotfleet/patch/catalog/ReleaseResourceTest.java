@@ -185,7 +185,7 @@ class ReleaseResourceTest {
 
         ObjectMapper json = new ObjectMapper();
         assertThat(json.readTree(listed))
-                .isEqualTo(json.readTree(Files.readString(Path.of("../contract/patch/known-issues.json"))));
+                .isEqualTo(json.readTree(Files.readString(Path.of("../testing/contract/patch/known-issues.json"))));
     }
 
     @Test

@@ -32,7 +32,7 @@ class ReleaseRowsTest {
 
     @Test
     void acceptsTheOverlayOfTheContract() throws Exception {
-        JsonNode fleet = JSON.readTree(Files.readString(Path.of("../contract/patch/put-fleet.json")));
+        JsonNode fleet = JSON.readTree(Files.readString(Path.of("../testing/contract/patch/put-fleet.json")));
 
         List<Release> releases = ReleaseRows.read(fleet.get("releases"), "/releases");
 

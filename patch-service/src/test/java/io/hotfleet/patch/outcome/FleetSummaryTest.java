@@ -22,7 +22,7 @@ class FleetSummaryTest {
 
     @Test
     void hasTheFormOfTheGoldenBody() throws IOException {
-        JsonNode golden = Api.tree(Files.readString(Path.of("../contract/patch/summary.json")));
+        JsonNode golden = Api.tree(Files.readString(Path.of("../testing/contract/patch/summary.json")));
 
         JsonNode summary = new RehearsalDriver(january().cluster("c", 2, "cloud", "null", 2)).summary();
 

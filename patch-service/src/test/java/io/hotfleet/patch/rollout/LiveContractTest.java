@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// What the live half takes and answers, as `contract/` has it.
+/// What the live half takes and answers, as `testing/contract/` has it.
 @QuarkusTest
 class LiveContractTest extends LiveTest {
     private static final Duration TO_THE_BASELINE = Duration.ofSeconds(22);
@@ -98,7 +98,7 @@ class LiveContractTest extends LiveTest {
     }
 
     private static String golden(String name) throws IOException {
-        return Files.readString(Path.of("../contract/patch", name));
+        return Files.readString(Path.of("../testing/contract/patch", name));
     }
 
     private static Set<String> names(JsonNode object) {

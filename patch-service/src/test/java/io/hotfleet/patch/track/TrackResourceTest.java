@@ -126,6 +126,6 @@ class TrackResourceTest {
     }
 
     private static JsonNode golden(String name) throws IOException {
-        return JSON.readTree(Files.readString(Path.of("../contract/patch", name)));
+        return JSON.readTree(Files.readString(Path.of("../testing/contract/patch", name)));
     }
 }

@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What live nodes are asked, as `contract/` has it.
+/// What live nodes are asked, as `testing/contract/` has it.
 class ChangesContractTest {
     @Test
     void aCommandIsWrittenAsTheContractSays() throws IOException {
@@ -38,7 +38,7 @@ class ChangesContractTest {
 
         String written = json.writeValueAsString(new Page<>(List.of(command), "17"));
 
-        String golden = Files.readString(Path.of("../contract/patch/changes.json"));
+        String golden = Files.readString(Path.of("../testing/contract/patch/changes.json"));
         assertThat(json.readTree(written)).isEqualTo(json.readTree(golden));
     }
 }

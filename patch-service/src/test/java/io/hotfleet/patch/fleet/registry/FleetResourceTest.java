@@ -269,7 +269,7 @@ class FleetResourceTest {
 
     private static String golden(String name) {
         try {
-            return Files.readString(Path.of("../contract/patch", name));
+            return Files.readString(Path.of("../testing/contract/patch", name));
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         }

@@ -1,0 +1,73 @@
+package io.hotfleet.system.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hotfleet.cli.Service;
+import io.hotfleet.system.stack.BesideSharedStack;
+import io.hotfleet.system.stack.Cli;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A checkout with native executables: their place is taken by a program that refuses what an executable does not
+/// understand, and runs the JVM with the service's jar. That executables do the services' work it does not show.
+@BesideSharedStack
+class ExecutableTest {
+
+    private static final String STAND_IN = """
+            #!/usr/bin/env bash
+            printf '%%s\\n' "$@" >"$0.arguments"
+            for argument in "$@"; do
+              case $argument in
+                -Xmx* | -D* | -XX:+ExitOnOutOfMemoryError) ;;
+                *) echo "error: unknown option $argument" && exit 1 ;;
+              esac
+            done
+            exec '%s' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "$@" -jar '%s'
+            """;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void theStackRunsOnExecutablesWhereTheyArePackaged() throws IOException {
+        Path checkout = checkoutWithExecutables();
+        Cli cli = new Cli(folder.resolve("home"), null, checkout);
+
+        Cli.Result checked =
+                cli.run("check", Cli.ROOT.resolve("examples/contoso.yaml").toString());
+
+        assertThat(checked.err()).anyMatch(line -> line.contains("licensing-service is started as native executable"));
+        assertThat(checked.exitCode()).as(String.join("\n", checked.err())).isZero();
+        // a command needs no console
+        for (Service service : Service.keepingData()) {
+            assertThat(Path.of(executable(checkout, service) + ".arguments"))
+                    .content()
+                    .startsWith("-Xmx256m\n");
+        }
+    }
+
+    private Path checkoutWithExecutables() throws IOException {
+        Path checkout = Files.createDirectories(folder.resolve("checkout"));
+        Files.copy(Cli.ROOT.resolve("hotfleet"), checkout.resolve("hotfleet"));
+        Files.createSymbolicLink(checkout.resolve("cli"), Cli.ROOT.resolve("cli"));
+        for (Service service : Service.values()) {
+            Path executable = executable(checkout, service);
+            Files.createDirectories(executable.getParent());
+            Files.writeString(executable, STAND_IN.formatted(java(), service.jar(Cli.ROOT)));
+            Files.setPosixFilePermissions(executable, PosixFilePermissions.fromString("rwx------"));
+        }
+        return checkout;
+    }
+
+    private static Path executable(Path checkout, Service service) {
+        return checkout.resolve(service.module()).resolve("target/%s-0.1.0-runner".formatted(service.module()));
+    }
+
+    private static String java() {
+        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    }
+}

@@ -1,0 +1,104 @@
+package io.hotfleet.system.windows;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotfleet.system.stack.Cli;
+import io.hotfleet.system.stack.Json;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/// A real PowerShell for a class of tests: the one that `HOTFLEET_TEST_PWSH` names, else `pwsh` of the path. Without
+/// either the tests are skipped.
+final class PowerShell implements BeforeAllCallback, AfterAllCallback {
+    static final Path RESOURCES = Cli.ROOT.resolve("testing/system-tests/src/test/resources/windows");
+    static final Path AGENT = Cli.ROOT.resolve("agent-windows");
+    static final String KILLED = "PowerShell has ended";
+
+    private String executable;
+    private Process process;
+
+    /// @param error the terminating one; empty if there was none
+    record Result(String out, String error, String warnings) {
+        String succeeded() {
+            assertThat(error).isEmpty();
+            return out;
+        }
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        executable = Optional.ofNullable(System.getenv("HOTFLEET_TEST_PWSH"))
+                .or(() -> Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                        .map(part -> Path.of(part, "pwsh"))
+                        .filter(Files::isExecutable)
+                        .map(Path::toString)
+                        .findFirst())
+                .orElseGet(() -> abort("no PowerShell: put pwsh on the path, or name it in HOTFLEET_TEST_PWSH"));
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) {
+        if (process != null) {
+            process.destroyForcibly().onExit().join();
+        }
+    }
+
+    /// @param folder of the fake Windows
+    Result run(Path folder, String script) throws IOException {
+        if (process == null || !process.isAlive()) {
+            process = start();
+        }
+        ObjectNode request = JsonNodeFactory.instance
+                .objectNode()
+                .put("folder", folder.toString())
+                .put("script", script);
+        process.outputWriter().append(request + "\n").flush();
+        String line = process.inputReader().readLine();
+        if (line == null) {
+            process.onExit().join();
+            return new Result("", KILLED, "");
+        }
+        JsonNode answer = Json.parse(line);
+        assertThat(answer.path("ignored").asText())
+                .as("errors that did not end %s", script)
+                .isEmpty();
+        return new Result(
+                answer.path("out").asText(),
+                answer.path("error").asText(),
+                answer.path("warnings").asText());
+    }
+
+    private Process start() throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(
+                executable,
+                "-NoProfile",
+                "-NonInteractive",
+                "-File",
+                RESOURCES.resolve("Host.ps1").toString());
+        builder.environment()
+                .putAll(Map.of(
+                        "POWERSHELL_TELEMETRY_OPTOUT",
+                        "1",
+                        "POWERSHELL_UPDATECHECK",
+                        "Off",
+                        "no_proxy",
+                        "127.0.0.1,localhost",
+                        "TZ",
+                        "Asia/Kolkata"));
+        // it is gone before the optimising compiler has paid for itself
+        builder.environment().put("DOTNET_TC_CallCountThreshold", "FFFF");
+        return builder.redirectErrorStream(true).start();
+    }
+}

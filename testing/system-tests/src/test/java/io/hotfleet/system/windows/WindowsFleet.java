@@ -1,0 +1,143 @@
+package io.hotfleet.system.windows;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotfleet.system.access.Api;
+import io.hotfleet.system.stack.Cli;
+import io.hotfleet.system.stack.Json;
+import io.hotfleet.system.stack.OwnStack;
+import io.hotfleet.system.stack.SharedStack;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/// A live fleet for one test, on the evening of a Patch Tuesday. One machine stands alone, several are a cluster.
+final class WindowsFleet implements AfterEachCallback {
+    static final String BASELINE = "KB5050009";
+    static final String HOTPATCH = "KB5052105";
+    static final String DECEMBER = "KB5048667";
+
+    private static Api licensing;
+    private static Api patch;
+
+    private final String path = "fleets/windows-" + UUID.randomUUID();
+    private final PowerShell shell;
+    private Relay network;
+    private Instant start;
+    private String kb;
+    private List<String> names;
+
+    WindowsFleet(PowerShell shell) {
+        this.shell = shell;
+    }
+
+    /// Returns the first machine, without an agent.
+    ///
+    /// @param due [#BASELINE] or [#HOTPATCH]
+    Server enter(String due, String policy, String... machines) throws IOException {
+        if (patch == null) {
+            licensing = new Api(SharedStack.url("licensing-service"), SharedStack.token(SharedStack.CLI), null);
+            patch = new Api(SharedStack.url("patch-service"), licensing.token(), null);
+        }
+        network = new Relay(patch.url());
+        names = List.of(machines);
+        start = Instant.parse(due.equals(BASELINE) ? "2025-01-14T19:00:00Z" : "2025-02-11T19:00:00Z");
+        kb = due.equals(BASELINE) ? DECEMBER : BASELINE;
+        String clock = "{\"clock\": {\"at\": \"%s\", \"factor\": 60}".formatted(start);
+        patch("PUT", "", clock + ", \"policy\": " + policy + "}");
+        licensing("PUT", "", clock + "}");
+        if (names.size() > 1) {
+            patch(
+                    "PUT",
+                    "/clusters",
+                    "[{\"cluster\": \"sql\", \"witness\": \"cloud\", \"nodes\": %s}]".formatted(each("\"%s\"")));
+        }
+        String cluster = names.size() > 1 ? ", \"cluster\": \"sql\"}" : "}";
+        patch(
+                "PUT",
+                "/machines",
+                each("{\"machine\": \"%s\", \"product\": \"windows-server-2025\", \"kb\": \"" + kb + "\"" + cluster));
+        return server(machines[0]);
+    }
+
+    /// Lets the machines pass every gate.
+    void entitle() throws IOException {
+        ObjectNode facts = Json.parse(
+                        Files.readString(Cli.ROOT.resolve("testing/contract/licensing/put-machines.json")))
+                .get(0)
+                .withObjectProperty("facts");
+        licensing("PUT", "/machines", each("{\"machine\": \"%s\", \"facts\": " + facts + "}"));
+        JsonNode signed = licensing("POST", "/entitlements", "{\"page\": {\"limit\": 10}}");
+        patch("PUT", "/entitlements", "{\"jws\": %s}".formatted(signed.path("jws")));
+    }
+
+    /// With the fleet's onboarding script in its folder.
+    Server server(String name) throws IOException {
+        Server server = new Server(
+                shell, Files.createDirectories(Path.of("target", path, name).toAbsolutePath()), network.url());
+        Files.writeString(
+                server.folder().resolve("onboarding.ps1"),
+                licensing.ask("POST", path + "/onboarding-scripts", "{}").body());
+        Files.copy(PowerShell.RESOURCES.resolve("windows.json"), server.folder().resolve("windows.json"));
+        server.change(windows -> {
+            windows.put("name", name).put("nowMs", start.toEpochMilli()).put("bootMs", 0);
+            windows.withArrayProperty("hotfixes").add(kb);
+            if (names.size() > 1) {
+                names.forEach(node -> windows.withObjectProperty("nodes").put(node, "Up"));
+            }
+        });
+        return server;
+    }
+
+    Relay network() {
+        return network;
+    }
+
+    JsonNode patch(String method, String below, String body) {
+        return patch.change(method, path + below, body);
+    }
+
+    JsonNode licensing(String method, String below, String body) {
+        return licensing.change(method, path + below, body);
+    }
+
+    /// Installed KB, restarts and hotpatches, as patch-service knows them.
+    List<Object> standing(String name) {
+        JsonNode machine = patch("GET", "/machines/" + name, null);
+        return List.of(
+                machine.path("kb").asText(),
+                machine.path("restarts").asInt(),
+                machine.path("hotpatches").asInt());
+    }
+
+    int reports(String outcome) {
+        return patch("GET", "/reports", null).path("outcomes").path(outcome).asInt();
+    }
+
+    List<String> slots() {
+        return patch("GET", "/slots", null).findValuesAsText("machine");
+    }
+
+    void awaitCommand(String name) {
+        OwnStack.await(() ->
+                !patch("GET", "/changes?machine=" + name, null).path("items").isEmpty());
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) throws IOException {
+        if (network != null) {
+            network.close();
+            patch("DELETE", "", null);
+            licensing("DELETE", "", null);
+        }
+    }
+
+    private String each(String template) {
+        return names.stream().map(template::formatted).toList().toString();
+    }
+}
