@@ -9,7 +9,6 @@ import io.hotfleet.cli.Service;
 import io.hotfleet.cli.process.PrivateFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -79,8 +78,9 @@ public record StackKey(Home home) implements KeyStore {
     @Override
     public void change(UnaryOperator<Map<KeyFile, String>> change) {
         Path lock = home.folder().resolve("tokens.lock");
-        try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                FileLock _ = channel.lock()) {
+        try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            // closing the channel releases the lock
+            channel.lock();
             PrivateFile.giveToOwnerOfFolder(lock);
             Map<KeyFile, String> before = read();
             Map<KeyFile, String> after = new EnumMap<>(change.apply(new EnumMap<>(before)));

@@ -35,9 +35,10 @@ public record AzureMachine(String id, String host, String group, String wave, bo
         Map<String, List<AzureMachine>> known = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (AzureMachine machine : all) {
             known.put(machine.id, List.of(machine));
-            known.computeIfAbsent(machine.name(), _ -> new ArrayList<>()).add(machine);
+            known.computeIfAbsent(machine.name(), unused -> new ArrayList<>()).add(machine);
             if (!machine.host.isEmpty() && !machine.host.equalsIgnoreCase(machine.name())) {
-                known.computeIfAbsent(machine.host, _ -> new ArrayList<>()).add(machine);
+                known.computeIfAbsent(machine.host, unused2 -> new ArrayList<>())
+                        .add(machine);
             }
         }
         return names.stream()

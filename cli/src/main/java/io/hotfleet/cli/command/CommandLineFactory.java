@@ -2,6 +2,7 @@ package io.hotfleet.cli.command;
 
 import io.hotfleet.cli.Failure;
 import io.hotfleet.cli.output.Messages;
+import io.hotfleet.domain.InvalidInput;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import picocli.CommandLine;
@@ -39,6 +40,10 @@ public final class CommandLineFactory {
         if (problem instanceof Failure failure) {
             Messages.print(failure.getMessage());
             return failure.exitCode();
+        }
+        if (problem instanceof InvalidInput rejected) {
+            Messages.print(rejected.getMessage());
+            return CommandLine.ExitCode.USAGE;
         }
         throw problem;
     }

@@ -86,7 +86,7 @@ final class DevCommand implements Callable<Integer> {
         String fleet =
                 Home.current().checkout().resolve("examples/contoso.yaml").toString();
         String rehearsal = simulator.start(new RehearsalRequest(List.of(InputFile.of(fleet)), null, PERIOD, OPTIONS));
-        simulator.follow(rehearsal, _ -> {});
+        simulator.follow(rehearsal, unused -> {});
         return rehearsal;
     }
 

@@ -51,7 +51,7 @@ final class LearnCommand implements Callable<Integer> {
     private static void rehearse(StackLease lease, InputFile fleet) {
         Simulator simulator = new Simulator(lease.client(Service.SIMULATOR));
         String rehearsal = simulator.start(new RehearsalRequest(List.of(fleet), null, PERIOD, OPTIONS));
-        simulator.follow(rehearsal, _ -> {});
+        simulator.follow(rehearsal, unused -> {});
         OutputFile.of("-").write(simulator.report(rehearsal, "text/plain"));
         OutputFile.of("-").write(simulator.check(List.of(fleet), null, false, "text/plain"));
     }

@@ -166,7 +166,8 @@ public final class PostgresServer {
     }
 
     private boolean answers() {
-        try (Connection _ = admin.connect()) {
+        try {
+            admin.connect().close();
             return true;
         } catch (SQLException e) {
             return false;

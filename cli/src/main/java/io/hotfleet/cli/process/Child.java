@@ -90,7 +90,7 @@ public final class Child {
 
     /// @param limits until it is killed
     public void awaitEnd(WaitLimits limits) throws InterruptedException {
-        ProgressWait end = new ProgressWait(launch.name() + " to end", activity(), limits, _ -> {});
+        ProgressWait end = new ProgressWait(launch.name() + " to end", activity(), limits, unused -> {});
         if (!end.comesAbout(() -> !alive())) {
             process.destroyForcibly().waitFor();
         }

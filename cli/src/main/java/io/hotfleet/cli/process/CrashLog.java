@@ -36,7 +36,7 @@ final class CrashLog {
 
     static String in(String log) {
         String words = REASONS.stream()
-                .flatMap(reason -> reason.matcher(log).results().reduce((_, last) -> last).stream())
+                .flatMap(reason -> reason.matcher(log).results().reduce((unused, last) -> last).stream())
                 .map(found -> found.group(1))
                 .findFirst()
                 .orElseGet(() -> tail(log));

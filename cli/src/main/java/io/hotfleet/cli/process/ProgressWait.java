@@ -45,7 +45,7 @@ public final class ProgressWait {
 
     /// @param what completes "waiting for …"
     public ProgressWait(String what, Activity activity) {
-        this(what, activity, WaitLimits.current(), _ -> {});
+        this(what, activity, WaitLimits.current(), unused -> {});
     }
 
     /// @param tell takes a line now and then while it lasts

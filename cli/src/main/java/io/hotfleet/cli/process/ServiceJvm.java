@@ -58,7 +58,7 @@ public record ServiceJvm(String module, Path jar) {
                             java("-XX:AOTMode=create", "-XX:AOTConfiguration=" + notes(), "-XX:AOTCache=" + fresh),
                             System.getenv(),
                             log)
-                    .run(_ -> {});
+                    .run(unused -> {});
             Files.move(fresh, cache(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             Files.deleteIfExists(notes());
         } catch (IOException e) {

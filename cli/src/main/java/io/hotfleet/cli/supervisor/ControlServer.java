@@ -53,7 +53,7 @@ final class ControlServer implements AutoCloseable {
     static ControlServer start(Leases leases, Members members, EventLog events) throws IOException {
         byte[] secret = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(secret);
-        HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+        HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
         http.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         ControlServer server = new ControlServer(http, HexFormat.of().formatHex(secret), leases, members, events);
         server.route("/lease", server::lease);

@@ -105,7 +105,7 @@ public final class Topology {
                     .toList();
             List<String> found =
                     members.stream().map(names::find).flatMap(Optional::stream).toList();
-            groups.computeIfAbsent(group, _ -> new TreeSet<>()).addAll(found);
+            groups.computeIfAbsent(group, unused -> new TreeSet<>()).addAll(found);
             if (resource.replicas.isEmpty()
                     ? host.isEmpty() || resource.group.isEmpty()
                     : found.size() < members.size()) {
@@ -167,12 +167,12 @@ public final class Topology {
 
     private void join(String group, String machineId) {
         if (!group.isEmpty() && machineById.containsKey(machineId)) {
-            groups.computeIfAbsent(group, _ -> new TreeSet<>()).add(machineById.get(machineId));
+            groups.computeIfAbsent(group, unused -> new TreeSet<>()).add(machineById.get(machineId));
         }
     }
 
     private void doubt(String what, String name) {
-        doubts.computeIfAbsent(what, _ -> new TreeSet<>()).add(name);
+        doubts.computeIfAbsent(what, unused -> new TreeSet<>()).add(name);
     }
 
     /// A node that is not found may be there under another name, and would then go down with its partners.

@@ -21,7 +21,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 
 /// Waves, cut into schedules within the limits of Update Manager.
 public final class WavePlan {
@@ -151,11 +150,10 @@ public final class WavePlan {
                     .map(ids::get)
                     .collect(Collectors.groupingBy(WavePlan::subscription, TreeMap::new, Collectors.toList()));
             for (Map.Entry<String, List<String>> share : shares.entrySet()) {
-                List<List<String>> parts = share.getValue().stream()
-                        .gather(Gatherers.windowFixed(SCOPE_MACHINES_MAX))
-                        .toList();
-                for (int part = 1; part <= parts.size(); part++) {
-                    schedules.add(new Schedule(share.getKey(), wave, part, digest, parts.get(part - 1)));
+                List<String> machines = List.copyOf(share.getValue());
+                for (int from = 0, part = 1; from < machines.size(); from += SCOPE_MACHINES_MAX, part++) {
+                    List<String> scope = machines.subList(from, Math.min(from + SCOPE_MACHINES_MAX, machines.size()));
+                    schedules.add(new Schedule(share.getKey(), wave, part, digest, scope));
                 }
             }
         }

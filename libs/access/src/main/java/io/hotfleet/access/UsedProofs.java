@@ -34,7 +34,7 @@ public final class UsedProofs {
     /// @throws TokenUndecided if there is no room: forgetting one would let it in again
     public synchronized void use(Proof proof, long nowNanos) {
         while (!used.isEmpty() && nowNanos - used.firstEntry().getValue().nanos > KEPT_NANOS) {
-            byKey.compute(used.pollFirstEntry().getValue().key, (_, count) -> count == 1 ? null : count - 1);
+            byKey.compute(used.pollFirstEntry().getValue().key, (unused, count) -> count == 1 ? null : count - 1);
         }
         String key = proof.thumbprint();
         if (byKey.getOrDefault(key, 0) >= KEPT_OF_A_KEY_MAX) {

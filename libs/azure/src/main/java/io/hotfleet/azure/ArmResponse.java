@@ -35,7 +35,7 @@ public record ArmResponse(int status, HttpHeaders headers, JsonNode body) {
                 headers.firstValue("Retry-After").flatMap(this::delay).orElse(Duration.ZERO);
         Duration quota = headers.firstValue("x-ms-user-quota-remaining")
                 .filter("0"::equals)
-                .flatMap(_ -> headers.firstValue("x-ms-user-quota-resets-after"))
+                .flatMap(unused -> headers.firstValue("x-ms-user-quota-resets-after"))
                 .filter(span -> span.matches("\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,9})?"))
                 .map(span -> Duration.parse(span.replaceFirst("(.*):(.*):(.*)", "PT$1H$2M$3S")))
                 .orElse(Duration.ZERO);

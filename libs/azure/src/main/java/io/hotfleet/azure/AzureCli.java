@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /// Whoever has signed in with `az login`.
@@ -32,7 +33,7 @@ record AzureCli(Path program, Variables variables, Cloud cloud) implements Crede
             Process process = new ProcessBuilder(command).start();
             process.getOutputStream().close();
             // A token fits into the pipe, so it can be read afterwards.
-            if (!process.waitFor(TIMEOUT)) {
+            if (!process.waitFor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);
                 process.destroyForcibly();
                 throw new AzureFailure("az gave no token in " + TIMEOUT.toSeconds() + " s");

@@ -56,8 +56,8 @@ final class Transport implements AutoCloseable {
 
     ArmResponse sendOnce(HttpRequest request, Duration timeout) throws IOException {
         // The timeout of a request ends with its headers; that of the future covers the body, too.
-        CompletableFuture<HttpResponse<byte[]>> pending = http.sendAsync(
-                request, HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), BODY_BYTES_MAX));
+        CompletableFuture<HttpResponse<byte[]>> pending =
+                http.sendAsync(request, head -> new LimitedBody(BODY_BYTES_MAX));
         try {
             HttpResponse<byte[]> response = pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             ArmResponse answer = new ArmResponse(response.statusCode(), response.headers(), parse(response.body()));

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.exc.InvalidFormatException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import io.hotfleet.domain.InvalidInput;
 import java.io.CharConversionException;
 import java.util.Arrays;
 import java.util.Optional;
@@ -57,6 +58,9 @@ public final class JsonFaults {
     static String describe(JsonProcessingException e) {
         if (e.getCause() instanceof ProblemException told) {
             return told.firstDetail();
+        }
+        if (e.getCause() instanceof InvalidInput rejected) {
+            return rejected.violations().getFirst().detail();
         }
         if (e instanceof InvalidFormatException format) {
             String accepted = accepted(format.getTargetType());

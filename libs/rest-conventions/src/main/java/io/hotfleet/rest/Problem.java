@@ -31,10 +31,6 @@ public record Problem(String type, String title, int status, String detail, List
         public String where() {
             return parameter == null ? pointer : parameter;
         }
-
-        String sentence() {
-            return where().isEmpty() ? detail : where() + ": " + detail;
-        }
     }
 
     static Problem of(ProblemType type, String detail) {

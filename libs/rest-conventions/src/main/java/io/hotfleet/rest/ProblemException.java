@@ -1,5 +1,6 @@
 package io.hotfleet.rest;
 
+import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.rest.Problem.Fault;
 import java.time.Duration;
 import java.util.List;
@@ -38,8 +39,16 @@ public class ProblemException extends RuntimeException {
 
     /// With the fields at fault, of which there is at least one.
     public static ProblemException invalid(List<Fault> errors) {
-        String more = errors.size() > 1 ? " (and " + (errors.size() - 1) + " more)" : "";
-        return new ProblemException(ProblemType.INVALID, errors.getFirst().sentence() + more, errors);
+        return of(new InvalidInput(errors.stream()
+                .map(fault -> new InvalidInput.Violation(fault.where(), fault.detail()))
+                .toList()));
+    }
+
+    public static ProblemException of(InvalidInput rejected) {
+        List<Fault> errors = rejected.violations().stream()
+                .map(violation -> Fault.at(violation.where(), violation.detail()))
+                .toList();
+        return new ProblemException(ProblemType.INVALID, rejected.getMessage(), errors);
     }
 
     /// @param where a JSON pointer into the body, or the name of a parameter

@@ -2,6 +2,7 @@ package io.hotfleet.rest;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import io.hotfleet.domain.InvalidInput;
 import io.quarkus.arc.All;
 import io.quarkus.logging.Log;
 import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
@@ -103,6 +104,9 @@ public class ProblemMappers {
     public ProblemException translated(Throwable e) {
         if (e instanceof ProblemException known) {
             return known;
+        }
+        if (e instanceof InvalidInput rejected) {
+            return ProblemException.of(rejected);
         }
         return translators.stream()
                 .map(translator -> translator.translate(e))

@@ -158,7 +158,7 @@ public final class SyntheticManifests {
             if (needsBoot) {
                 critical.add(image.name());
             }
-            TreeMap<Integer, Piece> pieces = changed.computeIfAbsent(image.name(), _ -> new TreeMap<>());
+            TreeMap<Integer, Piece> pieces = changed.computeIfAbsent(image.name(), unused -> new TreeMap<>());
             double u = uniform(kb, image.name(), "count", 0);
             int count = 1 + (int) (FUNCTIONS_A_MONTH_MAX * u * u);
             for (int j = 0; j < count; j++) {

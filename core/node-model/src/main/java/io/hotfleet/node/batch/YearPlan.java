@@ -110,7 +110,7 @@ final class YearPlan {
         for (int i = 0; i < after.length; i++) {
             lineage = switch (offers.get(i)) {
                 case Offer.Hotpatch offer -> lineage.with(offer.manifest());
-                case Offer.Files _ -> Lineage.of(shape, installation(i));
+                case Offer.Files unused -> Lineage.of(shape, installation(i));
             };
             lineage.footprint();
             after[i] = lineage;

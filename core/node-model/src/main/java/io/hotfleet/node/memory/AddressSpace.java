@@ -84,7 +84,9 @@ public final class AddressSpace {
         AddressSpace space = first(setup, history.getFirst());
         for (MemoryEvent event : history.subList(1, history.size())) {
             switch (event) {
-                case MemoryEvent.Booted _, MemoryEvent.WentDown _ ->
+                case MemoryEvent.Booted unused ->
+                    throw new IllegalArgumentException("a history has one boot, its first event");
+                case MemoryEvent.WentDown unused ->
                     throw new IllegalArgumentException("a history has one boot, its first event");
                 case MemoryEvent.Loaded loaded -> space.load(loaded.atSeconds(), loaded.manifest(), Disturbance.NONE);
                 case MemoryEvent.Hooked hooked -> space.hook(hooked.atSeconds(), Disturbance.NONE);
@@ -224,7 +226,9 @@ public final class AddressSpace {
         pids.put(process, 4 * (25 + PIDS_A_PROCESS * index + (drawn + starts++) % PIDS_A_PROCESS));
         for (Image file : installation.files()) {
             if (file.kind() == Kind.USER && file.isMappedBy(process)) {
-                images.computeIfAbsent(file.name(), _ -> image(file)).processes.add(process);
+                images.computeIfAbsent(file.name(), unused -> image(file))
+                        .processes
+                        .add(process);
             }
         }
     }

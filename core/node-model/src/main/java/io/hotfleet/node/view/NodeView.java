@@ -115,11 +115,11 @@ public record NodeView(
             case NodeState.Failed failed ->
                 view(failed.failure(), failed.failure().next(), node.running().newest());
             case NodeState.RolledBack rolledBack -> view(rolledBack.failure(), rolledBack.next(), rolledBack.running());
-            case NodeState.Installing _,
-                    NodeState.Retiring _,
-                    NodeState.Active _,
-                    NodeState.PartlyActive _,
-                    NodeState.Restarting _ -> null;
+            case NodeState.Installing unused -> null;
+            case NodeState.Retiring unused -> null;
+            case NodeState.Active unused -> null;
+            case NodeState.PartlyActive unused -> null;
+            case NodeState.Restarting unused -> null;
         };
     }
 

@@ -41,7 +41,7 @@ final class Boot {
         String newest = device.installation().newest();
         String running = device.running().newest();
         return device.obstacle()
-                .filter(_ -> !running.equals(newest))
+                .filter(unused -> !running.equals(newest))
                 .map(why -> new RolledBack(newest, atSeconds, NodeState.NEVER, why, running, Next.FALL_BACK));
     }
 }

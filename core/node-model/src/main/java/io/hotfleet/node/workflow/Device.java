@@ -74,7 +74,7 @@ final class Device {
     /// What must hold before a hotpatch may touch memory: asked before validation and again before the first hook.
     Optional<Failure> gate(Offer offer, long atSeconds) {
         return switch (offer) {
-            case Offer.Files _ -> Optional.empty();
+            case Offer.Files unused -> Optional.empty();
             case Offer.Hotpatch hotpatch -> {
                 if (obstacle().isPresent()) {
                     yield obstacle();

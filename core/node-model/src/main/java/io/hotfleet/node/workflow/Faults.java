@@ -49,19 +49,19 @@ final class Faults {
     /// The step that is under way in a state; files are staged where patch images would be loaded.
     static Optional<Step> step(NodeState state) {
         return switch (state) {
-            case NodeState.Downloading _ -> Optional.of(Step.DOWNLOAD);
-            case NodeState.Analysing _ -> Optional.of(Step.ANALYSE);
-            case NodeState.Validating _ -> Optional.of(Step.VALIDATE);
-            case NodeState.Loading _ -> Optional.of(Step.LOAD);
-            case NodeState.Hooking _ -> Optional.of(Step.HOOK);
-            case NodeState.Verifying _ -> Optional.of(Step.VERIFY);
-            case NodeState.Failed _ -> Optional.of(Step.UNDO);
-            case NodeState.Restarting _ -> Optional.of(Step.RESTART);
-            case NodeState.Offered _,
-                    NodeState.Retiring _,
-                    NodeState.Active _,
-                    NodeState.PartlyActive _,
-                    NodeState.RolledBack _ -> Optional.empty();
+            case NodeState.Downloading unused -> Optional.of(Step.DOWNLOAD);
+            case NodeState.Analysing unused -> Optional.of(Step.ANALYSE);
+            case NodeState.Validating unused -> Optional.of(Step.VALIDATE);
+            case NodeState.Loading unused -> Optional.of(Step.LOAD);
+            case NodeState.Hooking unused -> Optional.of(Step.HOOK);
+            case NodeState.Verifying unused -> Optional.of(Step.VERIFY);
+            case NodeState.Failed unused -> Optional.of(Step.UNDO);
+            case NodeState.Restarting unused -> Optional.of(Step.RESTART);
+            case NodeState.Offered unused -> Optional.empty();
+            case NodeState.Retiring unused -> Optional.empty();
+            case NodeState.Active unused -> Optional.empty();
+            case NodeState.PartlyActive unused -> Optional.empty();
+            case NodeState.RolledBack unused -> Optional.empty();
         };
     }
 

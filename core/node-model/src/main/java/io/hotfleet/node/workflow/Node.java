@@ -116,8 +116,8 @@ public final class Node {
             case NodeInput.Offered offered -> offered(offered.offer(), atSeconds);
             case NodeInput.Injected injected -> inject(injected.fault(), injected.value(), atSeconds);
             case NodeInput.Healed healed -> device.faults.heal(healed.fault());
-            case NodeInput.RestartAsked _ -> restart(atSeconds, "asked for");
-            case NodeInput.WithdrawalAsked _ -> withdraw(atSeconds);
+            case NodeInput.RestartAsked unused -> restart(atSeconds, "asked for");
+            case NodeInput.WithdrawalAsked unused -> withdraw(atSeconds);
             case NodeInput.Entitled entitled -> device.entitledUntilSeconds = entitled.untilSeconds();
             case NodeInput.VbsSwitched vbs -> device.vbs = device.vbs.with(vbs.enabler(), vbs.on());
         }
@@ -126,8 +126,13 @@ public final class Node {
     private void offered(Offer offered, long atSeconds) {
         boolean busy =
                 switch (state) {
-                    case Installing _, Failed _, Restarting _ -> true;
-                    case Active _, PartlyActive _, Retiring _, RolledBack _ -> false;
+                    case Installing unused -> true;
+                    case Failed unused -> true;
+                    case Restarting unused -> true;
+                    case Active unused -> false;
+                    case PartlyActive unused -> false;
+                    case Retiring unused -> false;
+                    case RolledBack unused -> false;
                 };
         if (busy) {
             journal.add(atSeconds, offered.kb(), Kind.OFFER_IGNORED, "busy with " + state.kb());

@@ -13,19 +13,19 @@ public sealed interface NodeState {
 
     default Phase phase() {
         return switch (this) {
-            case Offered _ -> Phase.OFFERED;
-            case Downloading _ -> Phase.DOWNLOADING;
-            case Analysing _ -> Phase.ANALYSING;
-            case Validating _ -> Phase.VALIDATING;
-            case Loading _ -> Phase.LOADING;
-            case Hooking _ -> Phase.HOOKING;
-            case Verifying _ -> Phase.VERIFYING;
-            case Retiring _ -> Phase.RETIRING;
-            case Active _ -> Phase.ACTIVE;
-            case PartlyActive _ -> Phase.PARTLY_ACTIVE;
-            case Failed _ -> Phase.FAILED;
-            case RolledBack _ -> Phase.ROLLED_BACK;
-            case Restarting _ -> Phase.RESTARTING;
+            case Offered unused -> Phase.OFFERED;
+            case Downloading unused -> Phase.DOWNLOADING;
+            case Analysing unused -> Phase.ANALYSING;
+            case Validating unused -> Phase.VALIDATING;
+            case Loading unused -> Phase.LOADING;
+            case Hooking unused -> Phase.HOOKING;
+            case Verifying unused -> Phase.VERIFYING;
+            case Retiring unused -> Phase.RETIRING;
+            case Active unused -> Phase.ACTIVE;
+            case PartlyActive unused -> Phase.PARTLY_ACTIVE;
+            case Failed unused -> Phase.FAILED;
+            case RolledBack unused -> Phase.ROLLED_BACK;
+            case Restarting unused -> Phase.RESTARTING;
         };
     }
 
@@ -146,7 +146,9 @@ public sealed interface NodeState {
                                 failed.failure().next()));
                     case RolledBack rolledBack -> Optional.of(rolledBack);
                     case Restarting restarting -> restarting.then();
-                    case Active _, PartlyActive _, Retiring _ -> Optional.empty();
+                    case Active unused -> Optional.empty();
+                    case PartlyActive unused -> Optional.empty();
+                    case Retiring unused -> Optional.empty();
                 };
         return new Restarting(kb(), atSeconds, upSeconds, then);
     }

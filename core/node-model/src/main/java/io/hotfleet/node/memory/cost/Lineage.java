@@ -39,7 +39,7 @@ public final class Lineage {
 
     /// The past of those that apply one more hotpatch.
     public Lineage with(Manifest hotpatch) {
-        return next.computeIfAbsent(hotpatch.kb(), _ -> {
+        return next.computeIfAbsent(hotpatch.kb(), unused -> {
             List<Manifest> longer = new ArrayList<>(applied);
             longer.add(hotpatch);
             return new Lineage(shape, booted, List.copyOf(longer));
