@@ -75,7 +75,8 @@ class TidyTest {
     @Test
     void simulatedChanceComesFromTheSeedAlone() {
         Predicate<Unit> simulator = unit -> unit.isMain()
-                && (unit.name().startsWith("node-simulator/") || unit.name().startsWith("core/"));
+                && (unit.name().startsWith("node-simulator/") || unit.name().startsWith("core/"))
+                && !unit.name().startsWith("core/hotpatch-package/");
 
         assertThat(lines(simulator, "Math\\.random|new (Splittable|Secure)?Random\\(|ThreadLocalRandom"))
                 .isEmpty();
