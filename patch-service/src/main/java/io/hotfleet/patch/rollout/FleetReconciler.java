@@ -136,10 +136,41 @@ final class FleetReconciler {
                 .filter(rollout -> rollout.state() instanceof RolloutState.Aborted)
                 .map(rollout -> rollout.key().id())
                 .toList();
+        List<Rollout> finished = memory.counts().forgetIfOutdated(reader, aborted) ? finishedAndCurrent() : List.of();
         memory.counts()
-                .count(reader, Stream.concat(open.stream(), candidates.stream()).toList(), aborted);
+                .count(
+                        reader,
+                        Stream.of(open, finished, candidates)
+                                .flatMap(List::stream)
+                                .toList());
         open.forEach(rollout -> advance(reader, rollout, upToDate));
+        finished.forEach(rollout -> reopenIfNeeded(reader, rollout, upToDate));
         candidates.forEach(rollout -> begin(reader, rollout, upToDate));
+    }
+
+    /// The finished rollouts that no later month has replaced.
+    private List<Rollout> finishedAndCurrent() {
+        return rollouts.values().stream()
+                .filter(rollout -> rollout.state() instanceof Finished
+                        && rollout.offer(plan()).isPresent())
+                .filter(rollout -> plan().offers(rollout.key().product()).stream()
+                        .noneMatch(offer -> offer instanceof Offer.Regular
+                                && offer.appears() > rollout.appeared()
+                                && offer.appears() <= minute))
+                .toList();
+    }
+
+    /// A finished rollout is open for all rings. If machines have joined that lack its update, it runs again, so that
+    /// they are subject to its rings and failure gate, and it can be paused and says what they wait for.
+    private void reopenIfNeeded(UnitReader reader, Rollout finished, boolean upToDate) {
+        RolloutCount count = memory.counts().of(finished);
+        if (count.progress().total().pending() > 0) {
+            Rollout now = throughRings(reader, finished.with(new Running(), minute), count.progress(), upToDate);
+            write(now.waitingFor(count.verdict(reader, now).waiting()));
+            events.add(RolloutEvent.changed(fleet.id(), now));
+            holds.wakeAll(minute);
+        }
+        tables.keep(finished.key().id(), count.progress());
     }
 
     private void advance(UnitReader reader, Rollout before, boolean upToDate) {

@@ -28,17 +28,24 @@ final class RolloutCounts {
         changed.addAll(units);
     }
 
-    /// Brings the counts of some rollouts up to date, and forgets all others.
+    /// Forgets all counts if machines, rings or releases have changed, and returns whether they have.
     ///
     /// @param aborted the fleet's aborted rollouts: without their baseline a machine is not offered its hotpatches
-    void count(UnitReader reader, List<Rollout> rollouts, List<RolloutId> aborted) {
+    boolean forgetIfOutdated(UnitReader reader, List<RolloutId> aborted) {
         FleetRow fleet = reader.fleet();
         Basis now =
                 new Basis(fleet.number(), reader.known().edits(), reader.plan().published(), fleet.topology(), aborted);
-        if (!now.equals(basis)) {
-            counts.clear();
-            basis = now;
+        if (now.equals(basis)) {
+            return false;
         }
+        counts.clear();
+        basis = now;
+        return true;
+    }
+
+    /// Brings the counts of some rollouts up to date, and forgets all others.
+    void count(UnitReader reader, List<Rollout> rollouts) {
+        FleetRow fleet = reader.fleet();
         counts.keySet()
                 .retainAll(rollouts.stream().map(rollout -> rollout.key().id()).toList());
         List<Rollout> counted = rollouts.stream()

@@ -219,7 +219,7 @@ class RolloutService {
         if (!others.isEmpty()) {
             UnitReader reader = reader(in);
             RolloutCounts counts = new RolloutCounts();
-            counts.count(reader, others, List.of());
+            counts.count(reader, others);
             for (Rollout rollout : others) {
                 RolloutCount count = counts.of(rollout);
                 Rollout now = rollout.state().ended()

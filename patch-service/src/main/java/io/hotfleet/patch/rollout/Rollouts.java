@@ -42,10 +42,7 @@ public final class Rollouts {
         List<Rollout> open =
                 all.stream().filter(rollout -> !rollout.state().ended()).toList();
         RolloutCounts counts = new RolloutCounts();
-        counts.count(
-                new UnitReader(in.sql(), in.row(), known, in.live(), gates(known.plan(), all), in.minute()),
-                open,
-                List.of());
+        counts.count(new UnitReader(in.sql(), in.row(), known, in.live(), gates(known.plan(), all), in.minute()), open);
         return all.stream()
                 .map(rollout -> rollout.state().ended()
                         ? rollout

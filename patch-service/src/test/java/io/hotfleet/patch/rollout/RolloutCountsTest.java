@@ -95,8 +95,9 @@ class RolloutCountsTest extends LiveTest {
         UnitReader reader =
                 new UnitReader(transaction, row, known, live, Rollouts.gates(known.plan(), stored), row.clock() - 1);
         RolloutCounts fresh = new RolloutCounts();
-        fresh.count(reader, open, List.of());
-        memory.counts().count(reader, open, List.of());
+        fresh.count(reader, open);
+        memory.counts().forgetIfOutdated(reader, List.of());
+        memory.counts().count(reader, open);
         for (Rollout rollout : open) {
             RolloutCount all = fresh.of(rollout);
             RolloutCount remembered = memory.counts().of(rollout);
