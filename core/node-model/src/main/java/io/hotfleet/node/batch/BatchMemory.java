@@ -61,22 +61,6 @@ public final class BatchMemory {
                 : lineage.footprint().at(seeds[machine], RETENTION, appliedSeconds, machine * room, nowSeconds);
     }
 
-    /// The old code in KiB, without making anything.
-    int retainedKib(int machine, long nowSeconds) {
-        Lineage lineage = lineages[machine];
-        return lineage == null
-                ? 0
-                : lineage.footprint()
-                        .retainedKib(seeds[machine], RETENTION, appliedSeconds, machine * room, nowSeconds);
-    }
-
-    /// When the last invocation leaves old code; 0 if none is in it any more.
-    long heldUntilSeconds(int machine, long nowSeconds) {
-        return lineages[machine]
-                .footprint()
-                .heldUntilSeconds(seeds[machine], appliedSeconds, machine * room, nowSeconds);
-    }
-
     private void widen() {
         long[] wider = new long[appliedSeconds.length * 2];
         for (int machine = 0; machine < lineages.length; machine++) {

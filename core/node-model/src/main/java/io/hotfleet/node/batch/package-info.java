@@ -1,4 +1,3 @@
-/// The compact twin of the workflow: a million nodes through a year of the real calendar in one process, their state in
-/// parallel arrays, a small event queue for each 128 of them. What a node's memory looks like is derived when someone
-/// asks.
+/// The compact model of a node that rehearsals use: the states of an undisturbed update, and the memory counters of
+/// many machines in parallel arrays.
 package io.hotfleet.node.batch;
