@@ -2,7 +2,7 @@ package io.hotfleet.simulator.rehearsal;
 
 import io.hotfleet.rest.ServiceThread;
 import io.hotfleet.simulator.rehearsal.recovery.Ownership;
-import io.hotfleet.simulator.simulation.StrategyRunner;
+import io.hotfleet.simulator.remote.RunFleets;
 import io.quarkus.logging.Log;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -13,13 +13,13 @@ import java.util.List;
 /// behind.
 @ApplicationScoped
 class FleetRemoval {
-    private final StrategyRunner runner;
+    private final RunFleets fleets;
     private final RehearsalStore store;
     private final RehearsalConfig config;
     private final Ownership ownership;
 
-    FleetRemoval(StrategyRunner runner, RehearsalStore store, RehearsalConfig config, Ownership ownership) {
-        this.runner = runner;
+    FleetRemoval(RunFleets fleets, RehearsalStore store, RehearsalConfig config, Ownership ownership) {
+        this.fleets = fleets;
         this.store = store;
         this.config = config;
         this.ownership = ownership;
@@ -33,7 +33,7 @@ class FleetRemoval {
     /// Removes a rehearsal from the database, and its fleets if they are still there.
     void forget(StoredRehearsal rehearsal) {
         if (!store.deleteCleaned(rehearsal.id())) {
-            rehearsal.runs().forEach(runner::remove);
+            rehearsal.runs().forEach(fleets::remove);
             store.cleaned(rehearsal);
             store.deleteCleaned(rehearsal.id());
         }
@@ -43,7 +43,7 @@ class FleetRemoval {
     void remove(StoredRehearsal rehearsal) {
         for (int attempt = 1; attempt <= config.removalAttemptsMax(); attempt++) {
             try {
-                rehearsal.runs().forEach(runner::remove);
+                rehearsal.runs().forEach(fleets::remove);
                 store.cleaned(rehearsal);
                 return;
             } catch (RuntimeException e) {

@@ -8,8 +8,10 @@ import io.hotfleet.simulator.rehearsal.recovery.StoredRequests;
 import io.hotfleet.simulator.rehearsal.request.RehearsalPlan;
 import io.hotfleet.simulator.rehearsal.request.RehearsalPlanner;
 import io.hotfleet.simulator.rehearsal.request.RehearsalRequest;
+import io.hotfleet.simulator.remote.RunFleets;
 import io.hotfleet.simulator.report.JsonReport;
-import io.hotfleet.simulator.simulation.RunResult;
+import io.hotfleet.simulator.report.Report;
+import io.hotfleet.simulator.simulation.RunProgress;
 import io.hotfleet.simulator.simulation.StrategyRunner;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.logging.Log;
@@ -32,7 +34,7 @@ import java.util.function.Supplier;
 class Rehearsals {
     private static final int FIRST = 1;
     private final RehearsalPlanner planner;
-    private final StrategyRunner runner;
+    private final RunFleets fleets;
     private final MachinesAtOnce room;
     private final RehearsalStore store;
     private final StoredRequests requests;
@@ -46,7 +48,7 @@ class Rehearsals {
 
     /// What a rehearsal is run with.
     @Singleton
-    record Tools(StrategyRunner runner, MachinesAtOnce room, Clock clock, MeterRegistry metrics) {}
+    record Tools(RunFleets fleets, MachinesAtOnce room, Clock clock, MeterRegistry metrics) {}
 
     /// What is kept of rehearsals, and who has them.
     @Singleton
@@ -54,7 +56,7 @@ class Rehearsals {
 
     Rehearsals(RehearsalPlanner planner, Tools tools, Storage storage, RehearsalConfig config) {
         this.planner = planner;
-        this.runner = tools.runner();
+        this.fleets = tools.fleets();
         this.room = tools.room();
         this.clock = tools.clock();
         this.metrics = tools.metrics();
@@ -86,7 +88,7 @@ class Rehearsals {
         try {
             RehearsalPlan plan = planner.prepare(request);
             String id = store.newId();
-            RunSet runs = new RunSet(id, FIRST, plan);
+            Attempt runs = new Attempt(id, FIRST, new RunSet(plan));
             StoredRehearsal stored = stored(id, plan, runs, fingerprint);
             if (!store.insert(stored, request.idempotencyKey(), requests.keep(request))) {
                 return begun(request, fingerprint).orElseThrow();
@@ -198,7 +200,7 @@ class Rehearsals {
         return begun.map(StoredRehearsal::id);
     }
 
-    private StoredRehearsal stored(String id, RehearsalPlan plan, RunSet runs, String fingerprint) {
+    private StoredRehearsal stored(String id, RehearsalPlan plan, Attempt runs, String fingerprint) {
         return new StoredRehearsal(
                 id,
                 clock.instant(),
@@ -215,18 +217,18 @@ class Rehearsals {
                 0);
     }
 
-    private void begin(StoredRehearsal stored, Supplier<RunSet> preparation) {
+    private void begin(StoredRehearsal stored, Supplier<Attempt> preparation) {
         RunningRehearsal live = new RunningRehearsal(stored, preparation, this::run);
         underWay.put(stored.id(), live);
         ownership.hold(stored.id());
         live.start();
     }
 
-    private RunSet again(StoredRehearsal stored, Claim claim) {
+    private Attempt again(StoredRehearsal stored, Claim claim) {
         RehearsalPlan plan = planner.prepare(requests.request(claim));
         Log.infof("Rehearsal %s is played again, attempt %d", stored.id(), claim.attempt());
         removals.begin(stored);
-        return new RunSet(stored.id(), claim.attempt(), plan);
+        return new Attempt(stored.id(), claim.attempt(), new RunSet(plan));
     }
 
     /// It is stored before the run stops, so that nobody ever runs it again.
@@ -252,12 +254,11 @@ class Rehearsals {
         byte[] report = null;
         RuntimeException failure = null;
         try {
-            RunSet runs = live.prepare();
+            Attempt attempt = live.prepare();
             if (!store.running(live.stored())) {
                 throw new CancellationException("It was ended or taken over meanwhile");
             }
-            Map<String, RunResult> results = runs.run(runner, room);
-            report = JsonReport.render(new ReportComposer(runs.plan(), results).compose());
+            report = JsonReport.render(report(attempt));
             state = new RehearsalState.Done();
         } catch (InterruptedException | CancellationException e) {
             Log.infof("Rehearsal %s was stopped", live.id());
@@ -271,6 +272,22 @@ class Rehearsals {
         }
         metrics.timer("hotfleet_simulator_rehearsal", "state", state.name())
                 .record(Duration.between(begin, clock.instant()));
+    }
+
+    private Report report(Attempt attempt) throws InterruptedException {
+        RunSet runs = attempt.runs();
+        StrategyRunner runner = new StrategyRunner((input, spec) -> fleets.register(attempt.fleet(spec), input, spec));
+        try {
+            return new ReportComposer(runs.plan(), runs.run(runner, room)).compose();
+        } finally {
+            for (RunProgress run : runs.progress()) {
+                String strategy = run.strategy().name();
+                metrics.counter("hotfleet_simulator_reports_sent", "strategy", strategy)
+                        .increment(run.reports());
+                metrics.counter("hotfleet_simulator_exchange_rounds", "strategy", strategy)
+                        .increment(run.rounds());
+            }
+        }
     }
 
     /// @return false where the end is another one, or not this simulator's to tell

@@ -4,7 +4,6 @@ import io.hotfleet.node.kernel.History;
 import io.hotfleet.simulator.assessment.Assessment;
 import io.hotfleet.simulator.assessment.EligibilityGroup;
 import io.hotfleet.simulator.assessment.TrackGate;
-import io.hotfleet.simulator.client.Licensing.Costs;
 import io.hotfleet.simulator.client.Licensing.Gate;
 import io.hotfleet.simulator.client.Summary;
 import io.hotfleet.simulator.client.Summary.ClusterFigures;
@@ -17,7 +16,6 @@ import io.hotfleet.simulator.rehearsal.request.RehearsalParameters;
 import io.hotfleet.simulator.rehearsal.request.RehearsalPlan;
 import io.hotfleet.simulator.report.Report;
 import io.hotfleet.simulator.report.Report.ClusterLine;
-import io.hotfleet.simulator.report.Report.Cost;
 import io.hotfleet.simulator.report.Report.Forecast;
 import io.hotfleet.simulator.report.Report.MachineLine;
 import io.hotfleet.simulator.report.Report.Month;
@@ -108,7 +106,7 @@ final class ReportComposer {
                 summary.quorumLosses(),
                 summary.maxNodesDownPerCluster(),
                 summary.exposureDays(),
-                cost(result.costs()),
+                result.costs(),
                 summary.months().stream().map(this::month).toList(),
                 forecast(strategy, result));
     }
@@ -139,15 +137,6 @@ final class ReportComposer {
         RehearsalParameters terms = plan.terms();
         return new Draws(plan.outlook(), terms.seed(), terms.runs())
                 .combine(planned.summary(), all.summary(), planned.costs().total());
-    }
-
-    private static Cost cost(Costs costs) {
-        return new Cost(
-                costs.currency(),
-                costs.total(),
-                costs.wasted(),
-                new TreeMap<>(costs.byMonth()),
-                costs.updateManager() == null ? null : costs.updateManager().total());
     }
 
     private static Saved saved(Report.Strategy hotpatch, Report.Strategy cumulative) {

@@ -1,6 +1,5 @@
 package io.hotfleet.simulator.rehearsal;
 
-import io.hotfleet.rest.FleetId;
 import io.hotfleet.simulator.client.Release;
 import io.hotfleet.simulator.rehearsal.request.RehearsalPlan;
 import io.hotfleet.simulator.simulation.RunProgress;
@@ -26,18 +25,15 @@ final class RunSet {
     private final RehearsalPlan plan;
     private final List<RunSpec> specs;
 
-    /// @param id of the rehearsal
-    /// @param attempt enters the ids of fleets from the second on: what an earlier one left never mixes with this
-    RunSet(String id, int attempt, RehearsalPlan plan) {
-        String fleetPrefix = attempt == 1 ? id : id + "-" + attempt;
+    RunSet(RehearsalPlan plan) {
         this.plan = plan;
         this.specs = new ArrayList<>();
         for (Strategy strategy : Strategy.values()) {
-            specs.add(spec(fleetPrefix, strategy, ""));
+            specs.add(spec(strategy, ""));
         }
         if (plan.outlook().isUncertain()) {
             for (Strategy strategy : Strategy.values()) {
-                specs.add(spec(fleetPrefix, strategy, ALL_BASELINES));
+                specs.add(spec(strategy, ALL_BASELINES));
             }
         }
     }
@@ -46,9 +42,8 @@ final class RunSet {
         return plan;
     }
 
-    /// Ids of its fleets in the other services.
-    List<FleetId> fleets() {
-        return specs.stream().map(RunSpec::fleet).toList();
+    List<RunSpec> specs() {
+        return specs;
     }
 
     List<RunProgress> progress() {
@@ -82,13 +77,12 @@ final class RunSet {
         return results;
     }
 
-    private RunSpec spec(String fleetPrefix, Strategy strategy, String suffix) {
+    private RunSpec spec(Strategy strategy, String suffix) {
         List<Release> releases = new ArrayList<>(plan.overlay());
         releases.addAll(
                 suffix.isEmpty() ? plan.outlook().planned() : plan.outlook().allBaselines());
         return new RunSpec(
                 strategy.name() + suffix,
-                new FleetId(fleetPrefix + "-" + strategy.name() + suffix),
                 releases,
                 plan.terms().pricePlan(),
                 plan.terms().detail() && suffix.isEmpty(),

@@ -10,15 +10,15 @@ import java.util.function.Supplier;
 /// A rehearsal while it is under way, on a virtual thread of its own. One that is run again is prepared on
 /// that thread; until then it is QUEUED.
 final class RunningRehearsal {
-    private final Supplier<RunSet> preparation;
+    private final Supplier<Attempt> preparation;
     private final Thread thread;
     private final CountDownLatch end = new CountDownLatch(1);
     private volatile StoredRehearsal stored;
-    private volatile RunSet runs;
+    private volatile Attempt runs;
     private volatile boolean left;
 
     /// @param work is given this one, on the thread
-    RunningRehearsal(StoredRehearsal stored, Supplier<RunSet> preparation, Consumer<RunningRehearsal> work) {
+    RunningRehearsal(StoredRehearsal stored, Supplier<Attempt> preparation, Consumer<RunningRehearsal> work) {
         this.stored = stored;
         this.preparation = preparation;
         this.thread = Thread.ofVirtual().name("rehearsal-" + stored.id()).unstarted(() -> work.accept(this));
@@ -32,8 +32,8 @@ final class RunningRehearsal {
         return stored;
     }
 
-    RunSet prepare() {
-        RunSet prepared = preparation.get();
+    Attempt prepare() {
+        Attempt prepared = preparation.get();
         stored = stored.running(prepared.fleets());
         runs = prepared;
         return prepared;

@@ -16,6 +16,7 @@ import io.hotfleet.simulator.simulation.MachineStates.View;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -35,21 +36,27 @@ final class CommandExecutor {
     private final boolean detail;
     private final List<NodeReport> reports = new ArrayList<>();
 
+    /// @param contents empty if nodes report neither their memory nor intermediate states
     /// @param detail whether every state on the way is reported, too
-    CommandExecutor(SimulationInput input, ReleaseContents contents, History history, boolean detail) {
+    CommandExecutor(SimulationInput input, Optional<ReleaseContents> contents, History history, boolean detail) {
         this.input = input;
-        this.detail = detail;
+        this.detail = detail && contents.isPresent();
         this.softClusters = input.fleet().clusters().stream()
                 .filter(Cluster::softRestart)
                 .map(Cluster::name)
                 .collect(Collectors.toSet());
         this.history = history;
-        MachineProfile[] kinds = new MachineProfile[input.names().length];
-        Arrays.setAll(kinds, i -> MachineProfile.of(input.machine(i).facts()));
-        this.machines = new MachineStates(input.seed(), input.names(), kinds, contents);
+        this.machines =
+                contents.map(known -> withMemories(input, known)).orElseGet(() -> new MachineStates(input.names()));
         for (int i = 0; i < input.names().length; i++) {
             machines.vbs(i, VbsState.of(input.machine(i).facts().vbs()));
         }
+    }
+
+    private static MachineStates withMemories(SimulationInput input, ReleaseContents contents) {
+        MachineProfile[] kinds = new MachineProfile[input.names().length];
+        Arrays.setAll(kinds, i -> MachineProfile.of(input.machine(i).facts()));
+        return new MachineStates(input.seed(), input.names(), kinds, contents);
     }
 
     /// @return the minute of the report's end

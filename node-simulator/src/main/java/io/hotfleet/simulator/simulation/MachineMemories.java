@@ -15,7 +15,7 @@ import java.util.Map;
 ///
 /// A machine is taken to have run the files that its first hotpatch is made for: whether it did is patch-service's
 /// matter, which gave the command.
-final class MachineMemories {
+final class MachineMemories implements Memories {
     private static final long SEED_KEY = Randoms.key("memory");
     private static final int HOTPATCHES_USUAL = 4;
 
@@ -37,7 +37,8 @@ final class MachineMemories {
     private record Files(MachineProfile kind, String release) {}
 
     /// A hotpatch that is not newer than what is there changes nothing.
-    void hotpatch(int machine, String kb, long atSeconds) {
+    @Override
+    public void hotpatch(int machine, String kb, long atSeconds) {
         Manifest manifest = contents.hotpatch(kinds[machine].product(), kb);
         Lineage before = memory.lineage(machine);
         if (before == null || !before.booted().accepts(manifest)) {
@@ -51,18 +52,21 @@ final class MachineMemories {
     }
 
     /// A hotpatch that is registered is applied again.
-    void restart(int machine) {
+    @Override
+    public void restart(int machine) {
         if (memory.lineage(machine) != null) {
             memory.booted(machine, memory.lineage(machine).restarted());
         }
     }
 
     /// Other files, or a boot without VBS: nothing is patched.
-    void clear(int machine) {
+    @Override
+    public void clear(int machine) {
         memory.booted(machine, null);
     }
 
-    Counters at(int machine, long nowSeconds) {
+    @Override
+    public Counters at(int machine, long nowSeconds) {
         return memory.at(machine, nowSeconds);
     }
 

@@ -5,6 +5,7 @@ import io.hotfleet.node.memory.MemoryView.Counters;
 import io.hotfleet.node.memory.cost.ReleaseContents;
 import io.hotfleet.simulator.inventory.VbsState;
 import java.util.Arrays;
+import java.util.function.Function;
 
 /// The state of all machines of one run, in parallel arrays: a machine is its index.
 ///
@@ -18,19 +19,28 @@ public final class MachineStates {
     private final int[] reports;
     private final int[] ends;
     private final long[] busyUntilMinute;
-    private final MachineMemories memories;
+    private final Memories memories;
     private final boolean[] offline;
     private final VbsState[] vbs;
 
     /// @param names kept, not copied
     /// @param kinds by index, as the names; kept, not copied
     public MachineStates(long seed, String[] names, MachineProfile[] kinds, ReleaseContents contents) {
+        this(names, keys -> new MachineMemories(seed, keys, kinds, contents));
+    }
+
+    /// Without memories: all counters are 0.
+    MachineStates(String[] names) {
+        this(names, keys -> Memories.UNTRACKED);
+    }
+
+    private MachineStates(String[] names, Function<long[], Memories> memoriesOfKeys) {
         this.names = names;
         keys = Arrays.stream(names).mapToLong(Randoms::key).toArray();
         reports = new int[names.length];
         ends = new int[names.length];
         busyUntilMinute = new long[names.length];
-        memories = new MachineMemories(seed, keys, kinds, contents);
+        memories = memoriesOfKeys.apply(keys);
         offline = new boolean[names.length];
         vbs = new VbsState[names.length];
         Arrays.fill(vbs, VbsState.UNKNOWN);

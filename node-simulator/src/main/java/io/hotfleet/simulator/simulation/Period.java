@@ -21,12 +21,12 @@ public record Period(YearMonth from, YearMonth to) {
     }
 
     /// When the fleet's state is entered.
-    Instant entered() {
+    public Instant entered() {
         return start().minus(LEAD);
     }
 
     /// How long the clock may run on until the period's releases are settled.
-    Instant settled() {
+    public Instant settled() {
         return end().plus(RUN_ON);
     }
 
@@ -34,7 +34,7 @@ public record Period(YearMonth from, YearMonth to) {
         return (int) ChronoUnit.MONTHS.between(from, to) + 1;
     }
 
-    static long minute(Instant instant) {
+    public static long minute(Instant instant) {
         return Math.ceilDiv(instant.getEpochSecond(), 60L);
     }
 }

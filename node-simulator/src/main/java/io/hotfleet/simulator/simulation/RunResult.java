@@ -1,7 +1,7 @@
 package io.hotfleet.simulator.simulation;
 
-import io.hotfleet.simulator.client.Licensing.Costs;
 import io.hotfleet.simulator.client.Summary;
+import io.hotfleet.simulator.report.Report;
 import java.util.List;
 
 /// What came of a run.
@@ -10,4 +10,9 @@ import java.util.List;
 /// @param refusals installs of the fleet file that could not take place
 /// @param restarts by machine, in the fleet's order; null unless asked for
 public record RunResult(
-        Summary summary, Costs costs, String digest, int[] restarts, List<String> refusals, InstallLog installs) {}
+        Summary summary,
+        Report.Cost costs,
+        String digest,
+        int[] restarts,
+        List<String> refusals,
+        InstallLog installs) {}

@@ -1,15 +1,12 @@
 package io.hotfleet.simulator.simulation;
 
-import io.hotfleet.rest.FleetId;
 import io.hotfleet.simulator.client.Release;
 import java.util.List;
 
-/// What to run, and where.
+/// What to run.
 ///
 /// @param name what the run is called in the event history; the strategy, and a suffix for a second run of it
-/// @param fleet its id in both services; enters no draw, order or history
 /// @param overlay releases beside the catalogue
 /// @param plan name of the price plan
 /// @param detail whether figures of single machines and reports of every workflow state are wanted
-public record RunSpec(
-        String name, FleetId fleet, List<Release> overlay, String plan, boolean detail, RunProgress progress) {}
+public record RunSpec(String name, List<Release> overlay, String plan, boolean detail, RunProgress progress) {}

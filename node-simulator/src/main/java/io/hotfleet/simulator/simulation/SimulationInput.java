@@ -30,7 +30,7 @@ public record SimulationInput(
         return new SimulationInput(fleet, assessment, period, seed, List.copyOf(events), names, indexes);
     }
 
-    int index(String machine) {
+    public int index(String machine) {
         Integer index = indexes.get(machine);
         if (index == null) {
             throw new IllegalStateException(
@@ -39,7 +39,7 @@ public record SimulationInput(
         return index;
     }
 
-    Machine machine(int index) {
+    public Machine machine(int index) {
         return fleet.machines().get(index);
     }
 }

@@ -7,7 +7,7 @@ public enum Strategy {
     CUMULATIVE;
 
     /// Whether licences and entitlements play a part.
-    boolean licensed() {
+    public boolean licensed() {
         return this != CUMULATIVE;
     }
 }

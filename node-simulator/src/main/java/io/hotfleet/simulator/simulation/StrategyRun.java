@@ -2,22 +2,16 @@ package io.hotfleet.simulator.simulation;
 
 import io.hotfleet.node.kernel.EventQueue;
 import io.hotfleet.node.kernel.History;
-import io.hotfleet.rest.FleetId;
 import io.hotfleet.simulator.client.Command;
-import io.hotfleet.simulator.client.KnownReleases;
 import io.hotfleet.simulator.client.NodeReport;
-import io.hotfleet.simulator.client.Patch;
 import io.hotfleet.simulator.client.Step;
-import io.hotfleet.simulator.client.WhatIf;
 import io.hotfleet.simulator.inventory.FactChanges;
-import io.hotfleet.simulator.packages.VerifiedPackages;
-import io.hotfleet.simulator.packages.VerifiedPackages.Finding;
+import io.hotfleet.simulator.simulation.ManagedFleet.FactChange;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
 /// Plays the calendar for one fleet: exchanges reports for commands until the period's releases are settled.
@@ -31,17 +25,12 @@ final class StrategyRun {
     static final int IDLE_ROUNDS_MAX = 1_000;
 
     private final SimulationInput input;
-    private final FleetId id;
-    private final Patch patch;
-    private final WhatIf whatIf;
-    private final VerifiedPackages packages;
+    private final ManagedFleet fleet;
     private final History history;
     private final InstallLog installs;
-    private final CatalogContents contents;
     private final CommandExecutor nodes;
-    private final FactUpdates factUpdates;
+    private final List<FactChange> factChanges = new ArrayList<>();
     private final boolean licensed;
-    private final Map<String, FactChanges> fixes;
     private final RunProgress progress;
 
     private final EventQueue events;
@@ -51,33 +40,20 @@ final class StrategyRun {
     private final List<String> refusals = new ArrayList<>();
     private long cursor;
 
-    /// @param fixes facts that become true with a machine's restart for fixes, by machine
-    StrategyRun(SimulationInput input, RunSpec spec, Services services, Map<String, FactChanges> fixes) {
+    StrategyRun(SimulationInput input, RunSpec spec, ManagedFleet fleet) {
         this.input = input;
-        this.id = spec.fleet();
-        this.patch = services.patch();
-        this.whatIf = services.whatIf();
-        this.packages = services.packages();
+        this.fleet = fleet;
         this.licensed = spec.progress().strategy().licensed();
         this.history = new History(spec.name(), input.names());
         this.installs = new InstallLog(input, spec);
-        this.contents = contents(spec);
-        this.nodes = new CommandExecutor(input, contents, history, spec.detail());
-        this.factUpdates = new FactUpdates(id, services.licensing(), patch);
+        this.nodes = new CommandExecutor(input, fleet.contents(), history, spec.detail());
         this.progress = spec.progress();
-        this.fixes = fixes;
         this.events = new EventQueue(Math.max(1, input.events().size()));
         this.backMinutes = new long[input.names().length];
         for (int i = 0; i < input.events().size(); i++) {
             FleetEvent event = input.events().get(i);
             events.push(event.minute(), input.index(event.machine()), i);
         }
-    }
-
-    private CatalogContents contents(RunSpec spec) {
-        Set<String> products = new TreeSet<>();
-        input.fleet().machines().forEach(machine -> products.add(machine.facts().product()));
-        return new CatalogContents(KnownReleases.ask(patch, products, spec.overlay())::rows);
     }
 
     /// Runs to the end.
@@ -115,10 +91,13 @@ final class StrategyRun {
             if (Thread.currentThread().isInterrupted()) {
                 throw new CancellationException("The play was interrupted");
             }
-            factUpdates.handOver();
+            if (!factChanges.isEmpty()) {
+                fleet.changeFacts(List.copyOf(factChanges));
+                factChanges.clear();
+            }
             List<NodeReport> reports = nodes.takeReports();
             reports.forEach(installs::note);
-            answer = patch.step(id, new Step(until, cursor, reports));
+            answer = fleet.step(new Step(until, cursor, reports));
             cursor = answer.cursor();
             progress.round(reports.size());
             answer.commands().forEach(command -> receive(command, until));
@@ -160,14 +139,14 @@ final class StrategyRun {
             install(machine, command);
             return;
         }
-        FactChanges facts = fixes.getOrDefault(command.machine(), FactChanges.NONE);
+        FactChanges facts = fleet.fixesAtRestart(command.machine());
         boolean away = nodes.isAway(machine);
         if (!away) {
             facts.vbs().ifPresent(vbs -> nodes.vbs(machine, vbs));
         }
         long end = nodes.carryOut(machine, command);
         if (!away && !facts.isEmpty()) {
-            factUpdates.add(command.machine(), end, facts);
+            factChanges.add(new FactChange(command.machine(), end, facts));
         }
     }
 
@@ -179,11 +158,10 @@ final class StrategyRun {
             return;
         }
         String product = input.machine(machine).facts().product();
-        Finding found = packages.find(product, command.kb(), command.packageDigest());
-        if (found.fault().isPresent()) {
-            nodes.refuse(machine, command, found.fault().get().code());
+        Optional<String> fault = fleet.packageFault(product, command);
+        if (fault.isPresent()) {
+            nodes.refuse(machine, command, fault.get());
         } else {
-            found.manifest().ifPresent(contents::verified);
             nodes.carryOut(machine, command);
         }
     }
@@ -228,7 +206,7 @@ final class StrategyRun {
             case FleetEvent.Change change -> {
                 change.facts().vbs().ifPresent(vbs -> nodes.vbs(machine, vbs));
                 if (licensed) {
-                    factUpdates.add(change.machine(), minute, change.facts());
+                    factChanges.add(new FactChange(change.machine(), minute, change.facts()));
                 }
             }
         }
@@ -242,11 +220,11 @@ final class StrategyRun {
             return;
         }
         String kb = install.release().kb();
-        WhatIf.Answer answer = whatIf.ask(id, install.machine(), kb);
-        if (answer.installable()) {
+        Optional<String> refusal = fleet.refusal(install.machine(), kb);
+        if (refusal.isEmpty()) {
             nodes.install(machine, minute, install.release());
         } else {
-            refusals.add("%s does not install %s: %s".formatted(install.machine(), kb, answer.refusal()));
+            refusals.add("%s does not install %s: %s".formatted(install.machine(), kb, refusal.get()));
         }
     }
 

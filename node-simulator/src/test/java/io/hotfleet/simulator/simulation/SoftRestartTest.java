@@ -11,7 +11,7 @@ import io.hotfleet.simulator.client.NodeReport;
 import io.hotfleet.simulator.inventory.Fleet;
 import io.hotfleet.simulator.inventory.Sources;
 import io.hotfleet.simulator.packages.TestVerifier;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.hotfleet.simulator.remote.ServiceFleets;
 import java.time.Clock;
 import java.time.YearMonth;
 import java.util.List;
@@ -98,15 +98,10 @@ class SoftRestartTest {
                 PERIOD,
                 1,
                 List.of());
-        new StrategyRunner(
-                        licensing,
-                        patch,
-                        patch,
-                        TestVerifier.of(new FakePackages(), Clock.systemUTC()),
-                        new SimpleMeterRegistry())
-                .run(
-                        input,
-                        new RunSpec(strategy.name(), id, List.of(), "dated", false, new RunProgress(strategy, PERIOD)));
+        new StrategyRunner((in, run) -> new ServiceFleets(
+                                licensing, patch, patch, TestVerifier.of(new FakePackages(), Clock.systemUTC()))
+                        .register(id, in, run))
+                .run(input, new RunSpec(strategy.name(), List.of(), "dated", false, new RunProgress(strategy, PERIOD)));
         return patch.fleet(id).reports;
     }
 }

@@ -22,7 +22,7 @@ import io.hotfleet.simulator.inventory.Sources;
 import io.hotfleet.simulator.inventory.reader.FleetReader;
 import io.hotfleet.simulator.packages.TestVerifier;
 import io.hotfleet.simulator.packages.VerifiedPackages;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.hotfleet.simulator.remote.ServiceFleets;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.YearMonth;
@@ -272,15 +272,11 @@ class StrategyRunTest {
                 NO_UPGRADE);
         SimulationInput input = SimulationInput.of(
                 fleet, assessor.assess(fleet, PERIOD.start(), List.of()), PERIOD, 1, timeline.events());
-        RunSpec spec = new RunSpec(
-                strategy.name(),
-                new FleetId("r1-" + strategy),
-                List.of(),
-                "dated",
-                detail,
-                new RunProgress(strategy, PERIOD));
+        RunSpec spec = new RunSpec(strategy.name(), List.of(), "dated", detail, new RunProgress(strategy, PERIOD));
         VerifiedPackages verified = TestVerifier.of(packages, Clock.systemUTC());
-        return new StrategyRunner(licensing, patch, patch, verified, new SimpleMeterRegistry()).run(input, spec);
+        return new StrategyRunner((in, run) -> new ServiceFleets(licensing, patch, patch, verified)
+                        .register(new FleetId("r1-" + strategy), in, run))
+                .run(input, spec);
     }
 
     private List<NodeReport> reports(Strategy strategy) {

@@ -9,7 +9,6 @@ import java.util.List;
 /// The states that an update passes through where nothing goes wrong, and the step that each of them takes.
 public enum UpdatePath {
     HOTPATCH(
-            
             new Part(Phase.DOWNLOADING, Step.DOWNLOAD),
             new Part(Phase.ANALYSING, Step.ANALYSE),
             new Part(Phase.VALIDATING, Step.VALIDATE),
@@ -18,7 +17,6 @@ public enum UpdatePath {
             new Part(Phase.VERIFYING, Step.VERIFY)),
     /// A baseline or a cumulative update.
     FILES(
-            
             new Part(Phase.DOWNLOADING, Step.DOWNLOAD),
             new Part(Phase.ANALYSING, Step.ANALYSE),
             new Part(Phase.VALIDATING, Step.VALIDATE),
@@ -26,12 +24,12 @@ public enum UpdatePath {
 
     private final List<Part> parts;
     private final int medianSeconds;
-    UpdatePath( Part... parts) {
+
+    UpdatePath(Part... parts) {
         this.parts = List.of(parts);
         this.medianSeconds = Arrays.stream(parts)
                 .mapToInt(part -> part.step().medianSeconds())
                 .sum();
-        
     }
 
     private record Part(Phase phase, Step step) {}

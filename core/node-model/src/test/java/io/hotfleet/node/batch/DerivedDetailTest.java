@@ -71,7 +71,8 @@ class DerivedDetailTest {
     }
 
     private static Node node(long seed, Shape shape) {
-        NodeSettings settings = new NodeSettings(Samples.setup(seed, shape, Retention.REFERENCED), Withdrawal.UNINSTALL);
+        NodeSettings settings =
+                new NodeSettings(Samples.setup(seed, shape, Retention.REFERENCED), Withdrawal.UNINSTALL);
         Node node = new Node(settings, Samples.fresh(), new Vbs(EnumSet.of(Vbs.Enabler.HVCI), true), 0);
         node.accept(new NodeInput.Entitled(NodeState.NEVER), 0);
         return node;

@@ -21,16 +21,16 @@ import java.util.List;
 /// process exit or with a hung thread, ask [MemoryView#counters] of the replayed memory. Immutable, for any thread.
 public final class Footprint {
     private final Counters settled;
-    
+
     private final long[] hotpatches;
     private final long[] pieces;
     private final int[] kibs;
     private final int[] regions;
     private final int[] steps;
 
-    private Footprint(Counters settled,  List<Segment> segments) {
+    private Footprint(Counters settled, List<Segment> segments) {
         this.settled = settled;
-        
+
         hotpatches = segments.stream()
                 .mapToLong(segment -> Randoms.key(segment.replacedBy()))
                 .toArray();
@@ -61,10 +61,8 @@ public final class Footprint {
         int patchImages = (int)
                 segments.stream().filter(segment -> segment.patchAddress() != 0).count();
         Counters settled = new Counters(all.hooks(), all.patchKib(), 0, all.regions() - patchImages);
-        return new Footprint(settled,  segments);
+        return new Footprint(settled, segments);
     }
-
-    
 
     /// @param appliedSeconds when this machine applied each of the hotpatches
     public Counters at(long seed, Retention retention, long[] appliedSeconds, long nowSeconds) {

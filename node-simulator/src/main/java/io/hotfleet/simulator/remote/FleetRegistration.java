@@ -1,4 +1,4 @@
-package io.hotfleet.simulator.simulation;
+package io.hotfleet.simulator.remote;
 
 import io.hotfleet.node.workflow.Assumptions;
 import io.hotfleet.rest.FleetId;
@@ -23,6 +23,8 @@ import io.hotfleet.simulator.inventory.Cluster;
 import io.hotfleet.simulator.inventory.FactChanges;
 import io.hotfleet.simulator.inventory.Machine;
 import io.hotfleet.simulator.inventory.fact.FactSheet;
+import io.hotfleet.simulator.simulation.SimulationInput;
+import io.hotfleet.simulator.simulation.Strategy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,0 +1,24 @@
+package io.hotfleet.simulator.rehearsal;
+
+import io.hotfleet.rest.FleetId;
+import io.hotfleet.simulator.simulation.RunProgress;
+import io.hotfleet.simulator.simulation.RunSpec;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/// One attempt at a rehearsal through the services. From the second on, its number is part of the fleet ids, so that
+/// what an earlier attempt left behind never mixes with it.
+@NullMarked
+record Attempt(String rehearsal, int number, RunSet runs) {
+    FleetId fleet(RunSpec run) {
+        return new FleetId((number == 1 ? rehearsal : rehearsal + "-" + number) + "-" + run.name());
+    }
+
+    List<FleetId> fleets() {
+        return runs.specs().stream().map(this::fleet).toList();
+    }
+
+    List<RunProgress> progress() {
+        return runs.progress();
+    }
+}

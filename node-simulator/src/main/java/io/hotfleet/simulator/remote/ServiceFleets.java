@@ -1,0 +1,160 @@
+package io.hotfleet.simulator.remote;
+
+import io.hotfleet.hotpatch.signature.SignatureFault;
+import io.hotfleet.node.memory.cost.ReleaseContents;
+import io.hotfleet.rest.FleetId;
+import io.hotfleet.simulator.client.Batches;
+import io.hotfleet.simulator.client.Command;
+import io.hotfleet.simulator.client.KnownReleases;
+import io.hotfleet.simulator.client.Licensing;
+import io.hotfleet.simulator.client.Patch;
+import io.hotfleet.simulator.client.Step;
+import io.hotfleet.simulator.client.Summary;
+import io.hotfleet.simulator.client.WhatIf;
+import io.hotfleet.simulator.inventory.FactChanges;
+import io.hotfleet.simulator.packages.VerifiedPackages;
+import io.hotfleet.simulator.report.Report;
+import io.hotfleet.simulator.simulation.CatalogContents;
+import io.hotfleet.simulator.simulation.ManagedFleet;
+import io.hotfleet.simulator.simulation.RunSpec;
+import io.hotfleet.simulator.simulation.SimulationInput;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+
+/// Keeps the fleets of rehearsals in licensing-service and patch-service.
+@ApplicationScoped
+public class ServiceFleets implements RunFleets {
+    private final Licensing licensing;
+    private final Patch patch;
+    private final WhatIf whatIf;
+    private final VerifiedPackages packages;
+
+    public ServiceFleets(
+            @RestClient Licensing licensing,
+            @RestClient Patch patch,
+            @RestClient WhatIf whatIf,
+            VerifiedPackages packages) {
+        this.licensing = licensing;
+        this.patch = patch;
+        this.whatIf = whatIf;
+        this.packages = packages;
+    }
+
+    @Override
+    public ManagedFleet register(FleetId id, SimulationInput input, RunSpec spec) {
+        Map<String, FactChanges> fixes =
+                new FleetRegistration(input, id, spec.progress().strategy(), licensing, patch).enter(spec.overlay());
+        Set<String> products = new TreeSet<>();
+        input.fleet().machines().forEach(machine -> products.add(machine.facts().product()));
+        CatalogContents contents = new CatalogContents(KnownReleases.ask(patch, products, spec.overlay())::rows);
+        return new Registered(id, input, spec.plan(), fixes, contents);
+    }
+
+    @Override
+    public void remove(FleetId id) {
+        patch.delete(id);
+        licensing.delete(id);
+    }
+
+    private final class Registered implements ManagedFleet {
+        private final FleetId id;
+        private final SimulationInput input;
+        private final String pricePlan;
+        private final Map<String, FactChanges> fixes;
+        private final CatalogContents contents;
+
+        Registered(
+                FleetId id,
+                SimulationInput input,
+                String pricePlan,
+                Map<String, FactChanges> fixes,
+                CatalogContents contents) {
+            this.id = id;
+            this.input = input;
+            this.pricePlan = pricePlan;
+            this.fixes = fixes;
+            this.contents = contents;
+        }
+
+        @Override
+        public FactChanges fixesAtRestart(String machine) {
+            return fixes.getOrDefault(machine, FactChanges.NONE);
+        }
+
+        @Override
+        public void changeFacts(List<FactChange> changes) {
+            for (List<FactChange> batch : Batches.of(changes, Licensing.BATCH_MAX)) {
+                licensing.patchMachines(
+                        id,
+                        batch.stream()
+                                .map(one -> new Licensing.FactChange(
+                                        one.machine(), Instant.ofEpochSecond(one.minute() * 60), one.facts()))
+                                .toList());
+                List<String> machines =
+                        batch.stream().map(FactChange::machine).distinct().toList();
+                Licensing.Entitlements renewed = licensing.entitlements(id, Licensing.EntitlementRequest.of(machines));
+                patch.putEntitlements(id, new Patch.SignedList(renewed.jws()));
+            }
+        }
+
+        @Override
+        public Step.Answer step(Step step) {
+            return patch.step(id, step);
+        }
+
+        @Override
+        public Optional<String> refusal(String machine, String kb) {
+            WhatIf.Answer answer = whatIf.ask(id, machine, kb);
+            return answer.installable() ? Optional.empty() : Optional.of(answer.refusal());
+        }
+
+        /// The contents of a package that passes replace the synthetic ones.
+        @Override
+        public Optional<String> packageFault(String product, Command command) {
+            VerifiedPackages.Finding found = packages.find(product, command.kb(), command.packageDigest());
+            found.manifest().ifPresent(contents::verified);
+            return found.fault().map(SignatureFault::code);
+        }
+
+        @Override
+        public Optional<ReleaseContents> contents() {
+            return Optional.of(contents);
+        }
+
+        @Override
+        public Summary summary() {
+            return patch.summary(id);
+        }
+
+        @Override
+        public Report.Cost cost() {
+            Licensing.Costs costs =
+                    licensing.costs(id, input.period().from(), input.period().to(), pricePlan);
+            return new Report.Cost(
+                    costs.currency(),
+                    costs.total(),
+                    costs.wasted(),
+                    new TreeMap<>(costs.byMonth()),
+                    costs.updateManager() == null ? null : costs.updateManager().total());
+        }
+
+        @Override
+        public int[] restarts() {
+            int[] restarts = new int[input.names().length];
+            String after = null;
+            do {
+                Patch.MachinePage page = patch.machines(id, after);
+                page.items().forEach(one -> restarts[input.index(one.machine())] = one.restarts());
+                after = page.next();
+            } while (after != null);
+            return restarts;
+        }
+    }
+}
