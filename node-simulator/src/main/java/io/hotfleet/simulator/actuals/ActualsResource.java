@@ -1,13 +1,13 @@
 package io.hotfleet.simulator.actuals;
 
+import io.hotfleet.report.ActualsReport;
+import io.hotfleet.report.CsvReport;
+import io.hotfleet.report.JsonReport;
+import io.hotfleet.report.Report;
+import io.hotfleet.report.TextReport;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.simulator.client.KnownReleases;
 import io.hotfleet.simulator.client.Patch;
-import io.hotfleet.simulator.report.ActualsReport;
-import io.hotfleet.simulator.report.CsvReport;
-import io.hotfleet.simulator.report.JsonReport;
-import io.hotfleet.simulator.report.Report;
-import io.hotfleet.simulator.report.TextReport;
 import io.hotfleet.simulator.upload.Uploads;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.BeanParam;

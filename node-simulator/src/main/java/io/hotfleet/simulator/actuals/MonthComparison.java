@@ -1,13 +1,13 @@
 package io.hotfleet.simulator.actuals;
 
+import io.hotfleet.report.ActualsReport.ActualInstall;
+import io.hotfleet.report.ActualsReport.MachineMonth;
+import io.hotfleet.report.ActualsReport.MonthOutcome;
+import io.hotfleet.report.Report.PredictedInstall;
 import io.hotfleet.simulator.actuals.HistoryEntry.Moment;
 import io.hotfleet.simulator.actuals.HistoryEntry.Result;
 import io.hotfleet.simulator.actuals.HistoryEntry.Subject;
 import io.hotfleet.simulator.client.Release;
-import io.hotfleet.simulator.report.ActualsReport.ActualInstall;
-import io.hotfleet.simulator.report.ActualsReport.MachineMonth;
-import io.hotfleet.simulator.report.ActualsReport.MonthOutcome;
-import io.hotfleet.simulator.report.Report.PredictedInstall;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;

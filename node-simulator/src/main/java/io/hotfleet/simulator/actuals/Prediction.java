@@ -1,18 +1,18 @@
 package io.hotfleet.simulator.actuals;
 
+import io.hotfleet.report.ActualsReport;
+import io.hotfleet.report.ActualsReport.MachineMonth;
+import io.hotfleet.report.ActualsReport.MonthOutcome;
+import io.hotfleet.report.JsonReport;
+import io.hotfleet.report.Report;
+import io.hotfleet.report.Report.MachineLine;
+import io.hotfleet.report.Report.PredictedInstall;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.simulator.client.KnownReleases;
 import io.hotfleet.simulator.client.Release;
 import io.hotfleet.simulator.inventory.document.Location;
 import io.hotfleet.simulator.inventory.document.Value;
 import io.hotfleet.simulator.inventory.fact.Fact;
-import io.hotfleet.simulator.report.ActualsReport;
-import io.hotfleet.simulator.report.ActualsReport.MachineMonth;
-import io.hotfleet.simulator.report.ActualsReport.MonthOutcome;
-import io.hotfleet.simulator.report.JsonReport;
-import io.hotfleet.simulator.report.Report;
-import io.hotfleet.simulator.report.Report.MachineLine;
-import io.hotfleet.simulator.report.Report.PredictedInstall;
 import io.hotfleet.simulator.simulation.InstallLog;
 import io.hotfleet.simulator.simulation.Period;
 import io.hotfleet.simulator.simulation.Strategy;

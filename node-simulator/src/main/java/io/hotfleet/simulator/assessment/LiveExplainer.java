@@ -1,5 +1,9 @@
 package io.hotfleet.simulator.assessment;
 
+import io.hotfleet.report.Explanation;
+import io.hotfleet.report.Explanation.Fact;
+import io.hotfleet.report.Explanation.Installed;
+import io.hotfleet.report.Explanation.Told;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
@@ -14,10 +18,6 @@ import io.hotfleet.simulator.client.Patch.TrackQuestion;
 import io.hotfleet.simulator.client.Patch.TrackQuestions;
 import io.hotfleet.simulator.client.Standings;
 import io.hotfleet.simulator.client.Standings.Standing;
-import io.hotfleet.simulator.report.Explanation;
-import io.hotfleet.simulator.report.Explanation.Fact;
-import io.hotfleet.simulator.report.Explanation.Installed;
-import io.hotfleet.simulator.report.Explanation.Told;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

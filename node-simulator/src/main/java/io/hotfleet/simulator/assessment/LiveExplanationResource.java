@@ -1,7 +1,7 @@
 package io.hotfleet.simulator.assessment;
 
+import io.hotfleet.report.Explanation;
 import io.hotfleet.rest.FleetId;
-import io.hotfleet.simulator.report.Explanation;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;

@@ -1,12 +1,12 @@
 package io.hotfleet.simulator.assessment;
 
+import io.hotfleet.report.Explanation.KnownIssue;
+import io.hotfleet.report.Explanation.Update;
 import io.hotfleet.simulator.assessment.EligibilityGroup.Status;
 import io.hotfleet.simulator.client.KnownIssues;
 import io.hotfleet.simulator.client.KnownIssues.Issue;
 import io.hotfleet.simulator.client.KnownReleases;
 import io.hotfleet.simulator.client.Release;
-import io.hotfleet.simulator.report.Explanation.KnownIssue;
-import io.hotfleet.simulator.report.Explanation.Update;
 import io.hotfleet.windows.MachineRole;
 import java.util.List;
 import java.util.Optional;

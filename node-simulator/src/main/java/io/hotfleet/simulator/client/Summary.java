@@ -1,7 +1,7 @@
 package io.hotfleet.simulator.client;
 
-import io.hotfleet.simulator.report.Report.Quantiles;
-import io.hotfleet.simulator.report.Report.Spread;
+import io.hotfleet.report.Report.Quantiles;
+import io.hotfleet.report.Report.Spread;
 import java.math.BigDecimal;
 import java.time.YearMonth;
 import java.util.List;

@@ -1,5 +1,13 @@
 package io.hotfleet.simulator.compliance;
 
+import io.hotfleet.report.ComplianceReport;
+import io.hotfleet.report.ComplianceReport.Line;
+import io.hotfleet.report.ComplianceReport.Needed;
+import io.hotfleet.report.ComplianceReport.State;
+import io.hotfleet.report.ComplianceReport.Suffices;
+import io.hotfleet.report.CsvReport;
+import io.hotfleet.report.JsonReport;
+import io.hotfleet.report.TextReport;
 import io.hotfleet.simulator.assessment.AskedInstant;
 import io.hotfleet.simulator.client.KnownReleases;
 import io.hotfleet.simulator.client.Patch;
@@ -7,14 +15,6 @@ import io.hotfleet.simulator.client.Release;
 import io.hotfleet.simulator.inventory.Fleet;
 import io.hotfleet.simulator.inventory.LeftOut;
 import io.hotfleet.simulator.inventory.Machine;
-import io.hotfleet.simulator.report.ComplianceReport;
-import io.hotfleet.simulator.report.ComplianceReport.Line;
-import io.hotfleet.simulator.report.ComplianceReport.Needed;
-import io.hotfleet.simulator.report.ComplianceReport.State;
-import io.hotfleet.simulator.report.ComplianceReport.Suffices;
-import io.hotfleet.simulator.report.CsvReport;
-import io.hotfleet.simulator.report.JsonReport;
-import io.hotfleet.simulator.report.TextReport;
 import io.hotfleet.simulator.upload.Uploads;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.BeanParam;

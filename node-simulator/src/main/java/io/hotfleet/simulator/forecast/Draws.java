@@ -1,12 +1,12 @@
 package io.hotfleet.simulator.forecast;
 
 import io.hotfleet.node.kernel.Randoms;
+import io.hotfleet.report.Report.Draw;
+import io.hotfleet.report.Report.Forecast;
 import io.hotfleet.simulator.client.KnownReleases;
 import io.hotfleet.simulator.client.Patch.Slot;
 import io.hotfleet.simulator.client.Summary;
 import io.hotfleet.simulator.forecast.Outlook.Product;
-import io.hotfleet.simulator.report.Report.Draw;
-import io.hotfleet.simulator.report.Report.Forecast;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,8 @@
 package io.hotfleet.simulator.rehearsal;
 
 import io.hotfleet.postgres.audit.Audited;
+import io.hotfleet.report.Language;
+import io.hotfleet.report.Report;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;
 import io.hotfleet.rest.Parameters;
@@ -8,8 +10,6 @@ import io.hotfleet.simulator.rehearsal.request.RehearsalForm;
 import io.hotfleet.simulator.rehearsal.request.RehearsalJson;
 import io.hotfleet.simulator.rehearsal.request.RehearsalParameters;
 import io.hotfleet.simulator.rehearsal.request.RehearsalRequest;
-import io.hotfleet.simulator.report.Language;
-import io.hotfleet.simulator.report.Report;
 import io.hotfleet.simulator.upload.IdempotencyKey;
 import io.hotfleet.simulator.upload.Uploads;
 import io.smallrye.common.annotation.RunOnVirtualThread;

@@ -1,13 +1,13 @@
 package io.hotfleet.simulator.rehearsal;
 
+import io.hotfleet.report.CsvReport;
+import io.hotfleet.report.HtmlReport;
+import io.hotfleet.report.JsonReport;
+import io.hotfleet.report.Language;
+import io.hotfleet.report.Report;
+import io.hotfleet.report.TextReport;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
-import io.hotfleet.simulator.report.CsvReport;
-import io.hotfleet.simulator.report.HtmlReport;
-import io.hotfleet.simulator.report.JsonReport;
-import io.hotfleet.simulator.report.Language;
-import io.hotfleet.simulator.report.Report;
-import io.hotfleet.simulator.report.TextReport;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Request;

@@ -1,7 +1,7 @@
 package io.hotfleet.simulator.simulation;
 
+import io.hotfleet.report.Report;
 import io.hotfleet.simulator.client.NodeReport;
-import io.hotfleet.simulator.report.Report;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,6 +3,8 @@ package io.hotfleet.simulator.assessment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
 
+import io.hotfleet.report.Report.Eligibility;
+import io.hotfleet.report.Report.WorkItem;
 import io.hotfleet.simulator.assessment.EligibilityGroup.Status;
 import io.hotfleet.simulator.client.FakeLicensing;
 import io.hotfleet.simulator.client.FakePatch;
@@ -12,8 +14,6 @@ import io.hotfleet.simulator.client.Patch.Track;
 import io.hotfleet.simulator.inventory.Facts;
 import io.hotfleet.simulator.inventory.Fleet;
 import io.hotfleet.simulator.inventory.Machine;
-import io.hotfleet.simulator.report.Report.Eligibility;
-import io.hotfleet.simulator.report.Report.WorkItem;
 import io.hotfleet.simulator.simulation.Fleets;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,14 +3,14 @@ package io.hotfleet.simulator.assessment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
+import io.hotfleet.report.Explanation.KnownIssue;
+import io.hotfleet.report.Explanation.Update;
 import io.hotfleet.simulator.assessment.EligibilityGroup.Status;
 import io.hotfleet.simulator.assessment.OpenIssues.Machine;
 import io.hotfleet.simulator.client.FakePatch;
 import io.hotfleet.simulator.client.KnownIssues.Issue;
 import io.hotfleet.simulator.client.KnownReleases;
 import io.hotfleet.simulator.client.Release;
-import io.hotfleet.simulator.report.Explanation.KnownIssue;
-import io.hotfleet.simulator.report.Explanation.Update;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.hotfleet.simulator.client;
 
+import io.hotfleet.report.Report.Quantiles;
 import io.hotfleet.simulator.client.Patch.FleetCluster;
 import io.hotfleet.simulator.client.Patch.FleetMachine;
 import io.hotfleet.simulator.client.Patch.MachineRestarts;
 import io.hotfleet.simulator.client.Patch.Terms;
-import io.hotfleet.simulator.report.Report.Quantiles;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneOffset;

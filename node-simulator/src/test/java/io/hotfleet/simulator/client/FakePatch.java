@@ -1,5 +1,7 @@
 package io.hotfleet.simulator.client;
 
+import io.hotfleet.report.Report.Quantiles;
+import io.hotfleet.report.Report.Spread;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.simulator.client.KnownIssues.Issue;
 import io.hotfleet.simulator.client.Patch.FleetCluster;
@@ -15,8 +17,6 @@ import io.hotfleet.simulator.client.Patch.Track;
 import io.hotfleet.simulator.client.Patch.TrackQuestions;
 import io.hotfleet.simulator.client.Patch.Tracks;
 import io.hotfleet.simulator.client.Standings.Standing;
-import io.hotfleet.simulator.report.Report.Quantiles;
-import io.hotfleet.simulator.report.Report.Spread;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Alternative;

@@ -2,16 +2,16 @@ package io.hotfleet.simulator.compliance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.report.ComplianceReport;
+import io.hotfleet.report.ComplianceReport.Line;
+import io.hotfleet.report.CsvReport;
+import io.hotfleet.report.TextReport;
 import io.hotfleet.simulator.assessment.PublishedReleases;
 import io.hotfleet.simulator.client.FakePatch;
 import io.hotfleet.simulator.client.KnownReleases;
 import io.hotfleet.simulator.inventory.Fleet;
 import io.hotfleet.simulator.inventory.Sources;
 import io.hotfleet.simulator.inventory.reader.FleetReader;
-import io.hotfleet.simulator.report.ComplianceReport;
-import io.hotfleet.simulator.report.ComplianceReport.Line;
-import io.hotfleet.simulator.report.CsvReport;
-import io.hotfleet.simulator.report.TextReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,0 +1,48 @@
+package io.hotfleet.report;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// Who can hotpatch at one instant, and what to do for the others: the result of `check`, without a calendar.
+///
+/// @param at the instant asked for, ISO 8601 in UTC
+/// @param catalogueEnds the last month that the catalogue knows, by product
+/// @param inputs what became of each file: one line each
+/// @param machines every machine, in the fleet's order
+/// @param leftOut what was named and is counted nowhere; absent where there is nothing
+public record CheckReport(
+        String fleet,
+        String at,
+        int servers,
+        int clusters,
+        Map<String, String> catalogueEnds,
+        Report.Eligibility eligibility,
+        List<Report.WorkItem> workList,
+        List<String> warnings,
+        List<String> inputs,
+        List<MachineLine> machines,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LeftOut> leftOut) {
+    public CheckReport {
+        catalogueEnds = Collections.unmodifiableMap(new TreeMap<>(catalogueEnds));
+    }
+
+    /// @param name a machine's; a file's where nobody knows of which machine it was to tell
+    public record LeftOut(String name, String why) {}
+
+    /// @param cluster absent for a stand-alone machine
+    /// @param build as it was measured, with its revision where that is told; absent where no file tells it
+    /// @param status ELIGIBLE | BLOCKED | UNKNOWN
+    /// @param gates every gate that does not pass, in order
+    /// @param remedies what opens them, in the order of the gates, each once
+    public record MachineLine(
+            String name,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String cluster,
+            String product,
+            String status,
+            List<String> gates,
+            List<String> remedies,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String build) {}
+}

@@ -1,0 +1,197 @@
+package io.hotfleet.report;
+
+import static io.hotfleet.report.Language.tr;
+
+import io.hotfleet.report.Report.ClusterLine;
+import io.hotfleet.report.Report.Quantiles;
+import io.hotfleet.report.Report.Spread;
+import io.hotfleet.report.Report.Strategy;
+import io.hotfleet.report.Section.Block;
+import io.hotfleet.report.Section.Column;
+import io.hotfleet.report.Section.Paragraph;
+import io.hotfleet.report.Section.Row;
+import io.hotfleet.report.Section.Table;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/// The three strategies side by side: for the whole fleet, as savings, and for each cluster.
+final class StrategySections {
+    static final int CLUSTERS_MAX = 50;
+    static final String TRIPLE = "Three figures in a cell are those of Hotpatch / After fixes / Cumulative.";
+    private static final List<String> STRATEGIES = List.of(Words.HOTPATCH, Words.AFTER_FIXES, Words.CUMULATIVE);
+
+    private StrategySections() {}
+
+    static Section strategies(Map<String, Strategy> strategies) {
+        String currency = strategies.get(Words.HOTPATCH).cost().currency();
+        List<Row> rows = new ArrayList<>();
+        row(rows, strategies, tr("Restarts"), s -> Words.count(s.restarts()));
+        row(rows, strategies, tr("  of these for fixes"), s -> Words.count(s.fixRestarts()));
+        row(rows, strategies, tr("Restarts per server, min / median / max"), s -> spread(s.restartsPerServer()));
+        row(rows, strategies, tr("Node downtime, minutes"), s -> Words.count(s.nodeDowntimeMinutes()));
+        row(rows, strategies, tr("Node downtime, hours"), s -> Words.hours(s.nodeDowntimeMinutes()));
+        row(rows, strategies, tr("Service downtime, minutes"), s -> Words.count(s.serviceDowntimeMinutes()));
+        row(rows, strategies, tr("Service downtime, hours"), s -> Words.hours(s.serviceDowntimeMinutes()));
+        row(rows, strategies, tr("Moves of clustered roles"), s -> Words.count(s.roleMoves()));
+        row(
+                rows,
+                strategies,
+                tr("Interruption by these moves, minutes"),
+                s -> Words.decimal(s.roleInterruptionMinutes()));
+        row(rows, strategies, tr("Losses of quorum"), s -> Words.count(s.quorumLosses()));
+        row(
+                rows,
+                strategies,
+                tr("Nodes down at once in a cluster, at most"),
+                s -> Words.count(s.maxNodesDownPerCluster()));
+        row(rows, strategies, tr("Days until installed, median / 90% / max"), s -> days(s.exposureDays()));
+        row(
+                rows,
+                strategies,
+                tr("Cost, %s", currency),
+                s -> Words.decimal(s.cost().total()));
+        row(
+                rows,
+                strategies,
+                tr("  of this wasted, %s", currency),
+                s -> Words.decimal(s.cost().wasted()));
+        return Section.of(
+                "strategies",
+                tr("Strategies side by side"),
+                new Paragraph(
+                        tr("Hotpatch: the fleet as it is. After fixes: the work list is done first, in each server's"
+                                + " first window. Cumulative: classic updates, no hotpatch.")),
+                new Table("", columns("", STRATEGIES), rows));
+    }
+
+    static Section savings(Report report) {
+        Report.Saved saved = report.saved();
+        Strategy hotpatch = report.strategies().get(Words.HOTPATCH);
+        Strategy fixed = report.strategies().get(Words.AFTER_FIXES);
+        Strategy classic = report.strategies().get(Words.CUMULATIVE);
+        long minutes = classic.nodeDowntimeMinutes() - fixed.nodeDowntimeMinutes();
+        int restarts = Verdict.savedAfterFixes(report);
+        BigDecimal cost = classic.cost().total().subtract(fixed.cost().total());
+        String currency = hotpatch.cost().currency();
+        List<Row> rows = List.of(
+                Row.of(tr("Restarts"), Words.count(saved.restarts()), Words.count(restarts)),
+                Row.of(tr("Node downtime, minutes"), Words.count(saved.nodeDowntimeMinutes()), Words.count(minutes)),
+                Row.of(tr("Node downtime, hours"), Words.hours(saved.nodeDowntimeMinutes()), Words.hours(minutes)),
+                Row.of(
+                        tr("Moves of clustered roles"),
+                        Words.count(saved.roleMoves()),
+                        Words.count(classic.roleMoves() - fixed.roleMoves())),
+                Row.of(tr("Money, %s (negative: spent)", currency), Words.decimal(saved.cost()), Words.decimal(cost)),
+                Row.of(
+                        tr("Cost of one restart avoided, %s", currency),
+                        each(saved.cost().negate(), saved.restarts()),
+                        each(cost.negate(), restarts)));
+        return Section.of(
+                "savings",
+                tr("Saved against Cumulative"),
+                new Table("", columns("", List.of(Words.HOTPATCH, Words.AFTER_FIXES)), rows));
+    }
+
+    /// One line a cluster; of very many those with the most service downtime.
+    static Section clusters(List<ClusterLine> clusters) {
+        if (clusters.isEmpty()) {
+            return Section.of("clusters", tr("Clusters"), new Paragraph(tr("The fleet has no cluster.")));
+        }
+        List<Column> columns = List.of(
+                Column.wrapped(tr("Cluster")),
+                Column.number(tr("Nodes")),
+                Column.number(tr("Restarts")),
+                Column.number(tr("Role moves")),
+                Column.number(tr("Further windows")),
+                Column.number(tr("Losses of quorum")),
+                Column.number(tr("Service downtime, minutes")));
+        Comparator<ClusterLine> mostDowntime = Comparator.comparing(StrategySections::downtime);
+        List<Row> rows = clusters.stream()
+                .sorted(mostDowntime.reversed())
+                .limit(CLUSTERS_MAX)
+                .map(StrategySections::cluster)
+                .toList();
+        List<Block> blocks = new ArrayList<>();
+        blocks.add(new Paragraph(tr(TRIPLE)));
+        if (clusters.size() > CLUSTERS_MAX) {
+            blocks.add(new Paragraph(tr(
+                    "%s of %s clusters, those with the most service downtime; the JSON report has all.",
+                    CLUSTERS_MAX, Words.count(clusters.size()))));
+        }
+        blocks.add(new Table("", columns, rows));
+        return new Section("clusters", tr("Clusters"), blocks);
+    }
+
+    static Section otherRestarts(Report.OtherRestarts other) {
+        String text = other.perServerAndYear() == 0
+                ? tr("Restarts for .NET, drivers and firmware are assumed at none; set otherRestartsPerYear to"
+                        + " count them.")
+                : tr(
+                        "Assumed: %s per server and year for .NET, drivers and firmware, %s in the period. They "
+                                + "come on top in every strategy and are in no other figure.",
+                        Words.counted(other.perServerAndYear(), "restart"), Words.count(other.total()));
+        return Section.of("other", tr("Other restarts"), new Paragraph(text));
+    }
+
+    static String triple(Map<String, ? extends Number> figures) {
+        return String.join(
+                " / ",
+                STRATEGIES.stream()
+                        .map(strategy -> figures.get(strategy))
+                        .map(figure -> figure == null ? "-" : Words.count(figure.longValue()))
+                        .toList());
+    }
+
+    static List<Column> columns(String first, List<String> strategies) {
+        List<Column> columns = new ArrayList<>();
+        columns.add(Column.wrapped(first));
+        strategies.forEach(strategy -> columns.add(Column.number(Words.strategy(strategy))));
+        return columns;
+    }
+
+    private static void row(
+            List<Row> rows, Map<String, Strategy> strategies, String title, Function<Strategy, String> figure) {
+        List<String> cells = new ArrayList<>();
+        cells.add(title);
+        STRATEGIES.forEach(name -> cells.add(figure.apply(strategies.get(name))));
+        rows.add(new Row(cells, false));
+    }
+
+    private static Row cluster(ClusterLine cluster) {
+        return Row.of(
+                cluster.name(),
+                Words.count(cluster.nodes()),
+                triple(cluster.restarts()),
+                triple(cluster.roleMoves()),
+                triple(cluster.windowOverruns()),
+                triple(cluster.quorumLosses()),
+                triple(cluster.serviceDowntimeMinutes()));
+    }
+
+    private static long downtime(ClusterLine cluster) {
+        return cluster.serviceDowntimeMinutes().values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+
+    private static String spread(Spread spread) {
+        return Words.count(spread.min()) + " / " + Words.count(spread.median()) + " / " + Words.count(spread.max());
+    }
+
+    static String days(Quantiles days) {
+        return days == null
+                ? tr("none")
+                : Words.decimal(days.median()) + " / " + Words.decimal(days.p90()) + " / " + Words.decimal(days.max());
+    }
+
+    private static String each(BigDecimal cost, int restarts) {
+        return restarts <= 0
+                ? tr("none")
+                : Words.decimal(cost.divide(BigDecimal.valueOf(restarts), 2, RoundingMode.HALF_UP));
+    }
+}
