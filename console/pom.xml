@@ -13,6 +13,10 @@
   <dependencies>
     <dependency>
       <groupId>io.hotfleet</groupId>
+      <artifactId>report</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotfleet</groupId>
       <artifactId>rest-client</artifactId>
     </dependency>
     <dependency>

@@ -1,5 +1,6 @@
 package io.hotfleet.console.fleet;
 
+import io.hotfleet.report.CsvField;
 import io.hotfleet.rest.Page;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
@@ -21,8 +22,6 @@ record MachineCsv(List<String> header, Page<List<?>> first, Function<String, Pag
     static final int PAGE_SIZE = 1_000;
     /// Twice the largest fleet.
     private static final int PAGES_MAX = 2_000;
-    /// What a spreadsheet would take for a formula.
-    private static final String FORMULA_SIGNS = "=+-@\t\r";
 
     /// @param pages the first one follows null
     static Response answer(List<String> header, Function<String, Page<List<?>>> pages) {
@@ -50,13 +49,8 @@ record MachineCsv(List<String> header, Page<List<?>> first, Function<String, Pag
 
     private static byte[] line(List<?> values) {
         return values.stream()
-                .map(value -> field(Objects.toString(value, "")))
+                .map(value -> CsvField.quoted(Objects.toString(value, "")))
                 .collect(Collectors.joining(",", "", "\r\n"))
                 .getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static String field(String text) {
-        boolean formula = !text.isEmpty() && FORMULA_SIGNS.indexOf(text.charAt(0)) >= 0;
-        return (formula ? "\"'" : "\"") + text.replace("\"", "\"\"") + '"';
     }
 }

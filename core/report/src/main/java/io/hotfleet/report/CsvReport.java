@@ -18,7 +18,6 @@ import java.util.stream.Collectors;
 /// Text that a spreadsheet would run as a formula gets an apostrophe in front.
 public final class CsvReport {
     private static final String EOL = "\r\n";
-    private static final String FORMULA_STARTS = "=+-@\t\r\n";
     private static final List<String> MONTHS = List.of(
             "fleet",
             "strategy",
@@ -235,15 +234,8 @@ public final class CsvReport {
         return switch (value) {
             case null -> "";
             case BigDecimal number -> number.toPlainString();
-            case String text -> quoted(text);
+            case String text -> CsvField.of(text);
             default -> value.toString();
         };
-    }
-
-    private static String quoted(String text) {
-        boolean formula = !text.isEmpty() && FORMULA_STARTS.indexOf(text.charAt(0)) >= 0;
-        String harmless = formula ? "'" + text : text;
-        boolean plain = harmless.chars().noneMatch(letter -> ",\"\r\n".indexOf(letter) >= 0);
-        return plain ? harmless : '"' + harmless.replace("\"", "\"\"") + '"';
     }
 }

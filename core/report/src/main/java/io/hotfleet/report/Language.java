@@ -14,7 +14,6 @@ public enum Language {
     DE(Locale.GERMAN);
 
     private static final ThreadLocal<Language> CHOSEN = ThreadLocal.withInitial(() -> EN);
-    private static final JsonNode GERMAN = german();
 
     private final Locale locale;
 
@@ -39,8 +38,13 @@ public enum Language {
 
     /// Translates. A text without a translation, such as the code of a newer service, stays as it is.
     static String tr(String english, Object... values) {
-        String text = CHOSEN.get() == DE ? GERMAN.path(english).asText(english) : english;
+        String text = CHOSEN.get() == DE ? German.TEXTS.path(english).asText(english) : english;
         return values.length == 0 ? text : text.formatted(values);
+    }
+
+    /// Loaded on first use: English text needs no JSON parser.
+    private static final class German {
+        static final JsonNode TEXTS = german();
     }
 
     private static JsonNode german() {

@@ -44,6 +44,9 @@ public record Report(
         List<String> inputs,
         Map<String, Object> assumptions,
         String digest) {
+    /// The most machine-months for which a report lists installations; more would be too large to hold in memory.
+    public static final int MACHINE_MONTHS_MAX = 60_000;
+
     /// A report that was stored before inputs and the catalogue's end were told has none.
     public Report {
         inputs = inputs == null ? List.of() : inputs;

@@ -13,7 +13,6 @@ import io.hotfleet.simulator.client.Release;
 import io.hotfleet.simulator.inventory.document.Location;
 import io.hotfleet.simulator.inventory.document.Value;
 import io.hotfleet.simulator.inventory.fact.Fact;
-import io.hotfleet.simulator.simulation.InstallLog;
 import io.hotfleet.simulator.simulation.Period;
 import io.hotfleet.simulator.simulation.Strategy;
 import java.io.IOException;
@@ -103,7 +102,7 @@ record Prediction(String fleet, Period period, List<MachineLine> machines, Map<S
     private static Prediction of(Report report) {
         Period period = new Period(YearMonth.parse(report.from()), YearMonth.parse(report.to()));
         long machineMonths = (long) period.months() * report.machinesInDetail().size();
-        if (machineMonths < 1 || machineMonths > InstallLog.MACHINE_MONTHS_MAX) {
+        if (machineMonths < 1 || machineMonths > Report.MACHINE_MONTHS_MAX) {
             throw refusal();
         }
         for (MachineLine machine : report.machinesInDetail()) {
@@ -124,6 +123,6 @@ record Prediction(String fleet, Period period, List<MachineLine> machines, Map<S
         return ProblemException.invalid(
                 "/report",
                 "tells no installations; accepted is what rehearse --detail --json writes, for up to "
-                        + InstallLog.MACHINE_MONTHS_MAX + " machine-months");
+                        + Report.MACHINE_MONTHS_MAX + " machine-months");
     }
 }

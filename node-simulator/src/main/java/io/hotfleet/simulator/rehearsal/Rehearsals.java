@@ -1,6 +1,7 @@
 package io.hotfleet.simulator.rehearsal;
 
 import io.hotfleet.report.JsonReport;
+import io.hotfleet.report.Report;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import io.hotfleet.simulator.rehearsal.recovery.Claim;
@@ -10,7 +11,6 @@ import io.hotfleet.simulator.rehearsal.request.RehearsalPlan;
 import io.hotfleet.simulator.rehearsal.request.RehearsalPlanner;
 import io.hotfleet.simulator.rehearsal.request.RehearsalRequest;
 import io.hotfleet.simulator.remote.RunFleets;
-import io.hotfleet.simulator.report.Report;
 import io.hotfleet.simulator.simulation.RunProgress;
 import io.hotfleet.simulator.simulation.StrategyRunner;
 import io.micrometer.core.instrument.MeterRegistry;

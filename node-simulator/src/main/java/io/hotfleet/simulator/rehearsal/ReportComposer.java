@@ -3,7 +3,6 @@ package io.hotfleet.simulator.rehearsal;
 import io.hotfleet.node.kernel.History;
 import io.hotfleet.report.Report;
 import io.hotfleet.report.Report.ClusterLine;
-import io.hotfleet.report.Report.Cost;
 import io.hotfleet.report.Report.Forecast;
 import io.hotfleet.report.Report.MachineLine;
 import io.hotfleet.report.Report.Month;

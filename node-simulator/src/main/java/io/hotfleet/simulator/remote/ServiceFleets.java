@@ -2,6 +2,7 @@ package io.hotfleet.simulator.remote;
 
 import io.hotfleet.hotpatch.signature.SignatureFault;
 import io.hotfleet.node.memory.cost.ReleaseContents;
+import io.hotfleet.report.Report;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.simulator.client.Batches;
 import io.hotfleet.simulator.client.Command;
@@ -13,7 +14,6 @@ import io.hotfleet.simulator.client.Summary;
 import io.hotfleet.simulator.client.WhatIf;
 import io.hotfleet.simulator.inventory.FactChanges;
 import io.hotfleet.simulator.packages.VerifiedPackages;
-import io.hotfleet.simulator.report.Report;
 import io.hotfleet.simulator.simulation.CatalogContents;
 import io.hotfleet.simulator.simulation.ManagedFleet;
 import io.hotfleet.simulator.simulation.RunSpec;

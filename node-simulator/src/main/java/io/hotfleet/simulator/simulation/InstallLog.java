@@ -12,14 +12,13 @@ import java.util.Optional;
 
 /// What each machine installs in a run, for a later comparison with what it really did.
 public final class InstallLog {
-    /// Beyond, a report would be too large to be held in one piece.
-    public static final int MACHINE_MONTHS_MAX = 60_000;
-
     private final Map<String, List<Report.PredictedInstall>> byMachine = new HashMap<>();
 
     InstallLog(SimulationInput input, RunSpec spec) {
         long machineMonths = (long) input.names().length * input.period().months();
-        if (spec.detail() && spec.progress().strategy() == Strategy.HOTPATCH && machineMonths <= MACHINE_MONTHS_MAX) {
+        if (spec.detail()
+                && spec.progress().strategy() == Strategy.HOTPATCH
+                && machineMonths <= Report.MACHINE_MONTHS_MAX) {
             input.indexes().keySet().forEach(machine -> byMachine.put(machine, new ArrayList<>()));
         }
     }

@@ -1,7 +1,7 @@
 package io.hotfleet.simulator.simulation;
 
+import io.hotfleet.report.Report;
 import io.hotfleet.simulator.client.Summary;
-import io.hotfleet.simulator.report.Report;
 import java.util.List;
 
 /// What came of a run.

@@ -1,6 +1,6 @@
 package io.hotfleet.simulator.simulation;
 
-import io.hotfleet.simulator.report.Report;
+import io.hotfleet.report.Report;
 import java.math.BigDecimal;
 import java.time.YearMonth;
 import java.util.Map;

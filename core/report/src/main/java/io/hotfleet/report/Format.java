@@ -1,0 +1,24 @@
+package io.hotfleet.report;
+
+import org.jspecify.annotations.NullMarked;
+
+/// The formats in which results are written. All of them are UTF-8.
+@NullMarked
+public enum Format {
+    JSON("application/json"),
+    SARIF("application/sarif+json"),
+    TEXT("text/plain"),
+    CSV("text/csv"),
+    HTML("text/html");
+
+    private final String mediaType;
+
+    Format(String mediaType) {
+        this.mediaType = mediaType;
+    }
+
+    /// The media type, without parameters.
+    public String mediaType() {
+        return mediaType;
+    }
+}
