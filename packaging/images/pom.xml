@@ -11,10 +11,6 @@
 
   <artifactId>images</artifactId>
 
-  <properties>
-    <uses-programs>true</uses-programs>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -45,8 +41,7 @@
     </dependency>
     <dependency>
       <groupId>io.hotfleet</groupId>
-      <artifactId>cli</artifactId>
-      <version>${project.version}</version>
+      <artifactId>local-stack</artifactId>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>

@@ -11,10 +11,6 @@
 
   <artifactId>benchmarks</artifactId>
 
-  <properties>
-    <uses-programs>true</uses-programs>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -22,8 +18,7 @@
     </dependency>
     <dependency>
       <groupId>io.hotfleet</groupId>
-      <artifactId>cli</artifactId>
-      <version>${project.version}</version>
+      <artifactId>local-stack</artifactId>
     </dependency>
     <dependency>
       <groupId>io.hotfleet</groupId>

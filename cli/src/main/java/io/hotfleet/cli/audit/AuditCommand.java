@@ -2,11 +2,11 @@ package io.hotfleet.cli.audit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hotfleet.cli.Failure;
-import io.hotfleet.cli.Service;
-import io.hotfleet.cli.client.Http;
-import io.hotfleet.cli.client.ServiceClient;
-import io.hotfleet.cli.supervisor.RunningStack;
+import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.Service;
+import io.hotfleet.stack.client.Http;
+import io.hotfleet.stack.client.ServiceClient;
+import io.hotfleet.stack.supervisor.RunningStack;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

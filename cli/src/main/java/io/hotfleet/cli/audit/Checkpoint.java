@@ -1,7 +1,7 @@
 package io.hotfleet.cli.audit;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.cli.Failure;
+import io.hotfleet.stack.Failure;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

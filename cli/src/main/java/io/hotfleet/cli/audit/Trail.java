@@ -1,7 +1,7 @@
 package io.hotfleet.cli.audit;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.cli.client.ServiceClient;
+import io.hotfleet.stack.client.ServiceClient;
 import java.util.function.Consumer;
 
 /// The audit trail of one service.

@@ -3,7 +3,7 @@ package io.hotfleet.cli.azure;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.azure.InventoryQuery;
 import io.hotfleet.azure.Subscriptions;
-import io.hotfleet.cli.Failure;
+import io.hotfleet.stack.Failure;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.hotfleet.cli.azure;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hotfleet.cli.Failure;
+import io.hotfleet.stack.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

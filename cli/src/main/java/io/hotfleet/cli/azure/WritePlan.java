@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.azure.ArmClient;
 import io.hotfleet.azure.AzureFailure;
-import io.hotfleet.cli.Failure;
+import io.hotfleet.stack.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.hotfleet.cli.command;
 
-import io.hotfleet.cli.client.InputFile;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.cli.output.ReportOutputs;
 import io.hotfleet.cli.output.ReportOutputs.Form;
+import io.hotfleet.stack.client.InputFile;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;

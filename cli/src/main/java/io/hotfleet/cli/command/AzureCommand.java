@@ -1,13 +1,13 @@
 package io.hotfleet.cli.command;
 
-import io.hotfleet.cli.Failure;
 import io.hotfleet.cli.azure.AzureMachine;
 import io.hotfleet.cli.azure.Journal;
 import io.hotfleet.cli.azure.MachineSetting;
 import io.hotfleet.cli.azure.Permissions;
 import io.hotfleet.cli.azure.WritePlan;
-import io.hotfleet.cli.client.InputFile;
 import io.hotfleet.cli.wave.WavePlan;
+import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.client.InputFile;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;

@@ -1,13 +1,13 @@
 package io.hotfleet.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.cli.Failure;
 import io.hotfleet.cli.azure.ExportFolder;
 import io.hotfleet.cli.azure.Permissions;
-import io.hotfleet.cli.client.InputFile;
 import io.hotfleet.cli.wave.Timetable;
 import io.hotfleet.cli.wave.Topology;
 import io.hotfleet.cli.wave.WavePlan;
+import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.client.InputFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

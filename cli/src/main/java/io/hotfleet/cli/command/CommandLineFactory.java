@@ -1,8 +1,8 @@
 package io.hotfleet.cli.command;
 
-import io.hotfleet.cli.Failure;
-import io.hotfleet.cli.output.Messages;
 import io.hotfleet.domain.InvalidInput;
+import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.terminal.Messages;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import picocli.CommandLine;

@@ -1,10 +1,10 @@
 package io.hotfleet.cli.command;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.hotfleet.cli.Failure;
-import io.hotfleet.cli.client.InputFile;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.cli.output.ReportOutputs;
+import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.client.InputFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.hotfleet.cli.command;
 
-import io.hotfleet.cli.Home;
-import io.hotfleet.cli.output.Messages;
-import io.hotfleet.cli.supervisor.OrphanReaper;
-import io.hotfleet.cli.supervisor.SupervisorClient;
+import io.hotfleet.stack.Home;
+import io.hotfleet.stack.supervisor.OrphanReaper;
+import io.hotfleet.stack.supervisor.SupervisorClient;
+import io.hotfleet.stack.terminal.Messages;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,10 +1,10 @@
 package io.hotfleet.cli.command;
 
-import io.hotfleet.cli.Failure;
-import io.hotfleet.cli.client.InputFile;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.cli.output.ReportOutputs;
 import io.hotfleet.cli.output.ReportOutputs.Form;
+import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.client.InputFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;

@@ -1,7 +1,7 @@
 package io.hotfleet.cli.command;
 
+import io.hotfleet.benchmarks.command.BenchCommand;
 import io.hotfleet.cli.audit.AuditCommand;
-import io.hotfleet.cli.bench.BenchCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;

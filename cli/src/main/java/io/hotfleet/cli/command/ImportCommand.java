@@ -1,12 +1,12 @@
 package io.hotfleet.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.cli.Service;
-import io.hotfleet.cli.client.Catalogue;
-import io.hotfleet.cli.client.InputFile;
+import io.hotfleet.cli.publication.Catalogue;
 import io.hotfleet.cli.publication.CatalogueChange;
 import io.hotfleet.cli.publication.Publication;
-import io.hotfleet.cli.supervisor.RunningStack;
+import io.hotfleet.stack.Service;
+import io.hotfleet.stack.client.InputFile;
+import io.hotfleet.stack.supervisor.RunningStack;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,15 +1,15 @@
 package io.hotfleet.cli.command;
 
-import io.hotfleet.cli.Home;
-import io.hotfleet.cli.Service;
-import io.hotfleet.cli.client.InputFile;
-import io.hotfleet.cli.client.RehearsalRequest;
-import io.hotfleet.cli.client.Simulator;
 import io.hotfleet.cli.output.OutputFile;
-import io.hotfleet.cli.process.PortPlan;
-import io.hotfleet.cli.process.ServiceJvm;
-import io.hotfleet.cli.supervisor.RunningStack;
-import io.hotfleet.cli.supervisor.StackLease;
+import io.hotfleet.stack.Home;
+import io.hotfleet.stack.Service;
+import io.hotfleet.stack.client.InputFile;
+import io.hotfleet.stack.client.RehearsalRequest;
+import io.hotfleet.stack.client.Simulator;
+import io.hotfleet.stack.process.PortPlan;
+import io.hotfleet.stack.process.ServiceJvm;
+import io.hotfleet.stack.supervisor.RunningStack;
+import io.hotfleet.stack.supervisor.StackLease;
 import java.nio.file.Path;
 import java.time.YearMonth;
 import java.util.Arrays;

@@ -1,10 +1,10 @@
 package io.hotfleet.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.cli.client.InputFile;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.cli.output.ReportOutputs;
 import io.hotfleet.cli.output.ReportOutputs.Form;
+import io.hotfleet.stack.client.InputFile;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;

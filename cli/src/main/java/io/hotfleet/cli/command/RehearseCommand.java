@@ -1,13 +1,13 @@
 package io.hotfleet.cli.command;
 
-import io.hotfleet.cli.Failure;
-import io.hotfleet.cli.client.InputFile;
-import io.hotfleet.cli.client.RehearsalRequest;
-import io.hotfleet.cli.client.Simulator;
-import io.hotfleet.cli.output.Messages;
 import io.hotfleet.cli.output.OutputFile;
-import io.hotfleet.cli.output.ProgressLine;
 import io.hotfleet.cli.output.ReportOutputs;
+import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.client.InputFile;
+import io.hotfleet.stack.client.RehearsalRequest;
+import io.hotfleet.stack.client.Simulator;
+import io.hotfleet.stack.terminal.Messages;
+import io.hotfleet.stack.terminal.ProgressLine;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;

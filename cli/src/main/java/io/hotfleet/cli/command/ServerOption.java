@@ -1,11 +1,11 @@
 package io.hotfleet.cli.command;
 
-import io.hotfleet.cli.Service;
-import io.hotfleet.cli.client.Http;
-import io.hotfleet.cli.client.ServiceClient;
-import io.hotfleet.cli.client.Simulator;
-import io.hotfleet.cli.output.Messages;
-import io.hotfleet.cli.supervisor.RunningStack;
+import io.hotfleet.stack.Service;
+import io.hotfleet.stack.client.Http;
+import io.hotfleet.stack.client.ServiceClient;
+import io.hotfleet.stack.client.Simulator;
+import io.hotfleet.stack.supervisor.RunningStack;
+import io.hotfleet.stack.terminal.Messages;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package io.hotfleet.cli.command;
 
-import io.hotfleet.cli.Home;
-import io.hotfleet.cli.supervisor.Supervisor;
+import io.hotfleet.stack.Home;
+import io.hotfleet.stack.supervisor.Supervisor;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

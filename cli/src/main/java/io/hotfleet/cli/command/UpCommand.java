@@ -1,14 +1,14 @@
 package io.hotfleet.cli.command;
 
 import io.hotfleet.access.Role;
-import io.hotfleet.cli.Home;
-import io.hotfleet.cli.Service;
-import io.hotfleet.cli.access.SignInLink;
-import io.hotfleet.cli.output.Messages;
-import io.hotfleet.cli.process.PortPlan;
-import io.hotfleet.cli.supervisor.RunningStack;
-import io.hotfleet.cli.supervisor.StackStatus;
-import io.hotfleet.cli.supervisor.SupervisorClient;
+import io.hotfleet.stack.Home;
+import io.hotfleet.stack.Service;
+import io.hotfleet.stack.access.SignInLink;
+import io.hotfleet.stack.process.PortPlan;
+import io.hotfleet.stack.supervisor.RunningStack;
+import io.hotfleet.stack.supervisor.StackStatus;
+import io.hotfleet.stack.supervisor.SupervisorClient;
+import io.hotfleet.stack.terminal.Messages;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.hotfleet.cli.output;
 
-import io.hotfleet.cli.Failure;
+import io.hotfleet.stack.Failure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -2,7 +2,8 @@ package io.hotfleet.cli.output;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.hotfleet.cli.Failure;
+import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.terminal.Messages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.LinkedHashMap;

@@ -3,7 +3,7 @@ package io.hotfleet.cli.publication;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.hotfleet.cli.Failure;
+import io.hotfleet.stack.Failure;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.hotfleet.cli.publication;
 
-import io.hotfleet.cli.Failure;
 import io.hotfleet.cli.publication.PublishedUpdate.Kind;
+import io.hotfleet.stack.Failure;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.YearMonth;

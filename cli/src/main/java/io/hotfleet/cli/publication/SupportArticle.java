@@ -1,6 +1,6 @@
 package io.hotfleet.cli.publication;
 
-import io.hotfleet.cli.Failure;
+import io.hotfleet.stack.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -2,7 +2,7 @@ package io.hotfleet.cli.wave;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hotfleet.cli.Failure;
+import io.hotfleet.stack.Failure;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;

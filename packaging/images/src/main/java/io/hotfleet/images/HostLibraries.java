@@ -1,6 +1,6 @@
 package io.hotfleet.images;
 
-import io.hotfleet.cli.process.Program;
+import io.hotfleet.stack.process.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import com.google.cloud.tools.jib.api.buildplan.FileEntriesLayer;
 import com.google.cloud.tools.jib.api.buildplan.ImageFormat;
 import com.google.cloud.tools.jib.api.buildplan.Platform;
 import com.google.cloud.tools.jib.api.buildplan.Port;
-import io.hotfleet.cli.Failure;
+import io.hotfleet.stack.Failure;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

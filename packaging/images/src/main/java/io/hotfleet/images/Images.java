@@ -1,9 +1,9 @@
 package io.hotfleet.images;
 
 import com.google.cloud.tools.jib.api.buildplan.FileEntriesLayer;
-import io.hotfleet.cli.Failure;
-import io.hotfleet.cli.process.ServiceJvm;
 import io.hotfleet.images.Image.Start;
+import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.process.ServiceJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,10 +23,10 @@ final class Images {
     private static final Map<String, String> ENVIRONMENT = Map.of("LANG", "C.UTF-8", "JAVA_HOME", JavaRuntime.HOME);
     private static final List<String> RUNTIME_LIBRARIES = List.of(
             "access-",
-            "cli-",
             "jackson-",
             "jose4j-",
             "kubernetes-",
+            "local-stack-",
             "postgresql-",
             "slf4j-api-",
             "snakeyaml-",

@@ -1,9 +1,9 @@
 package io.hotfleet.images;
 
 import com.google.cloud.tools.jib.api.buildplan.FileEntriesLayer;
-import io.hotfleet.cli.output.Messages;
-import io.hotfleet.cli.postgres.Folders;
-import io.hotfleet.cli.process.Program;
+import io.hotfleet.stack.postgres.Folders;
+import io.hotfleet.stack.process.Program;
+import io.hotfleet.stack.terminal.Messages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.hotfleet.images;
 
-import io.hotfleet.cli.Failure;
-import io.hotfleet.cli.client.ServiceClient;
-import io.hotfleet.cli.process.Ports;
-import io.hotfleet.cli.process.ProcessActivity;
-import io.hotfleet.cli.process.ProgressWait;
-import io.hotfleet.cli.process.WaitLimits;
+import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.client.ServiceClient;
+import io.hotfleet.stack.process.Ports;
+import io.hotfleet.stack.process.ProcessActivity;
+import io.hotfleet.stack.process.ProgressWait;
+import io.hotfleet.stack.process.WaitLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

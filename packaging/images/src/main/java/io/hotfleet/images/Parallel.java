@@ -1,6 +1,6 @@
 package io.hotfleet.images;
 
-import io.hotfleet.cli.Failure;
+import io.hotfleet.stack.Failure;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.hotfleet.images;
 
-import io.hotfleet.cli.Failure;
-import io.hotfleet.cli.postgres.PostgresBinaries;
 import io.hotfleet.images.Image.Start;
+import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.postgres.PostgresBinaries;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

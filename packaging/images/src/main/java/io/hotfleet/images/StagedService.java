@@ -1,7 +1,7 @@
 package io.hotfleet.images;
 
-import io.hotfleet.cli.Failure;
-import io.hotfleet.cli.postgres.Folders;
+import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.postgres.Folders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.hotfleet.benchmarks.flood;
 
-import io.hotfleet.cli.process.ProgressWait;
+import io.hotfleet.stack.process.ProgressWait;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

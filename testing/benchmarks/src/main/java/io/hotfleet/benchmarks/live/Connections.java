@@ -1,6 +1,6 @@
 package io.hotfleet.benchmarks.live;
 
-import io.hotfleet.cli.Failure;
+import io.hotfleet.stack.Failure;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;

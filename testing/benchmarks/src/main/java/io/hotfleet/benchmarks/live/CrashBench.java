@@ -1,11 +1,11 @@
 package io.hotfleet.benchmarks.live;
 
-import io.hotfleet.cli.Home;
-import io.hotfleet.cli.process.PortPlan;
-import io.hotfleet.cli.process.ProcessMark;
-import io.hotfleet.cli.process.ProgressWait;
-import io.hotfleet.cli.supervisor.RunningStack;
-import io.hotfleet.cli.supervisor.StackLease;
+import io.hotfleet.stack.Home;
+import io.hotfleet.stack.process.PortPlan;
+import io.hotfleet.stack.process.ProcessMark;
+import io.hotfleet.stack.process.ProgressWait;
+import io.hotfleet.stack.supervisor.RunningStack;
+import io.hotfleet.stack.supervisor.StackLease;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;

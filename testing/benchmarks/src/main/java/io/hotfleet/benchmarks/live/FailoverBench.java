@@ -1,13 +1,13 @@
 package io.hotfleet.benchmarks.live;
 
-import io.hotfleet.cli.Failure;
-import io.hotfleet.cli.Home;
-import io.hotfleet.cli.postgres.PostgresServer;
-import io.hotfleet.cli.postgres.ServiceDatabases;
-import io.hotfleet.cli.process.Child;
-import io.hotfleet.cli.process.Ports;
-import io.hotfleet.cli.supervisor.RunningStack;
-import io.hotfleet.cli.supervisor.StackLease;
+import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.Home;
+import io.hotfleet.stack.postgres.PostgresServer;
+import io.hotfleet.stack.postgres.ServiceDatabases;
+import io.hotfleet.stack.process.Child;
+import io.hotfleet.stack.process.Ports;
+import io.hotfleet.stack.supervisor.RunningStack;
+import io.hotfleet.stack.supervisor.StackLease;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardCopyOption;

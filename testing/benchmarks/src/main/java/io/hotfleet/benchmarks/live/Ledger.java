@@ -1,6 +1,6 @@
 package io.hotfleet.benchmarks.live;
 
-import io.hotfleet.cli.Failure;
+import io.hotfleet.stack.Failure;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

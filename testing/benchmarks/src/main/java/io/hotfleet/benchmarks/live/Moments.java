@@ -1,6 +1,6 @@
 package io.hotfleet.benchmarks.live;
 
-import io.hotfleet.cli.process.ProgressWait;
+import io.hotfleet.stack.process.ProgressWait;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Arrays;

@@ -1,9 +1,9 @@
 package io.hotfleet.benchmarks.live;
 
-import io.hotfleet.cli.Failure;
-import io.hotfleet.cli.postgres.PostgresServer;
-import io.hotfleet.cli.supervisor.StackLease;
-import io.hotfleet.cli.supervisor.StackStatus;
+import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.postgres.PostgresServer;
+import io.hotfleet.stack.supervisor.StackLease;
+import io.hotfleet.stack.supervisor.StackStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.hotfleet.benchmarks.live;
 
-import io.hotfleet.cli.Service;
-import io.hotfleet.cli.Setting;
-import io.hotfleet.cli.client.ServiceClient;
+import io.hotfleet.stack.Service;
+import io.hotfleet.stack.Setting;
+import io.hotfleet.stack.client.ServiceClient;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;

@@ -1,10 +1,10 @@
 package io.hotfleet.benchmarks.live;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.hotfleet.cli.Home;
-import io.hotfleet.cli.process.ProgressWait;
-import io.hotfleet.cli.supervisor.RunningStack;
-import io.hotfleet.cli.supervisor.StackLease;
+import io.hotfleet.stack.Home;
+import io.hotfleet.stack.process.ProgressWait;
+import io.hotfleet.stack.supervisor.RunningStack;
+import io.hotfleet.stack.supervisor.StackLease;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.hotfleet.benchmarks.live;
 
-import io.hotfleet.cli.Failure;
-import io.hotfleet.cli.Home;
-import io.hotfleet.cli.supervisor.RunningStack;
-import io.hotfleet.cli.supervisor.StackLease;
+import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.Home;
+import io.hotfleet.stack.supervisor.RunningStack;
+import io.hotfleet.stack.supervisor.StackLease;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;

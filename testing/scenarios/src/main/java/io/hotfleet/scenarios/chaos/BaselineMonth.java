@@ -1,9 +1,5 @@
 package io.hotfleet.scenarios.chaos;
 
-import io.hotfleet.cli.Failure;
-import io.hotfleet.cli.Service;
-import io.hotfleet.cli.output.Messages;
-import io.hotfleet.cli.process.ProgressWait;
 import io.hotfleet.scenarios.chaos.SimulatedFleet.Ending;
 import io.hotfleet.scenarios.kubernetes.PodCluster;
 import io.hotfleet.scenarios.kubernetes.PodCluster.Seen;
@@ -11,6 +7,10 @@ import io.hotfleet.scenarios.suite.LiveFleet;
 import io.hotfleet.scenarios.suite.LiveFleet.Rollout;
 import io.hotfleet.scenarios.suite.Outcome;
 import io.hotfleet.scenarios.suite.Suite;
+import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.Service;
+import io.hotfleet.stack.process.ProgressWait;
+import io.hotfleet.stack.terminal.Messages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.hotfleet.scenarios.chaos;
 
-import io.hotfleet.cli.output.Messages;
 import io.hotfleet.scenarios.suite.LiveFleet.Rollout;
 import io.hotfleet.scenarios.suite.Outcome;
 import io.hotfleet.scenarios.suite.Suite;
+import io.hotfleet.stack.terminal.Messages;
 import java.time.Duration;
 
 /// A Kubernetes node loses its network with what runs on it before the cluster's turn comes, and gets it back once the

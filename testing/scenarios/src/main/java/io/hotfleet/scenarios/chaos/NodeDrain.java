@@ -1,8 +1,8 @@
 package io.hotfleet.scenarios.chaos;
 
-import io.hotfleet.cli.output.Messages;
 import io.hotfleet.scenarios.suite.Outcome;
 import io.hotfleet.scenarios.suite.Suite;
+import io.hotfleet.stack.terminal.Messages;
 import java.time.Duration;
 import java.util.List;
 

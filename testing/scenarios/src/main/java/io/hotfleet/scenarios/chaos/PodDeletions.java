@@ -2,11 +2,11 @@ package io.hotfleet.scenarios.chaos;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.hotfleet.cli.Service;
-import io.hotfleet.cli.output.Messages;
 import io.hotfleet.scenarios.kubernetes.Pods;
 import io.hotfleet.scenarios.suite.Outcome;
 import io.hotfleet.scenarios.suite.Suite;
+import io.hotfleet.stack.Service;
+import io.hotfleet.stack.terminal.Messages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

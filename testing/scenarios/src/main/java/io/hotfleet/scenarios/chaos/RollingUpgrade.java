@@ -1,12 +1,12 @@
 package io.hotfleet.scenarios.chaos;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.cli.Service;
-import io.hotfleet.cli.output.Messages;
 import io.hotfleet.scenarios.kubernetes.PodCluster.Seen;
 import io.hotfleet.scenarios.kubernetes.Workload;
 import io.hotfleet.scenarios.suite.Outcome;
 import io.hotfleet.scenarios.suite.Suite;
+import io.hotfleet.stack.Service;
+import io.hotfleet.stack.terminal.Messages;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.hotfleet.scenarios.chaos;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.cli.Service;
 import io.hotfleet.scenarios.suite.LiveFleet;
 import io.hotfleet.scenarios.suite.Suite;
+import io.hotfleet.stack.Service;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

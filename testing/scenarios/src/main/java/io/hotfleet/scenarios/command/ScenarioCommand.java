@@ -1,13 +1,13 @@
 package io.hotfleet.scenarios.command;
 
-import io.hotfleet.cli.Failure;
-import io.hotfleet.cli.Home;
-import io.hotfleet.cli.output.Messages;
 import io.hotfleet.scenarios.chaos.DisturbanceKind;
 import io.hotfleet.scenarios.kubernetes.FaultCommands;
 import io.hotfleet.scenarios.kubernetes.KubernetesNamespace;
 import io.hotfleet.scenarios.suite.Outcome;
 import io.hotfleet.scenarios.suite.Suite;
+import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.Home;
+import io.hotfleet.stack.terminal.Messages;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -2,14 +2,14 @@ package io.hotfleet.scenarios.command;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.hotfleet.cli.Failure;
-import io.hotfleet.cli.output.Messages;
 import io.hotfleet.scenarios.chaos.BaselineMonth;
 import io.hotfleet.scenarios.chaos.DisturbanceKind;
 import io.hotfleet.scenarios.kubernetes.Evidence;
 import io.hotfleet.scenarios.suite.Outcome;
 import io.hotfleet.scenarios.suite.Suite;
 import io.hotfleet.scenarios.year.YearScenario;
+import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.terminal.Messages;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.hotfleet.cli.output.Messages;
+import io.hotfleet.stack.terminal.Messages;
 import java.time.Instant;
 
 /// Kubernetes' wait before it starts a container again, which restarts of a year in minutes meet all the time and

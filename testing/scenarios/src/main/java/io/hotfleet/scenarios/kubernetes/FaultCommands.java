@@ -1,6 +1,6 @@
 package io.hotfleet.scenarios.kubernetes;
 
-import io.hotfleet.cli.Failure;
+import io.hotfleet.stack.Failure;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.ArrayList;

@@ -6,8 +6,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.hotfleet.cli.process.Activity;
-import io.hotfleet.cli.process.ProgressWait;
+import io.hotfleet.stack.process.Activity;
+import io.hotfleet.stack.process.ProgressWait;
 import java.util.List;
 
 /// What an administrator does to the machines of a cluster, its Kubernetes nodes.

@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.dsl.RollableScalableResource;
-import io.hotfleet.cli.process.Activity;
-import io.hotfleet.cli.process.ProgressWait;
+import io.hotfleet.stack.process.Activity;
+import io.hotfleet.stack.process.ProgressWait;
 import java.util.Objects;
 import java.util.stream.Stream;
 

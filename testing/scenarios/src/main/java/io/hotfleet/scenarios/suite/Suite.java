@@ -1,11 +1,11 @@
 package io.hotfleet.scenarios.suite;
 
-import io.hotfleet.cli.Service;
-import io.hotfleet.cli.output.Messages;
 import io.hotfleet.scenarios.kubernetes.FaultCommands;
 import io.hotfleet.scenarios.kubernetes.KubernetesNamespace;
 import io.hotfleet.scenarios.kubernetes.ServiceApi;
 import io.hotfleet.scenarios.kubernetes.Workload;
+import io.hotfleet.stack.Service;
+import io.hotfleet.stack.terminal.Messages;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;

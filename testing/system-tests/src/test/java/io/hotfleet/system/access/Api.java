@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.access.MachineKey;
-import io.hotfleet.cli.client.Http;
+import io.hotfleet.stack.client.Http;
 import io.hotfleet.system.stack.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;

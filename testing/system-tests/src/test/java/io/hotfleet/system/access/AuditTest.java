@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.cli.Service;
+import io.hotfleet.stack.Service;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.Json;
 import java.io.IOException;

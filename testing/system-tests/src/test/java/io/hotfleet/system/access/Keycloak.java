@@ -1,7 +1,7 @@
 package io.hotfleet.system.access;
 
 import io.hotfleet.access.MachineKey;
-import io.hotfleet.cli.process.Ports;
+import io.hotfleet.stack.process.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import io.hotfleet.access.MachineKey;
 import io.hotfleet.access.Operation;
 import io.hotfleet.access.Operations;
 import io.hotfleet.access.Role;
-import io.hotfleet.cli.Service;
+import io.hotfleet.stack.Service;
 import io.hotfleet.system.console.Visit;
 import io.hotfleet.system.console.Visitor;
 import io.hotfleet.system.stack.ExtraService;

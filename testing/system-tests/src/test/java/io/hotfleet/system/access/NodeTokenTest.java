@@ -3,7 +3,7 @@ package io.hotfleet.system.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.cli.client.Http;
+import io.hotfleet.stack.client.Http;
 import io.hotfleet.system.stack.Json;
 import io.hotfleet.system.stack.OwnStack;
 import java.io.IOException;

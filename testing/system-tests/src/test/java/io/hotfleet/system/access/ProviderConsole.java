@@ -1,6 +1,6 @@
 package io.hotfleet.system.access;
 
-import io.hotfleet.cli.Service;
+import io.hotfleet.stack.Service;
 import io.hotfleet.system.stack.ExtraService;
 import java.io.IOException;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.hotfleet.system.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.cli.Service;
+import io.hotfleet.stack.Service;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.OwnStack;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -3,7 +3,7 @@ package io.hotfleet.system.access;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.access.MachineKey;
 import io.hotfleet.access.SigningKey;
-import io.hotfleet.cli.Service;
+import io.hotfleet.stack.Service;
 import java.util.stream.Stream;
 
 /// A live fleet on the evening of a Patch Tuesday, whose machines may connect.

@@ -3,8 +3,8 @@ package io.hotfleet.system.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.cli.Home;
-import io.hotfleet.cli.postgres.Folders;
+import io.hotfleet.stack.Home;
+import io.hotfleet.stack.postgres.Folders;
 import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.Json;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.hotfleet.cli.process.Ports;
+import io.hotfleet.stack.process.Ports;
 import io.hotfleet.system.stack.Cli;
 import java.io.IOException;
 import java.net.http.HttpResponse;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.azure.ArmDouble;
 import io.hotfleet.azure.SubscriptionDouble;
-import io.hotfleet.cli.client.ServiceClient;
+import io.hotfleet.stack.client.ServiceClient;
 import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.OwnStack;

@@ -2,11 +2,11 @@ package io.hotfleet.system.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.cli.Home;
-import io.hotfleet.cli.postgres.DatabaseAddress;
-import io.hotfleet.cli.postgres.PostgresServer;
-import io.hotfleet.cli.process.Child;
-import io.hotfleet.cli.process.Ports;
+import io.hotfleet.stack.Home;
+import io.hotfleet.stack.postgres.DatabaseAddress;
+import io.hotfleet.stack.postgres.PostgresServer;
+import io.hotfleet.stack.process.Child;
+import io.hotfleet.stack.process.Ports;
 import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
 import java.io.IOException;

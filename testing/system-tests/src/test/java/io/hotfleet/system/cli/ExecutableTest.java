@@ -2,7 +2,7 @@ package io.hotfleet.system.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.cli.Service;
+import io.hotfleet.stack.Service;
 import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.hotfleet.cli.process.Ports;
+import io.hotfleet.stack.process.Ports;
 import io.hotfleet.system.stack.Cli;
 import java.io.IOException;
 import java.nio.file.Files;

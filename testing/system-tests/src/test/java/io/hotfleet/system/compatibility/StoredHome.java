@@ -1,11 +1,11 @@
 package io.hotfleet.system.compatibility;
 
-import io.hotfleet.cli.Home;
-import io.hotfleet.cli.Service;
-import io.hotfleet.cli.postgres.PostgresServer;
-import io.hotfleet.cli.postgres.ServiceDatabases;
-import io.hotfleet.cli.process.Child;
-import io.hotfleet.cli.process.Ports;
+import io.hotfleet.stack.Home;
+import io.hotfleet.stack.Service;
+import io.hotfleet.stack.postgres.PostgresServer;
+import io.hotfleet.stack.postgres.ServiceDatabases;
+import io.hotfleet.stack.process.Child;
+import io.hotfleet.stack.process.Ports;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.Json;
 import java.io.IOException;

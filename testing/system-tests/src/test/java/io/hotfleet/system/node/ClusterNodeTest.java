@@ -3,8 +3,8 @@ package io.hotfleet.system.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.cli.process.Ports;
-import io.hotfleet.cli.process.ServiceProgram;
+import io.hotfleet.stack.process.Ports;
+import io.hotfleet.stack.process.ServiceProgram;
 import io.hotfleet.system.stack.Json;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.hotfleet.system.stack;
 
-import io.hotfleet.cli.process.WaitLimits;
+import io.hotfleet.stack.process.WaitLimits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

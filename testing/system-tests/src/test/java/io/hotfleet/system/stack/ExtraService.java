@@ -1,6 +1,6 @@
 package io.hotfleet.system.stack;
 
-import io.hotfleet.cli.process.Ports;
+import io.hotfleet.stack.process.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

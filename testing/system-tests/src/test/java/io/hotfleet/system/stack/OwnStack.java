@@ -1,12 +1,12 @@
 package io.hotfleet.system.stack;
 
-import io.hotfleet.cli.Home;
-import io.hotfleet.cli.Service;
-import io.hotfleet.cli.process.Activity;
-import io.hotfleet.cli.process.ProcessMark;
-import io.hotfleet.cli.process.ProgressWait;
-import io.hotfleet.cli.supervisor.StackStatus;
-import io.hotfleet.cli.supervisor.SupervisorClient;
+import io.hotfleet.stack.Home;
+import io.hotfleet.stack.Service;
+import io.hotfleet.stack.process.Activity;
+import io.hotfleet.stack.process.ProcessMark;
+import io.hotfleet.stack.process.ProgressWait;
+import io.hotfleet.stack.supervisor.StackStatus;
+import io.hotfleet.stack.supervisor.SupervisorClient;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -3,7 +3,7 @@ package io.hotfleet.system.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.cli.process.Ports;
+import io.hotfleet.stack.process.Ports;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.extension.BeforeAllCallback;

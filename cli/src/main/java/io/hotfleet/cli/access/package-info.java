@@ -1,3 +1,0 @@
-/// The key that signs a stack's tokens, and the tokens that were made with it: who has them, until when, and which were
-/// taken back.
-package io.hotfleet.cli.access;

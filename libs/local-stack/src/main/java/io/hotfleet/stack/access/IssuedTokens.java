@@ -1,0 +1,121 @@
+package io.hotfleet.stack.access;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.hotfleet.access.Caller;
+import io.hotfleet.access.SigningKey;
+import io.hotfleet.stack.Failure;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+
+/// Makes tokens for others, and takes them back. Those that have ended are forgotten.
+public record IssuedTokens(KeyStore store) {
+    static final int IN_FORCE_MAX = 5_000;
+    private static final int ID_BEGIN = "00000000-0000-0000-0000-".length();
+    /// Services take a token for a little longer than it says, and must know for as long that it was revoked.
+    private static final Duration CLOCKS_DIFFER_MAX = Duration.ofMinutes(1);
+
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    /// @throws Failure if there is no key yet
+    public String issue(Caller caller, Duration validity) {
+        SigningKey key = key(store.read());
+        String id = UUID.randomUUID().toString().substring(ID_BEGIN);
+        IssuedToken token = IssuedToken.of(id, caller, Instant.now().plus(validity), key.id());
+        change(tokens -> {
+            if (tokens.size() >= IN_FORCE_MAX) {
+                throw Failure.of("%,d tokens have not ended yet, and more are not kept: use one again, or an identity"
+                                .formatted(IN_FORCE_MAX)
+                        + " provider");
+            }
+            List<IssuedToken> more = new ArrayList<>(tokens);
+            more.add(token);
+            return more;
+        });
+        return key.token(id, caller, validity);
+    }
+
+    /// Those that have not ended, the oldest first.
+    public List<IssuedToken> list() {
+        return inForce(store.read());
+    }
+
+    /// Services refuse it as soon as they have read that.
+    ///
+    /// @throws Failure if there is none with this id
+    public void revoke(String id) {
+        change(tokens -> {
+            if (tokens.stream().noneMatch(token -> token.id().equals(id))) {
+                throw Failure.badInput("there is no token %s, or it has ended: --list shows all".formatted(id));
+            }
+            return tokens.stream()
+                    .map(token -> token.id().equals(id) ? token.takenBack() : token)
+                    .toList();
+        });
+    }
+
+    private void change(UnaryOperator<List<IssuedToken>> change) {
+        store.change(files -> published(files, change.apply(inForce(files))));
+    }
+
+    /// The tokens of those keys are listed as revoked.
+    static Map<KeyFile, String> withoutFormerKeys(Map<KeyFile, String> files) {
+        String present = key(files).id();
+        files.remove(KeyFile.PUBLIC);
+        return published(
+                files,
+                inForce(files).stream()
+                        .map(token -> present.equals(token.key()) ? token : token.takenBack())
+                        .toList());
+    }
+
+    /// What services go by follows from the key and the tokens.
+    static Map<KeyFile, String> published(Map<KeyFile, String> files) {
+        return published(files, inForce(files));
+    }
+
+    private static Map<KeyFile, String> published(Map<KeyFile, String> files, List<IssuedToken> tokens) {
+        List<String> revoked = tokens.stream()
+                .filter(IssuedToken::revoked)
+                .map(IssuedToken::id)
+                .toList();
+        Map<KeyFile, String> changed = new EnumMap<>(files);
+        changed.put(KeyFile.PUBLIC, PublicKeys.of(files).with(key(files)).text(revoked));
+        try {
+            changed.put(KeyFile.TOKENS, JSON.writeValueAsString(tokens));
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("Texts and numbers have a JSON form", e);
+        }
+        return changed;
+    }
+
+    private static List<IssuedToken> inForce(Map<KeyFile, String> files) {
+        try {
+            IssuedToken[] all = JSON.readValue(files.getOrDefault(KeyFile.TOKENS, "[]"), IssuedToken[].class);
+            Instant ended = Instant.now().minus(CLOCKS_DIFFER_MAX);
+            return List.of(all).stream()
+                    .filter(token -> token.end().isAfter(ended))
+                    .toList();
+        } catch (JsonProcessingException e) {
+            throw Failure.of("cannot read " + KeyFile.TOKENS.file(), e);
+        }
+    }
+
+    static SigningKey key(Map<KeyFile, String> files) {
+        String key = files.get(KeyFile.SIGNING);
+        if (key == null) {
+            throw Failure.of("there is no key to sign tokens with yet: ./hotfleet up makes it");
+        }
+        try {
+            return SigningKey.of(key);
+        } catch (IllegalArgumentException e) {
+            throw Failure.of("cannot read " + KeyFile.SIGNING.file(), e);
+        }
+    }
+}

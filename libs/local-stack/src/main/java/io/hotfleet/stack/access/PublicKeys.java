@@ -1,0 +1,49 @@
+package io.hotfleet.stack.access;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotfleet.access.SigningKey;
+import io.hotfleet.access.TokenIssuer;
+import io.hotfleet.stack.Failure;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// The keys that services believe: the one that signs, and those before and after it.
+///
+/// @param byId JWKs
+record PublicKeys(Map<String, JsonNode> byId) {
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    static PublicKeys of(Map<KeyFile, String> files) {
+        return new PublicKeys(read(files.getOrDefault(KeyFile.PUBLIC, "{}")));
+    }
+
+    PublicKeys with(SigningKey key) {
+        Map<String, JsonNode> more = new TreeMap<>(byId);
+        more.putAll(read(key.publicKeys()));
+        return new PublicKeys(more);
+    }
+
+    /// @param revoked ids of tokens
+    String text(List<String> revoked) {
+        ObjectNode set = JSON.createObjectNode();
+        set.putArray("keys").addAll(byId.values());
+        revoked.forEach(set.putArray(TokenIssuer.REVOKED)::add);
+        return set.toString();
+    }
+
+    private static Map<String, JsonNode> read(String text) {
+        try {
+            Map<String, JsonNode> keys = new TreeMap<>();
+            JSON.readTree(text)
+                    .path("keys")
+                    .forEach(key -> keys.put(key.path("kid").asText(), key));
+            return keys;
+        } catch (JsonProcessingException e) {
+            throw Failure.of("cannot read " + KeyFile.PUBLIC.file(), e);
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.hotfleet.stack.client;
+
+import io.hotfleet.stack.Failure;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/// A file that the user named, looked at before anything is started.
+///
+/// @param shown as the user wrote it
+public record InputFile(String shown, Path path) {
+
+    private static final long MIB = 1024L * 1024;
+    private static final long YAML_BYTES_MAX = 16 * MIB;
+    private static final long OTHER_BYTES_MAX = 512 * MIB;
+    /// What one request may have, with some room for what stands between the files.
+    private static final long TOGETHER_BYTES_MAX = 2_000 * MIB;
+    private static final String STANDARD_INPUT = "-";
+
+    /// @param name of a file, or `-` for standard input
+    /// @throws Failure if it cannot be an input
+    public static InputFile of(String name) {
+        InputFile file = name.equals(STANDARD_INPUT) ? standardInput() : new InputFile(name, Path.of(name));
+        file.check();
+        return file;
+    }
+
+    /// The files that together describe a fleet.
+    public static List<InputFile> all(List<String> names) {
+        if (names.stream().filter(STANDARD_INPUT::equals).count() > 1) {
+            throw Failure.badInput("standard input can be named once only");
+        }
+        List<InputFile> files = names.stream().map(InputFile::of).toList();
+        long bytes = files.stream().mapToLong(InputFile::size).sum();
+        if (bytes > TOGETHER_BYTES_MAX) {
+            throw Failure.badInput(
+                    ("%d files have %d MiB together, accepted are %d MiB: leave out what tells nothing of"
+                                    + " updates, such as rows of extensions")
+                            .formatted(files.size(), bytes / MIB, TOGETHER_BYTES_MAX / MIB));
+        }
+        return files;
+    }
+
+    /// Arguments, with the lines of the file in place of each `@FILE`. Windows PowerShell writes UTF-16, or a mark
+    /// before UTF-8.
+    public static List<String> expanded(List<String> arguments) {
+        return arguments.stream()
+                .flatMap(one -> one.startsWith("@") ? of(one.substring(1)).lines() : Stream.of(one))
+                .toList();
+    }
+
+    private Stream<String> lines() {
+        try {
+            byte[] bytes = Files.readAllBytes(path);
+            return new String(bytes, bytes[0] == (byte) 0xFF ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
+                    .replace("\uFEFF", "")
+                    .lines()
+                    .map(String::strip)
+                    .filter(line -> !line.isEmpty());
+        } catch (IOException e) {
+            throw Failure.badInput(shown + " is not readable");
+        }
+    }
+
+    private void check() {
+        if (!Files.exists(path)) {
+            throw Failure.badInput(shown + " does not exist");
+        }
+        if (Files.isDirectory(path)) {
+            throw Failure.badInput(shown + " is a folder, not a file");
+        }
+        if (!Files.isReadable(path)) {
+            throw Failure.badInput(shown + " is not readable for this user");
+        }
+        long bytes = size();
+        if (bytes == 0) {
+            throw Failure.badInput(shown + " is empty");
+        }
+        String name = shown.toLowerCase(Locale.ROOT);
+        boolean yaml = name.endsWith(".yaml") || name.endsWith(".yml");
+        long max = yaml ? YAML_BYTES_MAX : OTHER_BYTES_MAX;
+        if (bytes > max) {
+            String more = yaml
+                    ? " of YAML (CSV and JSON: 512 MiB)"
+                    : " a file: give its rows as several files, which are read as one fleet";
+            throw Failure.badInput(
+                    "%s has %d MiB, accepted are %d MiB%s".formatted(shown, bytes / MIB, max / MIB, more));
+        }
+    }
+
+    private long size() {
+        try {
+            return Files.size(path);
+        } catch (IOException e) {
+            throw Failure.badInput(shown + " is not readable");
+        }
+    }
+
+    private static InputFile standardInput() {
+        try {
+            Path copy = Files.createTempFile("hotfleet", ".input");
+            copy.toFile().deleteOnExit();
+            try (OutputStream out = Files.newOutputStream(copy)) {
+                InputStream in = System.in;
+                byte[] buffer = new byte[1 << 16];
+                long bytes = 0;
+                for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+                    bytes += read;
+                    if (bytes > OTHER_BYTES_MAX) {
+                        throw Failure.badInput("standard input has more than %d MiB".formatted(OTHER_BYTES_MAX / MIB));
+                    }
+                    out.write(buffer, 0, read);
+                }
+            }
+            return new InputFile("standard input", copy);
+        } catch (IOException e) {
+            throw Failure.of("cannot read standard input", e);
+        }
+    }
+}

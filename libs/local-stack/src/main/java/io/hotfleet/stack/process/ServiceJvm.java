@@ -1,0 +1,90 @@
+package io.hotfleet.stack.process;
+
+import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.Setting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The Java command line of a packaged service.
+///
+/// A start takes a third of the time with a cache of what an earlier one has learnt. The JVM itself checks that: a
+/// cache that another JVM made, or that was made of other jars, it leaves aside.
+public record ServiceJvm(String module, Path jar) {
+    private static final List<String> OPTIONS =
+            List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", "-XX:TrimNativeHeapInterval=10000");
+    /// Else the heap begins at its limit, and idle time fills it. patch-service promotes so much of a rehearsal
+    /// that a small beginning would make its peak larger.
+    private static final String SMALL_HEAP = "-Xms64m";
+
+    /// Options of a service that are its own, in a stack and in images.
+    ///
+    /// Calls of licensing-service are short: with the quick compiler alone it is ready sooner, and needs less
+    /// processor time for a rehearsal.
+    public static List<String> own(String module) {
+        return switch (module) {
+            case "licensing-service" -> List.of("-XX:TieredStopAtLevel=1");
+            // it holds a page at a time
+            case "console" -> List.of("-XX:TieredStopAtLevel=1", "-Xmx128m");
+            default -> List.of();
+        };
+    }
+
+    /// To run it, with the cache if there is one.
+    public List<String> command() {
+        return hasCache() ? java("-XX:AOTCache=" + cache()) : java();
+    }
+
+    boolean hasCache() {
+        return Files.isReadable(cache());
+    }
+
+    /// To run it and write down at its end what it has learnt.
+    public List<String> learning() {
+        return java("-XX:AOTMode=record", "-XX:AOTConfiguration=" + notes());
+    }
+
+    /// Makes the cache of what a run has written down.
+    ///
+    /// @throws Failure if there is none, or it cannot be used
+    public void makeCache(Path log) {
+        Path fresh = cache().resolveSibling("start.aot.new");
+        try {
+            new Program(
+                            "the cache of " + jar,
+                            java("-XX:AOTMode=create", "-XX:AOTConfiguration=" + notes(), "-XX:AOTCache=" + fresh),
+                            System.getenv(),
+                            log)
+                    .run(unused -> {});
+            Files.move(fresh, cache(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.deleteIfExists(notes());
+        } catch (IOException e) {
+            throw Failure.of("no cache can be made for " + jar, e);
+        }
+    }
+
+    private Path cache() {
+        return jar.getParent().resolveSibling("start.aot");
+    }
+
+    private Path notes() {
+        return jar.getParent().resolveSibling("start.notes");
+    }
+
+    private List<String> java(String... more) {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(OPTIONS);
+        command.addAll(own(module));
+        if (!module.equals("patch-service")) {
+            command.add(SMALL_HEAP);
+        }
+        Setting.HOTFLEET_JAVA_OPTIONS.value().ifPresent(options -> command.addAll(List.of(options.split("\\s+"))));
+        command.addAll(List.of(more));
+        command.addAll(List.of("-jar", jar.toString()));
+        return command;
+    }
+}

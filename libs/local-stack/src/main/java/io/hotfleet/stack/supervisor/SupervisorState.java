@@ -1,0 +1,48 @@
+package io.hotfleet.stack.supervisor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.hotfleet.stack.Home;
+import io.hotfleet.stack.process.PrivateFile;
+import io.hotfleet.stack.process.ProcessMark;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Map;
+import java.util.Optional;
+
+/// How to reach the supervisor; the file is readable by its owner alone.
+///
+/// @param secret without which the supervisor answers nobody
+/// @param outdated whether it is a launcher of format 1, which calls itself `keeper`; not part of the file
+record SupervisorState(ProcessMark supervisor, int port, String secret, boolean outdated) {
+    SupervisorState(ProcessMark supervisor, int port, String secret) {
+        this(supervisor, port, secret, false);
+    }
+
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    /// The state of a supervisor that lives.
+    static Optional<SupervisorState> read(Home home) {
+        try {
+            if (!Files.exists(home.state())) {
+                return Optional.empty();
+            }
+            JsonNode file = JSON.readTree(home.state().toFile());
+            boolean outdated = file.has("keeper");
+            return Optional.ofNullable(
+                            JSON.treeToValue(file.get(outdated ? "keeper" : "supervisor"), ProcessMark.class))
+                    .filter(ProcessMark::alive)
+                    .map(mark -> new SupervisorState(
+                            mark, file.path("port").asInt(), file.path("secret").asText(), outdated));
+        } catch (IOException e) {
+            // half a file cannot be; one of another version can
+            return Optional.empty();
+        }
+    }
+
+    void write(Home home) throws IOException {
+        PrivateFile.write(
+                home.state(),
+                JSON.writeValueAsString(Map.of("supervisor", supervisor, "port", port, "secret", secret)));
+    }
+}

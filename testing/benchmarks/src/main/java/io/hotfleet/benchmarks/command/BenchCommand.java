@@ -1,0 +1,184 @@
+package io.hotfleet.benchmarks.command;
+
+import io.hotfleet.benchmarks.command.GeneratedFleet.Shape;
+import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.Home;
+import io.hotfleet.stack.Service;
+import io.hotfleet.stack.supervisor.RunningStack;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// Measures on this machine.
+@Command(
+        name = "bench",
+        mixinStandardHelpOptions = true,
+        description = "Measures on this machine, with proof beside every figure.",
+        footer = {
+            "",
+            "rehearsal  generated fleets over 2025 through all services, as stand-alone machines and as clusters of four"
+                    + " in 50 windows: time, rounds, reports a second, memory; restarts and digest as proof",
+            "inventory  exports of Resource Graph through check, 4 KiB for each machine: time, rate, memory; what is found as"
+                    + " proof",
+            "kernel     machines through 2025 in one process: events a second, bytes a machine, time of a detailed view;"
+                    + " restarts and digest as proof, yardsticks of this machine beside them; then the promises of a rehearsal"
+                    + " through all services (not with --json or --alone)",
+            "jmh        single steps of the kernel under JMH, with what they allocate",
+            "start      each service in its place in a stack: seconds and processor seconds until it answers that it is"
+                    + " ready, memory and threads when idle",
+            "failover   kills the database while nodes report, and lets its synchronous standby take over: the longest outage;"
+                    + " what was acknowledged is there",
+            "reports    live nodes that report, give signs of life and poll, at 1 to 128 connections, on a stack of its own:"
+                    + " rate, times at half that rate, what it costs, beside what the same PostgreSQL does alone; rows and"
+                    + " tallies as proof",
+            "slots      how long a node waits for the answer whether it may go down, beside one commit of PostgreSQL; each"
+                    + " answer is checked",
+            "crashes    kills patch-service and its database at random while nodes report: what was acknowledged is there,"
+                    + " once, and counted",
+            "floods     patch-service under ten times its load, forged tokens, idle connections, slow writers and a huge"
+                    + " body: its memory, and how a well-behaved caller fares beside them"
+        })
+public final class BenchCommand implements Callable<Integer> {
+
+    private static final List<String> REHEARSAL_SIZES = List.of("1k", "10k", "100k");
+    private static final List<String> INVENTORY_SIZES = List.of("10k", "250k");
+    private static final List<String> REPORT_SIZES = List.of("10k");
+    private static final List<String> KERNEL_SIZES = List.of("1k", "10k", "100k", "1m");
+
+    @Parameters(
+            paramLabel = "WHAT",
+            defaultValue = "rehearsal",
+            description =
+                    "rehearsal (default), inventory, kernel, jmh, start, failover, floods, reports, slots or crashes")
+    private String what;
+
+    @Option(
+            names = "--sizes",
+            split = ",",
+            paramLabel = "N",
+            description = "machines (1k,10k,100k; for kernel also 1m)")
+    private List<String> sizes;
+
+    @Option(names = "--seed", defaultValue = "1", description = "of kernel and crashes (${DEFAULT-VALUE})")
+    private long seed;
+
+    @Option(names = "--threads", defaultValue = "2", description = "of kernel's second run (${DEFAULT-VALUE})")
+    private int threads;
+
+    @Option(names = "--json", description = "kernel prints JSON")
+    private boolean json;
+
+    @Option(names = "--alone", description = "kernel leaves away what goes through the services")
+    private boolean alone;
+
+    @Option(names = "--runs", defaultValue = "5", description = "of start, for each service (${DEFAULT-VALUE})")
+    private int runs;
+
+    @Option(
+            names = "--seconds",
+            defaultValue = "2",
+            description = "of each measurement of reports and slots (${DEFAULT-VALUE})")
+    private int seconds;
+
+    @Option(names = "--kills", defaultValue = "1000", description = "of crashes (${DEFAULT-VALUE})")
+    private int kills;
+
+    @Option(
+            names = "--replicas",
+            split = ",",
+            paramLabel = "URL",
+            description = "reports go to these replicas of a deployed patch-service, with an admin's HOTFLEET_TOKEN")
+    private List<URI> replicas;
+
+    @Override
+    public Integer call() {
+        check("--kills", kills);
+        check("--seconds", seconds);
+        check("--runs", runs);
+        check("--threads", threads);
+        return switch (what) {
+            case "rehearsal" -> rehearsal(Sizes.REHEARSAL.read(sizes == null ? REHEARSAL_SIZES : sizes));
+            case "inventory" -> inventory(Sizes.INVENTORY.read(sizes == null ? INVENTORY_SIZES : sizes));
+            case "kernel" -> kernel(Sizes.KERNEL.read(sizes == null ? KERNEL_SIZES : sizes));
+            case "jmh" -> new BenchmarkProcess(Home.current()).jmh();
+            case "start" -> start();
+            case "failover" -> new BenchmarkProcess(Home.current()).failover();
+            case "reports" -> reports(new BenchmarkProcess(Home.current()));
+            case "crashes" -> new BenchmarkProcess(Home.current()).crashes(seed, kills);
+            case "slots" -> new BenchmarkProcess(Home.current()).slots(seconds);
+            case "floods" -> new BenchmarkProcess(Home.current()).floods();
+            default ->
+                throw Failure.badInput(
+                        "'%s' is not measured here; accepted: rehearsal, inventory, kernel, jmh, start, reports, crashes, failover, floods, slots"
+                                .formatted(what));
+        };
+    }
+
+    private static void check(String option, int number) {
+        if (number < 1) {
+            throw Failure.badInput("%s: %d is not a number from 1".formatted(option, number));
+        }
+    }
+
+    private int reports(BenchmarkProcess process) {
+        return replicas == null
+                ? process.reports(Sizes.REPORTS.read(sizes == null ? REPORT_SIZES : sizes), seconds)
+                : process.replicas(replicas, seconds);
+    }
+
+    private int kernel(List<Integer> machines) {
+        int proven = new BenchmarkProcess(Home.current()).kernel(machines, seed, threads, json);
+        int promised = json || alone ? 0 : new PromisesBench(Home.current()).run();
+        return Math.max(proven, promised);
+    }
+
+    private static int rehearsal(List<Integer> sizes) {
+        List<GeneratedFleet> fleets = new ArrayList<>();
+        for (int machines : sizes) {
+            for (Shape shape : Shape.values()) {
+                fleets.add(new GeneratedFleet(machines, shape));
+            }
+        }
+        return RunningStack.use(false, lease -> {
+            RehearsalBench bench = new RehearsalBench(lease);
+            System.out.println(RehearsalBench.HEADER);
+            boolean right = true;
+            for (GeneratedFleet fleet : fleets) {
+                RehearsalBench.Row row = bench.run(fleet);
+                System.out.println(row.shown());
+                right &= row.right();
+            }
+            return right ? 0 : 1;
+        });
+    }
+
+    private static int inventory(List<Integer> sizes) {
+        return RunningStack.use(false, lease -> {
+            InventoryBench bench = new InventoryBench(lease);
+            System.out.println(InventoryBench.HEADER);
+            boolean right = true;
+            for (int machines : sizes) {
+                right &= bench.run(machines);
+            }
+            return right ? 0 : 1;
+        });
+    }
+
+    private int start() {
+        return RunningStack.use(false, lease -> {
+            StartBench bench = new StartBench(lease, Home.current());
+            System.out.println(StartBench.HEADER);
+            boolean right = true;
+            for (Service service : Service.keepingData()) {
+                StartBench.Row row = bench.run(service, runs);
+                System.out.println(row.shown());
+                right &= row.right();
+            }
+            return right ? 0 : 1;
+        });
+    }
+}
