@@ -1,6 +1,5 @@
 package io.hotfleet.cli.command;
 
-import io.hotfleet.benchmarks.command.BenchCommand;
 import io.hotfleet.cli.audit.AuditCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -18,6 +17,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Also, built when they are called first (each explains itself with --help):",
+            "  bench     Measures Hotfleet on this machine and verifies each result.",
             "  images    Builds the container images.",
             "  scenario  Plays scenarios on a Kubernetes cluster.",
             "  test      Builds everything and runs every test; takes options of Maven.",
@@ -42,10 +42,8 @@ import picocli.CommandLine.Spec;
             TokenCommand.class,
             AuditCommand.class,
             ImportCommand.class,
-            BenchCommand.class,
             DevCommand.class,
-            LearnCommand.class,
-            SupervisorCommand.class
+            LearnCommand.class
         })
 final class HotfleetCommand implements Runnable {
     @Spec

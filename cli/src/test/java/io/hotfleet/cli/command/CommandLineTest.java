@@ -15,19 +15,7 @@ class CommandLineTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "rehearse",
-                "check",
-                "explain",
-                "up",
-                "down",
-                "status",
-                "import",
-                "bench",
-                "dev",
-                "azure",
-                "actuals"
-            })
+            strings = {"rehearse", "check", "explain", "up", "down", "status", "import", "dev", "azure", "actuals"})
     void everyCommandExplainsItself(String command) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         CommandLine line = CommandLineFactory.create().setOut(new PrintWriter(out, true));
@@ -65,8 +53,6 @@ class CommandLineTest {
                 "azure plan --time-zone Europe/Berlin",
                 "azure tag pom.xml",
                 "actuals report.json",
-                "bench rehearsal --sizes 3",
-                "bench ingest-nothing",
                 "dev",
                 "dev no-service"
             })

@@ -1,12 +1,12 @@
 package io.hotfleet.images;
 
-import io.hotfleet.cli.command.CommandLineFactory;
+import io.hotfleet.stack.terminal.CommandLines;
 
 /// Where the script `hotfleet` arrives with `images`.
 final class Main {
     private Main() {}
 
     public static void main(String[] args) {
-        System.exit(CommandLineFactory.create(new ImagesCommand()).execute(args));
+        System.exit(CommandLines.ofTool(new ImagesCommand()).execute(args));
     }
 }

@@ -2,7 +2,7 @@ package io.hotfleet.images;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.cli.command.CommandLineFactory;
+import io.hotfleet.stack.terminal.CommandLines;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintWriter;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ class ImagesCommandTest {
     @Test
     void itExplainsItself() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        CommandLine line = CommandLineFactory.create(new ImagesCommand()).setOut(new PrintWriter(out, true));
+        CommandLine line = CommandLines.ofTool(new ImagesCommand()).setOut(new PrintWriter(out, true));
 
         int exitCode = line.execute("images", "--help");
 
@@ -26,7 +26,7 @@ class ImagesCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"images --push --load docker"})
     void badUsageIsAnInputErrorBeforeAnythingStarts(String arguments) {
-        assertThat(CommandLineFactory.create(new ImagesCommand()).execute(arguments.split(" ")))
+        assertThat(CommandLines.ofTool(new ImagesCommand()).execute(arguments.split(" ")))
                 .isEqualTo(2);
     }
 }

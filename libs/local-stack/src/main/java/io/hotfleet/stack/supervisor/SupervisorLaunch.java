@@ -59,8 +59,7 @@ final class SupervisorLaunch {
                 "-Dhotfleet.checkout=" + home.checkout(),
                 "-cp",
                 System.getProperty("java.class.path"),
-                "io.hotfleet.cli.command.Main",
-                "supervisor",
+                SupervisorMain.class.getName(),
                 ports.text());
         try {
             // not truncated but made anew: it may belong to another user

@@ -1,6 +1,6 @@
 package io.hotfleet.scenarios.command;
 
-import io.hotfleet.cli.command.CommandLineFactory;
+import io.hotfleet.stack.terminal.CommandLines;
 
 /// Where the script `hotfleet` arrives with `scenario`.
 final class Main {
@@ -9,6 +9,6 @@ final class Main {
     public static void main(String[] args) {
         // what the client of the API server has to say is in its exceptions
         System.setProperty("slf4j.internal.verbosity", "ERROR");
-        System.exit(CommandLineFactory.create(new ScenarioCommand()).execute(args));
+        System.exit(CommandLines.ofTool(new ScenarioCommand()).execute(args));
     }
 }

@@ -2,7 +2,7 @@ package io.hotfleet.scenarios.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.cli.command.CommandLineFactory;
+import io.hotfleet.stack.terminal.CommandLines;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintWriter;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ class ScenarioCommandTest {
     @Test
     void itExplainsItself() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        CommandLine line = CommandLineFactory.create(new ScenarioCommand()).setOut(new PrintWriter(out, true));
+        CommandLine line = CommandLines.ofTool(new ScenarioCommand()).setOut(new PrintWriter(out, true));
 
         int exitCode = line.execute("scenario", "--help");
 
@@ -26,7 +26,7 @@ class ScenarioCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"scenario", "scenario flood", "scenario cut", "scenario year --month 5"})
     void badUsageIsAnInputErrorBeforeAnythingStarts(String arguments) {
-        assertThat(CommandLineFactory.create(new ScenarioCommand()).execute(arguments.split(" ")))
+        assertThat(CommandLines.ofTool(new ScenarioCommand()).execute(arguments.split(" ")))
                 .isEqualTo(2);
     }
 }

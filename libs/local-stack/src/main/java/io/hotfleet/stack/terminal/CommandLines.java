@@ -1,0 +1,59 @@
+package io.hotfleet.stack.terminal;
+
+import io.hotfleet.domain.InvalidInput;
+import io.hotfleet.stack.Failure;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.TypeConversionException;
+
+/// The conventions that every `hotfleet` program follows when it parses arguments and reports errors.
+public final class CommandLines {
+    private CommandLines() {}
+
+    /// For a program that provides a single subcommand of `hotfleet`, such as `images`.
+    public static CommandLine ofTool(Object command) {
+        return configure(new CommandLine(CommandSpec.create().name("hotfleet")).addSubcommand(command));
+    }
+
+    /// Call this after the last subcommand has been added: picocli applies settings only to those that exist.
+    public static CommandLine configure(CommandLine line) {
+        // a list of names must not be able to bring an option such as --apply
+        return line.setExpandAtFiles(false)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .registerConverter(LocalDate.class, CommandLines::date)
+                .setExecutionExceptionHandler(CommandLines::failed)
+                .setParameterExceptionHandler(CommandLines::misused);
+    }
+
+    private static LocalDate date(String text) {
+        try {
+            return LocalDate.parse(text);
+        } catch (DateTimeException e) {
+            throw new TypeConversionException("'%s' is not a date like 2026-11-30".formatted(text));
+        }
+    }
+
+    private static int failed(Exception problem, CommandLine command, ParseResult parsed) throws Exception {
+        if (problem instanceof Failure failure) {
+            Messages.print(String.valueOf(failure.getMessage()));
+            return failure.exitCode();
+        }
+        if (problem instanceof InvalidInput rejected) {
+            Messages.print(String.valueOf(rejected.getMessage()));
+            return CommandLine.ExitCode.USAGE;
+        }
+        throw problem;
+    }
+
+    private static int misused(ParameterException problem, String[] args) {
+        Messages.print("%s (see ./%s --help)"
+                .formatted(
+                        String.valueOf(problem.getMessage()).lines().findFirst().orElse("bad usage"),
+                        problem.getCommandLine().getCommandSpec().qualifiedName()));
+        return CommandLine.ExitCode.USAGE;
+    }
+}

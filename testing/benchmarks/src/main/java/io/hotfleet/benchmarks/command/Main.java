@@ -1,0 +1,15 @@
+package io.hotfleet.benchmarks.command;
+
+import io.hotfleet.stack.terminal.CommandLines;
+import org.jspecify.annotations.NullMarked;
+
+/// The entry point of `./hotfleet bench`.
+@NullMarked
+final class Main {
+    private Main() {}
+
+    public static void main(String[] args) {
+        System.setProperty("slf4j.internal.verbosity", "ERROR");
+        System.exit(CommandLines.ofTool(new BenchCommand()).execute(args));
+    }
+}
