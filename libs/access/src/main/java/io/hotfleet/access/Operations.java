@@ -173,6 +173,7 @@ public record Operations(List<Operation> rows) {
             POST   /api/v1/fleets/{fleet}/nodes/{id}/withdrawal operator
             POST   /api/v1/inventories viewer
             POST   /api/v1/lints viewer
+            POST   /api/v1/rehearsal-reports operator all-fleets
             GET    /api/v1/rehearsals viewer all-fleets
             POST   /api/v1/rehearsals operator all-fleets
             GET    /api/v1/rehearsals/{id} viewer all-fleets

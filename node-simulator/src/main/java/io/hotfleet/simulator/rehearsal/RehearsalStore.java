@@ -85,6 +85,24 @@ class RehearsalStore {
     /// @param key null where the caller gave none
     /// @return false where another rehearsal has the key
     boolean insert(StoredRehearsal rehearsal, String key, StoredRequest kept) {
+        Rehearsal fresh = row(rehearsal, key);
+        fresh.request = kept.archive();
+        fresh.requestTooLarge = kept.tooLarge();
+        return persist(fresh);
+    }
+
+    /// Inserts a rehearsal that ran elsewhere, and so has no fleets to remove.
+    ///
+    /// @return false if another rehearsal has the key
+    boolean insertFinished(StoredRehearsal rehearsal, String key, byte[] report) {
+        Rehearsal fresh = row(rehearsal, key);
+        fresh.endedAt = rehearsal.endedAt();
+        fresh.cleaned = true;
+        fresh.report = report;
+        return persist(fresh);
+    }
+
+    private Rehearsal row(StoredRehearsal rehearsal, String key) {
         Rehearsal fresh = new Rehearsal();
         fresh.id = rehearsal.id();
         fresh.createdAt = rehearsal.createdAt();
@@ -98,13 +116,15 @@ class RehearsalStore {
         fresh.attempt = rehearsal.attempt();
         fresh.runs = runs(rehearsal);
         fresh.owner = ownership.name();
-        fresh.request = kept.archive();
-        fresh.requestTooLarge = kept.tooLarge();
+        return fresh;
+    }
+
+    private static boolean persist(Rehearsal fresh) {
         try {
             EntityTransaction.inSession(session -> session.persist(fresh));
             return true;
         } catch (IllegalStateException e) {
-            if (key != null && e.getCause() instanceof ConstraintViolationException) {
+            if (fresh.idempotencyKey != null && e.getCause() instanceof ConstraintViolationException) {
                 return false;
             }
             throw e;
