@@ -48,6 +48,10 @@
       <artifactId>service-fixtures</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.hotfleet</groupId>
+      <artifactId>domain</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -2,6 +2,9 @@ package io.hotfleet.licensing.eligibility;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotfleet.domain.eligibility.Eligibility;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Verdict;
 import io.hotfleet.licensing.fleet.Minute;
 import io.hotfleet.rest.BodyRules;
 import io.hotfleet.rest.Faults;

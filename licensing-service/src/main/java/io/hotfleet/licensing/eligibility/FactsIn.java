@@ -2,6 +2,8 @@ package io.hotfleet.licensing.eligibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.rest.Faults;
 import io.hotfleet.rest.JsonFaults;
 import java.util.Arrays;

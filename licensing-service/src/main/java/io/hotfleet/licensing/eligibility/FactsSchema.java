@@ -1,5 +1,7 @@
 package io.hotfleet.licensing.eligibility;
 
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
 import io.quarkus.smallrye.openapi.OpenApiFilter;
 import java.math.BigDecimal;
 import java.util.ArrayList;

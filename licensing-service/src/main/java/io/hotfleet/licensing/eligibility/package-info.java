@@ -1,3 +1,2 @@
-/// Which gates a machine has to pass before it may hotpatch, what helps where one does not open, and a machine's facts
-/// and gates over time. The decisions are pure: facts in, verdict out; no clock, no database.
+/// The REST side of eligibility: the stateless decision, and the facts in request bodies.
 package io.hotfleet.licensing.eligibility;

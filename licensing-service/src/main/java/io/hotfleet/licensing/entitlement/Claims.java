@@ -1,12 +1,12 @@
 package io.hotfleet.licensing.entitlement;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.hotfleet.licensing.eligibility.Eligibility;
-import io.hotfleet.licensing.eligibility.Facts;
-import io.hotfleet.licensing.eligibility.Gate;
-import io.hotfleet.licensing.eligibility.Status;
-import io.hotfleet.licensing.eligibility.Timeline;
-import io.hotfleet.licensing.eligibility.Verdict;
+import io.hotfleet.domain.eligibility.Eligibility;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Gate;
+import io.hotfleet.domain.eligibility.Status;
+import io.hotfleet.domain.eligibility.Timeline;
+import io.hotfleet.domain.eligibility.Verdict;
 import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.licensing.machine.Machine;
 import io.hotfleet.rest.FleetId;

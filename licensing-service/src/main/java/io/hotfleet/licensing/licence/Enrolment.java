@@ -1,15 +1,15 @@
 package io.hotfleet.licensing.licence;
 
-import io.hotfleet.licensing.eligibility.Answer;
-import io.hotfleet.licensing.eligibility.Eligibility;
-import io.hotfleet.licensing.eligibility.Fact;
-import io.hotfleet.licensing.eligibility.Facts;
-import io.hotfleet.licensing.eligibility.Finding;
-import io.hotfleet.licensing.eligibility.Gate;
-import io.hotfleet.licensing.eligibility.PortalStatus;
-import io.hotfleet.licensing.eligibility.Route;
-import io.hotfleet.licensing.eligibility.Timeline;
-import io.hotfleet.licensing.eligibility.Verdict;
+import io.hotfleet.domain.eligibility.Answer;
+import io.hotfleet.domain.eligibility.Eligibility;
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Finding;
+import io.hotfleet.domain.eligibility.Gate;
+import io.hotfleet.domain.eligibility.PortalStatus;
+import io.hotfleet.domain.eligibility.Route;
+import io.hotfleet.domain.eligibility.Timeline;
+import io.hotfleet.domain.eligibility.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;

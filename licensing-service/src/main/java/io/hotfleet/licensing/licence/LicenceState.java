@@ -1,6 +1,6 @@
 package io.hotfleet.licensing.licence;
 
-import io.hotfleet.licensing.eligibility.Gate;
+import io.hotfleet.domain.eligibility.Gate;
 import java.time.Instant;
 
 /// What has become of a machine's licence. The moves are `enable`, `disable` and the passing of time.

@@ -1,6 +1,6 @@
 package io.hotfleet.licensing.licence;
 
-import io.hotfleet.licensing.eligibility.Gate;
+import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.postgres.Sql;
 import io.hotfleet.rest.FleetId;

@@ -1,7 +1,7 @@
 package io.hotfleet.licensing.licence;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.hotfleet.licensing.eligibility.Gate;
+import io.hotfleet.domain.eligibility.Gate;
 import java.time.Instant;
 
 /// A licence's state as it is stored and shown. `until`: when the move ends; `because`: the gate that made it fail, or

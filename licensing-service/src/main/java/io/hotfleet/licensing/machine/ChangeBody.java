@@ -1,7 +1,7 @@
 package io.hotfleet.licensing.machine;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hotfleet.licensing.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.licensing.eligibility.FactsIn;
 import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.licensing.fleet.Minute;

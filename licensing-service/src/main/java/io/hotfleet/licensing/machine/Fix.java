@@ -1,10 +1,10 @@
 package io.hotfleet.licensing.machine;
 
-import io.hotfleet.licensing.eligibility.Fact;
-import io.hotfleet.licensing.eligibility.Facts;
-import io.hotfleet.licensing.eligibility.Finding;
-import io.hotfleet.licensing.eligibility.Gate;
-import io.hotfleet.licensing.eligibility.Verdict;
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Finding;
+import io.hotfleet.domain.eligibility.Gate;
+import io.hotfleet.domain.eligibility.Verdict;
 import io.hotfleet.licensing.fleet.MachineId;
 import java.util.EnumMap;
 import java.util.List;

@@ -1,8 +1,9 @@
 package io.hotfleet.licensing.machine;
 
-import io.hotfleet.licensing.eligibility.Eligibility;
-import io.hotfleet.licensing.eligibility.Timeline;
-import io.hotfleet.licensing.eligibility.Verdict;
+import io.hotfleet.domain.eligibility.Eligibility;
+import io.hotfleet.domain.eligibility.Timeline;
+import io.hotfleet.domain.eligibility.Verdict;
+import io.hotfleet.domain.eligibility.WorkList;
 import io.hotfleet.licensing.fleet.Fleet;
 import io.hotfleet.licensing.fleet.FleetStore;
 import io.hotfleet.rest.FleetId;

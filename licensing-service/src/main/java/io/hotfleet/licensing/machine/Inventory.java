@@ -1,8 +1,8 @@
 package io.hotfleet.licensing.machine;
 
-import io.hotfleet.licensing.eligibility.Fact;
-import io.hotfleet.licensing.eligibility.Facts;
-import io.hotfleet.licensing.eligibility.Timeline;
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Timeline;
 import io.hotfleet.licensing.fleet.Fleet;
 import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.rest.Problem.Fault;

@@ -1,6 +1,6 @@
 package io.hotfleet.licensing.machine;
 
-import io.hotfleet.licensing.eligibility.Timeline;
+import io.hotfleet.domain.eligibility.Timeline;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.PageRequest;
 import io.hotfleet.rest.ProblemException;

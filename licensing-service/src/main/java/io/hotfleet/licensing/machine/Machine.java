@@ -1,6 +1,6 @@
 package io.hotfleet.licensing.machine;
 
-import io.hotfleet.licensing.eligibility.Timeline;
+import io.hotfleet.domain.eligibility.Timeline;
 import io.hotfleet.licensing.fleet.MachineId;
 
 /// A machine of a fleet. Cluster and hardware id may be null.

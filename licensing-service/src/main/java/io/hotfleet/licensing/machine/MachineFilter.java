@@ -1,12 +1,12 @@
 package io.hotfleet.licensing.machine;
 
-import io.hotfleet.licensing.eligibility.Eligibility;
-import io.hotfleet.licensing.eligibility.Fact;
-import io.hotfleet.licensing.eligibility.Facts;
-import io.hotfleet.licensing.eligibility.Gate;
-import io.hotfleet.licensing.eligibility.Remedy;
-import io.hotfleet.licensing.eligibility.Status;
-import io.hotfleet.licensing.eligibility.Verdict;
+import io.hotfleet.domain.eligibility.Eligibility;
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Gate;
+import io.hotfleet.domain.eligibility.Remedy;
+import io.hotfleet.domain.eligibility.Status;
+import io.hotfleet.domain.eligibility.Verdict;
 import jakarta.ws.rs.QueryParam;
 import java.time.Instant;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.hotfleet.licensing.machine;
 
-import io.hotfleet.licensing.eligibility.Eligibility;
-import io.hotfleet.licensing.eligibility.Fact;
-import io.hotfleet.licensing.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Eligibility;
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
 import java.util.regex.Pattern;
 
 /// What a list of machines is in the order of; equal ones follow their names.

@@ -1,6 +1,6 @@
 package io.hotfleet.licensing.machine;
 
-import io.hotfleet.licensing.eligibility.Timeline;
+import io.hotfleet.domain.eligibility.Timeline;
 import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.postgres.DatabaseFault;
 import io.hotfleet.postgres.Sql;

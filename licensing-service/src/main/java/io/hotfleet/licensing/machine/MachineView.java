@@ -1,9 +1,9 @@
 package io.hotfleet.licensing.machine;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.hotfleet.licensing.eligibility.Facts;
-import io.hotfleet.licensing.eligibility.Span;
-import io.hotfleet.licensing.eligibility.Verdict;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Span;
+import io.hotfleet.domain.eligibility.Verdict;
 import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.licensing.licence.Enrolment;
 import io.hotfleet.licensing.licence.LicenceState;

@@ -1,8 +1,8 @@
 package io.hotfleet.licensing.machine;
 
-import io.hotfleet.licensing.eligibility.Facts;
-import io.hotfleet.licensing.eligibility.Span;
-import io.hotfleet.licensing.eligibility.Timeline;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Span;
+import io.hotfleet.domain.eligibility.Timeline;
 import io.vertx.mutiny.sqlclient.Row;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;

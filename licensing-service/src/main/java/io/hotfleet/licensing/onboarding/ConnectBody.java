@@ -1,8 +1,8 @@
 package io.hotfleet.licensing.onboarding;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hotfleet.licensing.eligibility.Fact;
-import io.hotfleet.licensing.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.licensing.eligibility.FactsIn;
 import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.licensing.fleet.Name;

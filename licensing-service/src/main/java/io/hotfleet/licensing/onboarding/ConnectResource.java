@@ -2,7 +2,7 @@ package io.hotfleet.licensing.onboarding;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.access.Proof;
-import io.hotfleet.licensing.eligibility.Verdict;
+import io.hotfleet.domain.eligibility.Verdict;
 import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.postgres.audit.AuditTrail;
 import io.hotfleet.postgres.audit.AuditedRequest;

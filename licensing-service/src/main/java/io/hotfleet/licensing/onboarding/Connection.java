@@ -1,6 +1,6 @@
 package io.hotfleet.licensing.onboarding;
 
-import io.hotfleet.licensing.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.licensing.fleet.MachineId;
 import java.util.Map;
 

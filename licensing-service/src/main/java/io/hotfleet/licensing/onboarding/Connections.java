@@ -1,6 +1,6 @@
 package io.hotfleet.licensing.onboarding;
 
-import io.hotfleet.licensing.eligibility.Verdict;
+import io.hotfleet.domain.eligibility.Verdict;
 import io.hotfleet.licensing.fleet.Fleet;
 import io.hotfleet.licensing.fleet.FleetStore;
 import io.hotfleet.licensing.fleet.MachineId;

@@ -1,7 +1,7 @@
 package io.hotfleet.licensing.onboarding;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.hotfleet.licensing.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.licensing.licence.Enrolment;
 import io.hotfleet.licensing.licence.LicenceView;

@@ -1,6 +1,6 @@
 package io.hotfleet.licensing.pricing;
 
-import io.hotfleet.licensing.eligibility.Timeline;
+import io.hotfleet.domain.eligibility.Timeline;
 import io.hotfleet.licensing.fleet.FleetStore;
 import io.hotfleet.licensing.machine.ClusterCount;
 import io.hotfleet.licensing.machine.MachineStore;

@@ -1,12 +1,12 @@
 package io.hotfleet.licensing.pricing;
 
-import io.hotfleet.licensing.eligibility.Eligibility;
-import io.hotfleet.licensing.eligibility.Fact;
-import io.hotfleet.licensing.eligibility.Facts;
-import io.hotfleet.licensing.eligibility.Gate;
-import io.hotfleet.licensing.eligibility.Product;
-import io.hotfleet.licensing.eligibility.Span;
-import io.hotfleet.licensing.eligibility.Timeline;
+import io.hotfleet.domain.eligibility.Eligibility;
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Gate;
+import io.hotfleet.domain.eligibility.ProductIds;
+import io.hotfleet.domain.eligibility.Span;
+import io.hotfleet.domain.eligibility.Timeline;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -86,14 +86,14 @@ final class LicensedDays {
     /// Machines in Azure and on Azure Local are managed without a charge.
     private static boolean isManagedOverArc(Facts facts) {
         return facts.is(Fact.ARC, "connected")
-                && !facts.is(Fact.PRODUCT, Product.WINDOWS_11)
+                && !facts.is(Fact.PRODUCT, ProductIds.WINDOWS_11)
                 && !facts.is(Fact.PLATFORM, "azure")
                 && !facts.is(Fact.PLATFORM, "azure-local");
     }
 
     /// Azure Edition includes hotpatching, clients have it from their user's plan: neither is billed here.
     private static boolean isPaidFor(Facts facts) {
-        return facts.is(Fact.PRODUCT, Product.SERVER_2025)
+        return facts.is(Fact.PRODUCT, ProductIds.SERVER_2025)
                 && (facts.is(Fact.EDITION, "standard") || facts.is(Fact.EDITION, "datacenter"))
                 && facts.is(Fact.LICENCE, "enabled");
     }

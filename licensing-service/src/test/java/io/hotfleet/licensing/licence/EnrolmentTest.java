@@ -1,14 +1,14 @@
 package io.hotfleet.licensing.licence;
 
-import static io.hotfleet.licensing.Samples.server2025;
-import static io.hotfleet.licensing.Samples.with;
+import static io.hotfleet.domain.eligibility.Samples.server2025;
+import static io.hotfleet.domain.eligibility.Samples.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.licensing.eligibility.Fact;
-import io.hotfleet.licensing.eligibility.Facts;
-import io.hotfleet.licensing.eligibility.Gate;
-import io.hotfleet.licensing.eligibility.PortalStatus;
-import io.hotfleet.licensing.eligibility.Timeline;
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Gate;
+import io.hotfleet.domain.eligibility.PortalStatus;
+import io.hotfleet.domain.eligibility.Timeline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.hotfleet.licensing.licence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
-import io.hotfleet.licensing.eligibility.Gate;
+import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.licensing.licence.LicenceState.Disabled;
 import io.hotfleet.licensing.licence.LicenceState.Disabling;
 import io.hotfleet.licensing.licence.LicenceState.Enabled;

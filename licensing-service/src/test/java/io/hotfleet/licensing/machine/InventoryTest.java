@@ -1,13 +1,13 @@
 package io.hotfleet.licensing.machine;
 
-import static io.hotfleet.licensing.Samples.server2025;
-import static io.hotfleet.licensing.Samples.with;
+import static io.hotfleet.domain.eligibility.Samples.server2025;
+import static io.hotfleet.domain.eligibility.Samples.with;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.hotfleet.licensing.eligibility.Fact;
-import io.hotfleet.licensing.eligibility.Facts;
-import io.hotfleet.licensing.eligibility.Timeline;
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Timeline;
 import io.hotfleet.licensing.fleet.Fleet;
 import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.postgres.FleetClock;

@@ -1,18 +1,18 @@
 package io.hotfleet.licensing.pricing;
 
-import static io.hotfleet.licensing.Samples.azureEdition2025;
-import static io.hotfleet.licensing.Samples.client;
-import static io.hotfleet.licensing.Samples.server2025;
-import static io.hotfleet.licensing.Samples.with;
+import static io.hotfleet.domain.eligibility.Samples.azureEdition2025;
+import static io.hotfleet.domain.eligibility.Samples.client;
+import static io.hotfleet.domain.eligibility.Samples.server2025;
+import static io.hotfleet.domain.eligibility.Samples.with;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
-import io.hotfleet.licensing.eligibility.Fact;
-import io.hotfleet.licensing.eligibility.Facts;
-import io.hotfleet.licensing.eligibility.Timeline;
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Timeline;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.hotfleet.simulator.actuals;
 
-import io.hotfleet.simulator.inventory.Source;
-import io.hotfleet.simulator.inventory.reader.FleetReader;
+import io.hotfleet.inventory.Source;
+import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.windows.HostNames;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,16 +1,16 @@
 package io.hotfleet.simulator.actuals;
 
+import io.hotfleet.inventory.azure.GraphRows;
+import io.hotfleet.inventory.azure.ResourceRow;
+import io.hotfleet.inventory.azure.ResourceType;
+import io.hotfleet.inventory.azure.VirtualMachineRows;
+import io.hotfleet.inventory.document.Row;
+import io.hotfleet.inventory.windows.FileName;
+import io.hotfleet.inventory.windows.InstallDates;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.simulator.actuals.HistoryEntry.Moment;
 import io.hotfleet.simulator.actuals.HistoryEntry.Result;
 import io.hotfleet.simulator.actuals.HistoryEntry.Subject;
-import io.hotfleet.simulator.inventory.azure.GraphRows;
-import io.hotfleet.simulator.inventory.azure.ResourceRow;
-import io.hotfleet.simulator.inventory.azure.ResourceType;
-import io.hotfleet.simulator.inventory.azure.VirtualMachineRows;
-import io.hotfleet.simulator.inventory.document.Row;
-import io.hotfleet.simulator.inventory.windows.FileName;
-import io.hotfleet.simulator.inventory.windows.InstallDates;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;

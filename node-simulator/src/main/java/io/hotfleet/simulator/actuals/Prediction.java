@@ -1,5 +1,8 @@
 package io.hotfleet.simulator.actuals;
 
+import io.hotfleet.inventory.document.Location;
+import io.hotfleet.inventory.document.Value;
+import io.hotfleet.inventory.fact.Fact;
 import io.hotfleet.report.ActualsReport;
 import io.hotfleet.report.ActualsReport.MachineMonth;
 import io.hotfleet.report.ActualsReport.MonthOutcome;
@@ -10,9 +13,6 @@ import io.hotfleet.report.Report.PredictedInstall;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.simulator.client.KnownReleases;
 import io.hotfleet.simulator.client.Release;
-import io.hotfleet.simulator.inventory.document.Location;
-import io.hotfleet.simulator.inventory.document.Value;
-import io.hotfleet.simulator.inventory.fact.Fact;
 import io.hotfleet.simulator.simulation.Period;
 import io.hotfleet.simulator.simulation.Strategy;
 import java.io.IOException;

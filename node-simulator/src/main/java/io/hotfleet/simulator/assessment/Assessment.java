@@ -1,14 +1,14 @@
 package io.hotfleet.simulator.assessment;
 
+import io.hotfleet.inventory.Cluster;
+import io.hotfleet.inventory.Facts;
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.Machine;
 import io.hotfleet.report.CheckReport.MachineLine;
 import io.hotfleet.report.Report.Eligibility;
 import io.hotfleet.report.Report.WorkItem;
 import io.hotfleet.simulator.assessment.EligibilityGroup.Status;
 import io.hotfleet.simulator.client.Licensing.Gate;
-import io.hotfleet.simulator.inventory.Cluster;
-import io.hotfleet.simulator.inventory.Facts;
-import io.hotfleet.simulator.inventory.Fleet;
-import io.hotfleet.simulator.inventory.Machine;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Comparator;

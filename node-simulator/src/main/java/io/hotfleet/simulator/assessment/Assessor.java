@@ -1,5 +1,8 @@
 package io.hotfleet.simulator.assessment;
 
+import io.hotfleet.inventory.Facts;
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.Machine;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import io.hotfleet.rest.client.CallRefused;
@@ -14,9 +17,6 @@ import io.hotfleet.simulator.client.Patch.TrackQuestion;
 import io.hotfleet.simulator.client.Patch.TrackQuestions;
 import io.hotfleet.simulator.client.Patch.Tracks;
 import io.hotfleet.simulator.client.Release;
-import io.hotfleet.simulator.inventory.Facts;
-import io.hotfleet.simulator.inventory.Fleet;
-import io.hotfleet.simulator.inventory.Machine;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.time.YearMonth;

@@ -1,11 +1,11 @@
 package io.hotfleet.simulator.assessment;
 
+import io.hotfleet.inventory.Fleet;
 import io.hotfleet.report.CheckReport;
 import io.hotfleet.report.CsvReport;
 import io.hotfleet.report.JsonReport;
 import io.hotfleet.report.TextReport;
 import io.hotfleet.simulator.client.Release;
-import io.hotfleet.simulator.inventory.Fleet;
 import io.hotfleet.simulator.upload.Uploads;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.BeanParam;

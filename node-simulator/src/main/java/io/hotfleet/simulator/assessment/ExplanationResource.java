@@ -1,10 +1,10 @@
 package io.hotfleet.simulator.assessment;
 
+import io.hotfleet.inventory.Evidence;
 import io.hotfleet.report.Explanation;
 import io.hotfleet.report.JsonReport;
 import io.hotfleet.report.TextReport;
 import io.hotfleet.rest.ProblemException;
-import io.hotfleet.simulator.inventory.Evidence;
 import io.hotfleet.simulator.upload.Uploads;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.BeanParam;

@@ -1,12 +1,12 @@
 package io.hotfleet.simulator.assessment;
 
+import io.hotfleet.inventory.DefaultPolicy;
+import io.hotfleet.inventory.Facts;
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.Machine;
 import io.hotfleet.simulator.client.KnownReleases;
 import io.hotfleet.simulator.client.Patch;
 import io.hotfleet.simulator.client.Release;
-import io.hotfleet.simulator.inventory.DefaultPolicy;
-import io.hotfleet.simulator.inventory.Facts;
-import io.hotfleet.simulator.inventory.Fleet;
-import io.hotfleet.simulator.inventory.Machine;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.time.YearMonth;

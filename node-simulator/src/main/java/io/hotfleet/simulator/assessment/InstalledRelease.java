@@ -1,9 +1,9 @@
 package io.hotfleet.simulator.assessment;
 
+import io.hotfleet.inventory.Facts;
+import io.hotfleet.inventory.Installed.Update;
 import io.hotfleet.simulator.client.KnownReleases;
 import io.hotfleet.simulator.client.Release;
-import io.hotfleet.simulator.inventory.Facts;
-import io.hotfleet.simulator.inventory.Installed.Update;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.hotfleet.simulator.azure;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.hotfleet.simulator.inventory.AzureFleet;
-import io.hotfleet.simulator.inventory.Facts;
-import io.hotfleet.simulator.inventory.Fleet;
-import io.hotfleet.simulator.inventory.LeftOut;
-import io.hotfleet.simulator.inventory.Window;
+import io.hotfleet.inventory.AzureFleet;
+import io.hotfleet.inventory.Facts;
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.LeftOut;
+import io.hotfleet.inventory.Window;
 import io.hotfleet.simulator.upload.Uploads;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.BeanParam;

@@ -1,11 +1,11 @@
 package io.hotfleet.simulator.azure;
 
+import io.hotfleet.inventory.FactChanges;
+import io.hotfleet.inventory.Facts;
+import io.hotfleet.inventory.Machine;
 import io.hotfleet.simulator.client.Licensing.FactChange;
 import io.hotfleet.simulator.client.Licensing.KnownMachine;
 import io.hotfleet.simulator.client.Licensing.MachineFacts;
-import io.hotfleet.simulator.inventory.FactChanges;
-import io.hotfleet.simulator.inventory.Facts;
-import io.hotfleet.simulator.inventory.Machine;
 import io.hotfleet.windows.HostNames;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,10 +1,10 @@
 package io.hotfleet.simulator.client;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.hotfleet.inventory.FactChanges;
+import io.hotfleet.inventory.Facts;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.client.Repeated;
-import io.hotfleet.simulator.inventory.FactChanges;
-import io.hotfleet.simulator.inventory.Facts;
 import io.quarkus.rest.client.reactive.ClientQueryParam;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;

@@ -1,12 +1,12 @@
 package io.hotfleet.simulator.client;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.hotfleet.node.workflow.Assumptions.Span;
+import io.hotfleet.domain.Assumptions.Span;
+import io.hotfleet.inventory.Cluster.ClusteredRole;
+import io.hotfleet.inventory.Policy;
+import io.hotfleet.inventory.Window;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.client.Repeated;
-import io.hotfleet.simulator.inventory.Cluster.ClusteredRole;
-import io.hotfleet.simulator.inventory.Policy;
-import io.hotfleet.simulator.inventory.Window;
 import io.quarkus.rest.client.reactive.ClientQueryParam;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;

@@ -1,5 +1,8 @@
 package io.hotfleet.simulator.compliance;
 
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.LeftOut;
+import io.hotfleet.inventory.Machine;
 import io.hotfleet.report.ComplianceReport;
 import io.hotfleet.report.ComplianceReport.Line;
 import io.hotfleet.report.ComplianceReport.Needed;
@@ -12,9 +15,6 @@ import io.hotfleet.simulator.assessment.AskedInstant;
 import io.hotfleet.simulator.client.KnownReleases;
 import io.hotfleet.simulator.client.Patch;
 import io.hotfleet.simulator.client.Release;
-import io.hotfleet.simulator.inventory.Fleet;
-import io.hotfleet.simulator.inventory.LeftOut;
-import io.hotfleet.simulator.inventory.Machine;
 import io.hotfleet.simulator.upload.Uploads;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.BeanParam;

@@ -1,10 +1,10 @@
 package io.hotfleet.simulator.compliance;
 
+import io.hotfleet.inventory.Facts;
+import io.hotfleet.inventory.Installed;
+import io.hotfleet.inventory.Installed.Update;
 import io.hotfleet.report.ComplianceReport.State;
 import io.hotfleet.simulator.client.Release;
-import io.hotfleet.simulator.inventory.Facts;
-import io.hotfleet.simulator.inventory.Installed;
-import io.hotfleet.simulator.inventory.Installed.Update;
 import io.hotfleet.windows.WindowsBuild;
 import java.time.LocalDate;
 import java.util.Comparator;

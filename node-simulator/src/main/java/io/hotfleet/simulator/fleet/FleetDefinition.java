@@ -1,9 +1,9 @@
 package io.hotfleet.simulator.fleet;
 
+import io.hotfleet.domain.Assumptions;
 import io.hotfleet.node.memory.Setup;
 import io.hotfleet.node.memory.Setup.Retention;
 import io.hotfleet.node.memory.Setup.Shape;
-import io.hotfleet.node.workflow.Assumptions;
 import io.hotfleet.node.workflow.NodeSettings.Withdrawal;
 import io.hotfleet.node.workflow.Vbs;
 import io.hotfleet.rest.FleetId;

@@ -1,9 +1,13 @@
 package io.hotfleet.simulator.lint;
 
+import io.hotfleet.inventory.FleetInvalid;
+import io.hotfleet.inventory.lint.LintReport;
+import io.hotfleet.inventory.lint.Sarif;
+import io.hotfleet.inventory.lint.SettingsFile;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
-import io.hotfleet.simulator.inventory.FleetInvalid;
 import io.hotfleet.simulator.upload.Uploads;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
@@ -23,6 +27,9 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 @Path("/api/v1/lints")
 @Tag(name = "lints", description = "Settings that contradict each other; stores nothing")
+@RegisterForReflection(
+        targets = {LintReport.class, Sarif.class},
+        registerFullHierarchy = true)
 class LintResource {
     private static final MediaType TEXT = new MediaType("text", "plain", "UTF-8");
     private static final MediaType SARIF = MediaType.valueOf(Sarif.MEDIA_TYPE);

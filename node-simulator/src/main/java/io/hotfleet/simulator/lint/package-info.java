@@ -1,2 +1,2 @@
-/// Settings that contradict each other, in exports, templates and plans: before they are deployed, and without a fleet.
+/// The REST endpoint of the linter.
 package io.hotfleet.simulator.lint;

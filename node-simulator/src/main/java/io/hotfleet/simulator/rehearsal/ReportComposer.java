@@ -1,5 +1,8 @@
 package io.hotfleet.simulator.rehearsal;
 
+import io.hotfleet.inventory.AssumptionsUsed;
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.Machine;
 import io.hotfleet.node.kernel.History;
 import io.hotfleet.report.Report;
 import io.hotfleet.report.Report.ClusterLine;
@@ -17,9 +20,6 @@ import io.hotfleet.simulator.client.Summary;
 import io.hotfleet.simulator.client.Summary.ClusterFigures;
 import io.hotfleet.simulator.client.Summary.MissedBaseline;
 import io.hotfleet.simulator.forecast.Draws;
-import io.hotfleet.simulator.inventory.AssumptionsUsed;
-import io.hotfleet.simulator.inventory.Fleet;
-import io.hotfleet.simulator.inventory.Machine;
 import io.hotfleet.simulator.rehearsal.request.RehearsalParameters;
 import io.hotfleet.simulator.rehearsal.request.RehearsalPlan;
 import io.hotfleet.simulator.simulation.RunResult;

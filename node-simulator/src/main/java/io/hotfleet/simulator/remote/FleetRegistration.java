@@ -1,6 +1,10 @@
 package io.hotfleet.simulator.remote;
 
-import io.hotfleet.node.workflow.Assumptions;
+import io.hotfleet.domain.Assumptions;
+import io.hotfleet.inventory.Cluster;
+import io.hotfleet.inventory.FactChanges;
+import io.hotfleet.inventory.Machine;
+import io.hotfleet.inventory.fact.FactSheet;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.simulator.client.Batches;
 import io.hotfleet.simulator.client.Licensing;
@@ -19,10 +23,6 @@ import io.hotfleet.simulator.client.Patch.MachineRef;
 import io.hotfleet.simulator.client.Patch.SignedList;
 import io.hotfleet.simulator.client.Patch.Terms;
 import io.hotfleet.simulator.client.Release;
-import io.hotfleet.simulator.inventory.Cluster;
-import io.hotfleet.simulator.inventory.FactChanges;
-import io.hotfleet.simulator.inventory.Machine;
-import io.hotfleet.simulator.inventory.fact.FactSheet;
 import io.hotfleet.simulator.simulation.SimulationInput;
 import io.hotfleet.simulator.simulation.Strategy;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.hotfleet.simulator.remote;
 
 import io.hotfleet.hotpatch.signature.SignatureFault;
+import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.node.memory.cost.ReleaseContents;
 import io.hotfleet.report.Report;
 import io.hotfleet.rest.FleetId;
@@ -12,7 +13,6 @@ import io.hotfleet.simulator.client.Patch;
 import io.hotfleet.simulator.client.Step;
 import io.hotfleet.simulator.client.Summary;
 import io.hotfleet.simulator.client.WhatIf;
-import io.hotfleet.simulator.inventory.FactChanges;
 import io.hotfleet.simulator.packages.VerifiedPackages;
 import io.hotfleet.simulator.simulation.CatalogContents;
 import io.hotfleet.simulator.simulation.ManagedFleet;

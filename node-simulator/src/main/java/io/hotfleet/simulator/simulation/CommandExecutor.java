@@ -1,17 +1,17 @@
 package io.hotfleet.simulator.simulation;
 
+import io.hotfleet.domain.Assumptions;
+import io.hotfleet.inventory.Cluster;
+import io.hotfleet.inventory.VbsState;
 import io.hotfleet.node.batch.UpdatePath.Entered;
 import io.hotfleet.node.kernel.History;
 import io.hotfleet.node.memory.cost.ReleaseContents;
-import io.hotfleet.node.workflow.Assumptions;
 import io.hotfleet.node.workflow.Phase;
 import io.hotfleet.simulator.client.Command;
 import io.hotfleet.simulator.client.NodeReport;
 import io.hotfleet.simulator.client.NodeReport.Outcome;
 import io.hotfleet.simulator.client.Release;
 import io.hotfleet.simulator.client.Step;
-import io.hotfleet.simulator.inventory.Cluster;
-import io.hotfleet.simulator.inventory.VbsState;
 import io.hotfleet.simulator.simulation.MachineStates.View;
 import java.util.ArrayList;
 import java.util.Arrays;

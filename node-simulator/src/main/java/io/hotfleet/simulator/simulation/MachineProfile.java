@@ -1,7 +1,7 @@
 package io.hotfleet.simulator.simulation;
 
+import io.hotfleet.inventory.Facts;
 import io.hotfleet.node.memory.Setup.Shape;
-import io.hotfleet.simulator.inventory.Facts;
 import java.util.List;
 
 /// What a machine's memory looks like before anything is patched.

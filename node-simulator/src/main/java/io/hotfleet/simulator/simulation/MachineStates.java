@@ -1,9 +1,9 @@
 package io.hotfleet.simulator.simulation;
 
+import io.hotfleet.inventory.VbsState;
 import io.hotfleet.node.kernel.Randoms;
 import io.hotfleet.node.memory.MemoryView.Counters;
 import io.hotfleet.node.memory.cost.ReleaseContents;
-import io.hotfleet.simulator.inventory.VbsState;
 import java.util.Arrays;
 import java.util.function.Function;
 

@@ -1,11 +1,11 @@
 package io.hotfleet.simulator.simulation;
 
+import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.node.memory.cost.ReleaseContents;
 import io.hotfleet.report.Report;
 import io.hotfleet.simulator.client.Command;
 import io.hotfleet.simulator.client.Step;
 import io.hotfleet.simulator.client.Summary;
-import io.hotfleet.simulator.inventory.FactChanges;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;

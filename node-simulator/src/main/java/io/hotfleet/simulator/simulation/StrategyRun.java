@@ -1,11 +1,11 @@
 package io.hotfleet.simulator.simulation;
 
+import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.node.kernel.EventQueue;
 import io.hotfleet.node.kernel.History;
 import io.hotfleet.simulator.client.Command;
 import io.hotfleet.simulator.client.NodeReport;
 import io.hotfleet.simulator.client.Step;
-import io.hotfleet.simulator.inventory.FactChanges;
 import io.hotfleet.simulator.simulation.ManagedFleet.FactChange;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 package io.hotfleet.simulator.simulation;
 
+import io.hotfleet.inventory.Cluster;
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.Machine;
+import io.hotfleet.inventory.MachineEvent;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.simulator.client.Release;
-import io.hotfleet.simulator.inventory.Cluster;
-import io.hotfleet.simulator.inventory.Fleet;
-import io.hotfleet.simulator.inventory.Machine;
-import io.hotfleet.simulator.inventory.MachineEvent;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
 package io.hotfleet.simulator.simulation;
 
+import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.Assumptions.Span;
 import io.hotfleet.node.batch.UpdatePath;
 import io.hotfleet.node.batch.UpdatePath.Entered;
 import io.hotfleet.node.kernel.Randoms;
-import io.hotfleet.node.workflow.Assumptions;
-import io.hotfleet.node.workflow.Assumptions.Span;
 import io.hotfleet.node.workflow.Phase;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.hotfleet.simulator.upload;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotfleet.inventory.AzureFleet;
+import io.hotfleet.inventory.Evidence;
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.FleetInvalid;
+import io.hotfleet.inventory.Source;
+import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import io.hotfleet.rest.StrictJson;
 import io.hotfleet.simulator.client.Release;
-import io.hotfleet.simulator.inventory.AzureFleet;
-import io.hotfleet.simulator.inventory.Evidence;
-import io.hotfleet.simulator.inventory.Fleet;
-import io.hotfleet.simulator.inventory.FleetInvalid;
-import io.hotfleet.simulator.inventory.Source;
-import io.hotfleet.simulator.inventory.reader.FleetReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

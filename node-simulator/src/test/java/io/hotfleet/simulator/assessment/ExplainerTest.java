@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.groups.Tuple.tuple;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hotfleet.inventory.Source;
+import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.report.Explanation;
 import io.hotfleet.report.Explanation.Fact;
 import io.hotfleet.report.Explanation.Gate;
@@ -19,8 +21,6 @@ import io.hotfleet.simulator.client.FakePatch;
 import io.hotfleet.simulator.client.KnownIssues.Issue;
 import io.hotfleet.simulator.client.Patch;
 import io.hotfleet.simulator.client.Release;
-import io.hotfleet.simulator.inventory.Source;
-import io.hotfleet.simulator.inventory.reader.FleetReader;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

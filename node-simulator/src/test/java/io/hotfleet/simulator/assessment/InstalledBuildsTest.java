@@ -2,11 +2,11 @@ package io.hotfleet.simulator.assessment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.Source;
+import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.simulator.client.FakePatch;
 import io.hotfleet.simulator.client.Release;
-import io.hotfleet.simulator.inventory.Fleet;
-import io.hotfleet.simulator.inventory.Source;
-import io.hotfleet.simulator.inventory.reader.FleetReader;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -3,13 +3,13 @@ package io.hotfleet.simulator.assessment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.Machine;
+import io.hotfleet.inventory.Source;
+import io.hotfleet.inventory.Sources;
+import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.simulator.client.FakePatch;
 import io.hotfleet.simulator.client.Release;
-import io.hotfleet.simulator.inventory.Fleet;
-import io.hotfleet.simulator.inventory.Machine;
-import io.hotfleet.simulator.inventory.Source;
-import io.hotfleet.simulator.inventory.Sources;
-import io.hotfleet.simulator.inventory.reader.FleetReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,13 +3,13 @@ package io.hotfleet.simulator.assessment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotfleet.inventory.Facts;
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.Source;
+import io.hotfleet.inventory.Sources;
+import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.simulator.client.FakePatch;
 import io.hotfleet.simulator.client.Release;
-import io.hotfleet.simulator.inventory.Facts;
-import io.hotfleet.simulator.inventory.Fleet;
-import io.hotfleet.simulator.inventory.Source;
-import io.hotfleet.simulator.inventory.Sources;
-import io.hotfleet.simulator.inventory.reader.FleetReader;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

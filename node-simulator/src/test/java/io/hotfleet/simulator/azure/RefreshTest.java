@@ -3,10 +3,10 @@ package io.hotfleet.simulator.azure;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.inventory.Machine;
+import io.hotfleet.inventory.Source;
+import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.simulator.client.Licensing.KnownMachine;
-import io.hotfleet.simulator.inventory.Machine;
-import io.hotfleet.simulator.inventory.Source;
-import io.hotfleet.simulator.inventory.reader.FleetReader;
 import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.hotfleet.simulator.client;
 
+import io.hotfleet.inventory.FactChanges;
+import io.hotfleet.inventory.Facts;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.client.CallRefused;
-import io.hotfleet.simulator.inventory.FactChanges;
-import io.hotfleet.simulator.inventory.Facts;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Alternative;

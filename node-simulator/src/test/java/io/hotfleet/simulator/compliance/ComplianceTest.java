@@ -2,6 +2,9 @@ package io.hotfleet.simulator.compliance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.Sources;
+import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.report.ComplianceReport;
 import io.hotfleet.report.ComplianceReport.Line;
 import io.hotfleet.report.CsvReport;
@@ -9,9 +12,6 @@ import io.hotfleet.report.TextReport;
 import io.hotfleet.simulator.assessment.PublishedReleases;
 import io.hotfleet.simulator.client.FakePatch;
 import io.hotfleet.simulator.client.KnownReleases;
-import io.hotfleet.simulator.inventory.Fleet;
-import io.hotfleet.simulator.inventory.Sources;
-import io.hotfleet.simulator.inventory.reader.FleetReader;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;

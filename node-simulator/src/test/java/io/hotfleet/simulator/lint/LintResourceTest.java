@@ -3,6 +3,7 @@ package io.hotfleet.simulator.lint;
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.equalTo;
 
+import io.hotfleet.inventory.lint.Templates;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.specification.RequestSpecification;
 import java.nio.charset.StandardCharsets;

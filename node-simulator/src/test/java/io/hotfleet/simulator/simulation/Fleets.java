@@ -1,12 +1,12 @@
 package io.hotfleet.simulator.simulation;
 
-import io.hotfleet.node.workflow.Assumptions;
-import io.hotfleet.node.workflow.Assumptions.Span;
-import io.hotfleet.simulator.inventory.Facts;
-import io.hotfleet.simulator.inventory.Fleet;
-import io.hotfleet.simulator.inventory.Machine;
-import io.hotfleet.simulator.inventory.MachineEvent;
-import io.hotfleet.simulator.inventory.Policy;
+import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.Assumptions.Span;
+import io.hotfleet.inventory.Facts;
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.Machine;
+import io.hotfleet.inventory.MachineEvent;
+import io.hotfleet.inventory.Policy;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.hotpatch.manifest.Manifest;
 import io.hotfleet.hotpatch.manifest.Manifest.Image;
+import io.hotfleet.inventory.VbsState;
 import io.hotfleet.node.batch.UpdatePath.Entered;
 import io.hotfleet.node.kernel.Randoms;
 import io.hotfleet.node.memory.AddressSpace;
@@ -18,7 +19,6 @@ import io.hotfleet.node.memory.cost.ReleaseContents;
 import io.hotfleet.node.workflow.Phase;
 import io.hotfleet.simulator.client.FakePatch;
 import io.hotfleet.simulator.client.Release;
-import io.hotfleet.simulator.inventory.VbsState;
 import io.hotfleet.simulator.simulation.MachineStates.View;
 import java.util.ArrayList;
 import java.util.List;

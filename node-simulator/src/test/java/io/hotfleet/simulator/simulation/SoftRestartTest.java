@@ -2,14 +2,14 @@ package io.hotfleet.simulator.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.Sources;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.simulator.assessment.TestAssessor;
 import io.hotfleet.simulator.client.FakeLicensing;
 import io.hotfleet.simulator.client.FakePackages;
 import io.hotfleet.simulator.client.FakePatch;
 import io.hotfleet.simulator.client.NodeReport;
-import io.hotfleet.simulator.inventory.Fleet;
-import io.hotfleet.simulator.inventory.Sources;
 import io.hotfleet.simulator.packages.TestVerifier;
 import io.hotfleet.simulator.remote.ServiceFleets;
 import java.time.Clock;

@@ -1,7 +1,8 @@
 package io.hotfleet.node.workflow;
 
+import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.Assumptions.Span;
 import io.hotfleet.node.memory.Setup;
-import io.hotfleet.node.workflow.Assumptions.Span;
 
 /// @param withdrawal how a faulty hotpatch leaves
 /// @param assumptions how long things take

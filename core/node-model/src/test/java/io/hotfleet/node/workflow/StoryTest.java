@@ -2,9 +2,10 @@ package io.hotfleet.node.workflow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.Assumptions.Span;
 import io.hotfleet.hotpatch.manifest.Manifest;
 import io.hotfleet.node.memory.Samples;
-import io.hotfleet.node.workflow.Assumptions.Span;
 import io.hotfleet.node.workflow.Failure.Next;
 import io.hotfleet.node.workflow.Journal.Event;
 import io.hotfleet.node.workflow.Journal.How;

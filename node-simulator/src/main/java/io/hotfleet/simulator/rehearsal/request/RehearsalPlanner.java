@@ -1,5 +1,7 @@
 package io.hotfleet.simulator.rehearsal.request;
 
+import io.hotfleet.inventory.DefaultPolicy;
+import io.hotfleet.inventory.Fleet;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.simulator.assessment.Assessment;
 import io.hotfleet.simulator.assessment.Assessor;
@@ -10,8 +12,6 @@ import io.hotfleet.simulator.client.Licensing.Plan;
 import io.hotfleet.simulator.client.Patch;
 import io.hotfleet.simulator.client.Patch.Slots;
 import io.hotfleet.simulator.forecast.Outlook;
-import io.hotfleet.simulator.inventory.DefaultPolicy;
-import io.hotfleet.simulator.inventory.Fleet;
 import io.hotfleet.simulator.simulation.Period;
 import io.hotfleet.simulator.simulation.SimulationInput;
 import io.hotfleet.simulator.simulation.Timeline;

@@ -2,8 +2,8 @@ package io.hotfleet.simulator.rehearsal.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.inventory.Source;
 import io.hotfleet.simulator.client.FakePatch;
-import io.hotfleet.simulator.inventory.Source;
 import io.hotfleet.simulator.rehearsal.request.RehearsalParameters;
 import io.hotfleet.simulator.rehearsal.request.RehearsalRequest;
 import io.hotfleet.simulator.simulation.Period;

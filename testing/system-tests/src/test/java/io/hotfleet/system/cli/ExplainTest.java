@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(SharedStack.class)
 class ExplainTest {
     private static final String CASES =
-            Cli.ROOT.resolve("node-simulator/src/test/resources/cases").toString();
+            Cli.ROOT.resolve("core/inventory/src/test/resources/cases").toString();
     private static final String FLEET = CASES + "/c10-offtrack.fleet.yaml";
     private static final String UPDATES = CASES + "/c10-offtrack-dotnet.hotfix.json";
 

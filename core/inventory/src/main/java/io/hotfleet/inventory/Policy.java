@@ -1,0 +1,44 @@
+package io.hotfleet.inventory;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/// How updates are rolled out.
+///
+/// @param outOfBand none | hotpatch-only | all
+/// @param ifRestartNeeded fall-back | hold
+/// @param missedBaseline catch-up | cumulative; null for each product's own
+/// @param knownIssues warn | hold; null for warn
+public record Policy(
+        String outOfBand,
+        String ifRestartNeeded,
+        int clusterSoakMinutes,
+        List<Ring> rings,
+        @JsonInclude(JsonInclude.Include.NON_NULL) String missedBaseline,
+        @JsonInclude(JsonInclude.Include.NON_NULL) String knownIssues) {
+    /// What holds where a fleet file says nothing.
+    public static final Policy DEFAULT =
+            new Policy("hotpatch-only", "fall-back", 0, List.of(new Ring("broad", 100.0, 0)), null, null);
+
+    /// @param sharePercent cumulative share of the units, 0 < share ≤ 100
+    public record Ring(String name, double sharePercent, int soakMinutes) {}
+
+    /// This policy with the given parts in their place.
+    ///
+    /// @param stated by the fleet file's field: a String, for `clusterSoak` minutes, for `rings` a list of [Ring]
+    public Policy with(Map<String, Object> stated) {
+        List<Ring> given = new ArrayList<>();
+        if (stated.get("rings") instanceof List<?> list) {
+            list.forEach(ring -> given.add((Ring) ring));
+        }
+        return new Policy(
+                (String) stated.getOrDefault("outOfBand", outOfBand),
+                (String) stated.getOrDefault("ifRestartNeeded", ifRestartNeeded),
+                (Integer) stated.getOrDefault("clusterSoak", clusterSoakMinutes),
+                given.isEmpty() ? rings : List.copyOf(given),
+                (String) stated.getOrDefault("missedBaseline", missedBaseline),
+                (String) stated.getOrDefault("knownIssues", knownIssues));
+    }
+}

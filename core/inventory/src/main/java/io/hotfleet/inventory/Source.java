@@ -1,0 +1,54 @@
+package io.hotfleet.inventory;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// One file that tells something of a fleet. It is opened once and read from front to end.
+///
+/// @param name as messages show it; its last part may name the machine or the cluster
+public record Source(String name, Opener opener) {
+    @FunctionalInterface
+    public interface Opener {
+        InputStream open() throws IOException;
+    }
+
+    /// The same files by the names that tell them apart: where they lie on a disk is no part of what they tell. Files
+    /// of the same name keep the folders below the one that they share.
+    public static List<Source> shortlyNamed(List<Source> sources) {
+        Map<String, String> shared = new HashMap<>();
+        sources.forEach(source -> shared.merge(source.lastPart(), source.folder(), Source::sharedFolder));
+        return sources.stream()
+                .map(source -> new Source(
+                        source.name.substring(shared.get(source.lastPart()).length()), source.opener))
+                .toList();
+    }
+
+    private int lastPartAt() {
+        return Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1;
+    }
+
+    private String lastPart() {
+        return name.substring(lastPartAt());
+    }
+
+    private String folder() {
+        return name.substring(0, lastPartAt());
+    }
+
+    private static String sharedFolder(String one, String other) {
+        int length = 0;
+        for (int i = 0; i < Math.min(one.length(), other.length()) && one.charAt(i) == other.charAt(i); i++) {
+            length = one.charAt(i) == '/' || one.charAt(i) == '\\' ? i + 1 : length;
+        }
+        return one.substring(0, length);
+    }
+
+    public static Source of(Path file) {
+        return new Source(file.toString(), () -> Files.newInputStream(file));
+    }
+}

@@ -1,0 +1,63 @@
+package io.hotfleet.inventory.document;
+
+import java.text.Normalizer;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// What a text says, without the marks that tools and spreadsheets leave on it.
+public final class PlainText {
+    private static final Pattern SPACES = Pattern.compile("[\\p{Z}\\t\\u200b\\ufeff]+");
+    /// Three zeros behind a separator may be thousands.
+    private static final Pattern WHOLE = Pattern.compile("(-?[0-9]{1,9})([.,](0{1,2}|0{4,9}))?");
+    private static final Pattern HEXADECIMAL = Pattern.compile("0[xX][0-9A-Fa-f]{1,7}");
+    private static final Set<String> YES = Set.of("true", "wahr", "vrai", "verdadero", "vero", "waar", "prawda");
+    private static final Set<String> NO = Set.of("false", "falsch", "faux", "falso", "onwaar", "fałsz");
+    private static final int SIXTEEN = 16;
+    private static final char LAST_OF_ASCII = 0x7e;
+
+    private PlainText() {}
+
+    /// Without spaces at its ends, and with ordinary ones between its words: a no-break space looks the same.
+    public static String of(String text) {
+        String stripped = text.strip();
+        return isPlain(stripped)
+                ? stripped
+                : SPACES.matcher(composed(stripped)).replaceAll(" ").strip();
+    }
+
+    /// With ü as one letter, which some systems write as u and two dots.
+    static String composed(String text) {
+        return Normalizer.normalize(text, Normalizer.Form.NFC);
+    }
+
+    /// Nearly all texts are, and there are millions of them.
+    private static boolean isPlain(String text) {
+        char before = 'a';
+        for (int index = 0; index < text.length(); index++) {
+            char letter = text.charAt(index);
+            if (letter > LAST_OF_ASCII || letter <= ' ' && before <= ' ') {
+                return false;
+            }
+            before = letter;
+        }
+        return true;
+    }
+
+    /// A truth value, also as spreadsheets of other languages write it; null where it is none.
+    public static Boolean flag(String text) {
+        String lower = text == null ? "" : text.toLowerCase(Locale.ROOT);
+        return YES.contains(lower) ? Boolean.TRUE : NO.contains(lower) ? Boolean.FALSE : null;
+    }
+
+    /// A whole number, also as spreadsheets (`16.0`, `16,0`) and reg.exe (`0x1af3`) write it; null where it is none.
+    public static Integer number(String text) {
+        if (text == null) {
+            return null;
+        }
+        if (HEXADECIMAL.matcher(text).matches()) {
+            return Integer.valueOf(text.substring(2), SIXTEEN);
+        }
+        return WHOLE.matcher(text).matches() ? Integer.valueOf(text.split("[.,]")[0]) : null;
+    }
+}

@@ -1,0 +1,97 @@
+package io.hotfleet.inventory.fact;
+
+import io.hotfleet.windows.WindowsBuild;
+import java.util.List;
+import java.util.Set;
+
+/// The value of a fact that passes the gates of a product: what a fleet file means where it leaves the fact out.
+public final class Passing {
+    public static final String PRODUCT = "windows-server-2025";
+    static final int CORES = 16;
+    public static final String CLIENT = "windows-11-24h2";
+    private static final String AZURE_EDITION = "datacenter-azure-edition";
+    private static final Set<String> CLIENT_EDITIONS =
+            Set.of("enterprise", "education", "business-premium", "pro", "home");
+
+    private Passing() {}
+
+    /// Whether no server has this edition.
+    public static boolean isOfClients(String edition) {
+        return CLIENT_EDITIONS.contains(edition);
+    }
+
+    /// The product where nobody names it: by edition and build, else [#PRODUCT]. Windows Server 2022 of the Azure
+    /// Edition is a product of its own, whatever somebody calls it.
+    public static String product(FactSheet facts) {
+        String edition = known(facts, Fact.EDITION);
+        String named = known(facts, Fact.PRODUCT);
+        if (!named.isEmpty()) {
+            return WindowsBuild.SERVER_2022.equals(named) && AZURE_EDITION.equals(edition)
+                    ? WindowsBuild.AZURE_EDITION_2022
+                    : named;
+        }
+        String build = known(facts, Fact.BUILD);
+        int number = build.isEmpty() ? 0 : Integer.parseInt(build.split("\\.")[0]);
+        boolean clientAlone = WindowsBuild.of(number, false).isPresent()
+                && WindowsBuild.of(number, true).isEmpty();
+        if (CLIENT_EDITIONS.contains(edition) || edition.isEmpty() && clientAlone) {
+            return CLIENT;
+        }
+        return !WindowsBuild.fits(WindowsBuild.SERVER_2022, number)
+                ? PRODUCT
+                : AZURE_EDITION.equals(edition) ? WindowsBuild.AZURE_EDITION_2022 : WindowsBuild.SERVER_2022;
+    }
+
+    private static String known(FactSheet facts, Fact fact) {
+        Object value = facts.get(fact);
+        return value == null || value.equals(FactSheet.UNKNOWN) ? "" : (String) value;
+    }
+
+    /// Null for the KB: the newest release before the period, which only the catalogue knows.
+    public static Object value(Fact fact, FactSheet facts) {
+        return switch (fact) {
+            case PRODUCT -> PRODUCT;
+            case EDITION -> edition(facts);
+            case PLATFORM -> azureEdition(facts) ? "azure" : "on-premises";
+            case OS_BUILD -> "released";
+            case INSTALL_OPTION -> "desktop";
+            case IMAGE -> "listed";
+            case FIRMWARE -> "uefi-secure-boot";
+            case VBS -> "running";
+            case HOT_PATCH_TABLE -> "on";
+            case ARC -> "connected";
+            case SUBSCRIPTION -> "active";
+            case LICENCE -> "enabled";
+            case OPT_IN -> true;
+            case PATCH_MODE -> "automatic-by-platform";
+            case EXTENSION -> "healthy";
+            case UPDATE_SOURCE -> "windows-update";
+            case POLICY -> "allow";
+            case CHPE -> "off";
+            case CORES -> CORES;
+            case KB, BUILD, UPDATES -> null;
+            // CHPE is of Arm alone, and Arm of clients
+            case ARCHITECTURE ->
+                CLIENT.equals(facts.get(Fact.PRODUCT)) && "on".equals(facts.get(Fact.CHPE)) ? "arm64" : "x64";
+            case ROLES -> List.of();
+        };
+    }
+
+    private static Object edition(FactSheet facts) {
+        if (CLIENT.equals(facts.get(Fact.PRODUCT))) {
+            return "enterprise";
+        }
+        return azureEdition(facts) ? AZURE_EDITION : "datacenter";
+    }
+
+    private static boolean azureEdition(FactSheet facts) {
+        Object product = facts.get(Fact.PRODUCT);
+        if (!PRODUCT.equals(product)) {
+            return WindowsBuild.AZURE_EDITION_2022.equals(product);
+        }
+        Object platform = facts.get(Fact.PLATFORM);
+        return AZURE_EDITION.equals(facts.get(Fact.EDITION))
+                || "azure".equals(platform)
+                || "azure-local".equals(platform);
+    }
+}

@@ -1,0 +1,45 @@
+package io.hotfleet.inventory.lint;
+
+import java.util.List;
+
+/// What rules look at, by its path in Azure's own form of a resource, below `properties`.
+enum Setting {
+    OPT_IN(Paths.PATCHING + ".enableHotpatching"),
+    PATCH_MODE(Paths.PATCHING + ".patchMode"),
+    BYPASS(Paths.PLATFORM + ".bypassPlatformSafetyChecksOnUserSchedule"),
+    REBOOT(Paths.PLATFORM + ".rebootSetting"),
+    AGENT(Paths.WINDOWS + ".provisionVMAgent"),
+    AUTOMATIC_UPDATES(Paths.WINDOWS + ".enableAutomaticUpdates"),
+    IMAGE_ID(Paths.IMAGE + ".id"),
+    PUBLISHER(Paths.IMAGE + ".publisher"),
+    OFFER(Paths.IMAGE + ".offer"),
+    SKU(Paths.IMAGE + ".sku"),
+    SECURITY_TYPE("securityProfile.securityType"),
+    SECURE_BOOT("securityProfile.uefiSettings.secureBootEnabled"),
+    ORCHESTRATION("orchestrationMode"),
+    /// Of the hotpatch feature of an Arc licence; read by hand, since it is one of a list.
+    LICENCE("productProfile.productFeatures"),
+    PRODUCT_TYPE("productProfile.productType");
+
+    private static final class Paths {
+        static final String WINDOWS = "osProfile.windowsConfiguration";
+        static final String PATCHING = WINDOWS + ".patchSettings";
+        static final String PLATFORM = PATCHING + ".automaticByPlatformSettings";
+        static final String IMAGE = "storageProfile.imageReference";
+    }
+
+    private final String path;
+
+    Setting(String path) {
+        this.path = path;
+    }
+
+    String[] path() {
+        return path.split("\\.");
+    }
+
+    /// The last word of its path: how Azure calls it.
+    String word() {
+        return List.of(path()).getLast();
+    }
+}

@@ -1,0 +1,110 @@
+package io.hotfleet.inventory.lint;
+
+import com.fasterxml.jackson.core.JsonToken;
+import io.hotfleet.inventory.FleetInvalid;
+import io.hotfleet.inventory.Source;
+import io.hotfleet.inventory.document.Location;
+import io.hotfleet.inventory.document.Row;
+import io.hotfleet.inventory.document.TextFile;
+import io.hotfleet.inventory.document.Value;
+import io.hotfleet.inventory.document.ValueReader;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Reads one file: an export of resources row by row, a template or a plan as a whole.
+public final class SettingsFile {
+    public static final String ACCEPTED =
+            "JSON of Resource Graph, az vm list, Get-AzVM, az connectedmachine list; an ARM"
+                    + " template (of Bicep: az bicep build --stdout); terraform show -json PLAN";
+    private static final Set<String> LISTS = Set.of("data", "value");
+    private static final List<String> MORE = List.of("skip_token", "skipToken", "$skipToken", "nextLink");
+    /// The greater part of a plan, which says the same again, or what was before.
+    private static final Set<String> SKIPPED =
+            Set.of("resource_changes", "resource_drift", "configuration", "prior_state", "relevant_attributes");
+
+    private final ValueReader reader;
+    private final LintedResources resources;
+
+    private SettingsFile(String name, ValueReader reader) {
+        this.reader = reader;
+        this.resources = new LintedResources(name);
+    }
+
+    /// @throws FleetInvalid with one line where the file is none of the accepted kinds
+    static LintedFile read(Source source) {
+        try (TextFile file = TextFile.open(source)) {
+            String head = file.head().strip();
+            if (!head.startsWith("{") && !head.startsWith("[")) {
+                throw new FleetInvalid(file.name() + ":1: is none of the accepted kinds: " + ACCEPTED);
+            }
+            try (ValueReader reader = ValueReader.json(file)) {
+                return new SettingsFile(file.name(), reader).read();
+            }
+        }
+    }
+
+    private LintedFile read() {
+        while (reader.next() != null) {
+            if (reader.current() == JsonToken.START_ARRAY) {
+                array("");
+            } else if (reader.current() == JsonToken.START_OBJECT) {
+                object();
+            } else {
+                throw reader.value(reader.place("")).notAccepted(ACCEPTED);
+            }
+        }
+        return resources.linted();
+    }
+
+    private void array(String path) {
+        int index = 0;
+        while (reader.next() != JsonToken.END_ARRAY) {
+            Value value = reader.value(reader.place(path + "[" + index++ + "]"));
+            if (!(value instanceof Value.Mapping mapping)) {
+                throw value.notAccepted(ACCEPTED);
+            }
+            resources.row(new Row(mapping));
+        }
+    }
+
+    private void object() {
+        Location start = reader.place("");
+        Map<String, Value> fields = new LinkedHashMap<>();
+        boolean list = false;
+        while (reader.next() == JsonToken.FIELD_NAME) {
+            String name = reader.fieldName();
+            Location place = reader.place(name);
+            reader.next();
+            if (LISTS.contains(name) && reader.current() == JsonToken.START_ARRAY) {
+                list = true;
+                array(name);
+            } else if (SKIPPED.contains(name)) {
+                reader.skip();
+            } else {
+                fields.put(name, reader.value(place));
+            }
+        }
+        Value.Mapping object = new Value.Mapping(start, fields);
+        Row row = new Row(object);
+        if (list) {
+            checkComplete(row);
+        } else if (row.has("planned_values") || row.has("terraform_version")) {
+            row.rows(row.has("planned_values") ? "planned_values" : "values")
+                    .forEach(new TerraformPlan(resources)::read);
+        } else if (row.has("resources") && row.has("$schema")) {
+            new Template(resources).read(object);
+        } else if (row.has("type") || row.has("id")) {
+            resources.row(row);
+        } else {
+            throw start.invalid("is none of the accepted kinds: " + ACCEPTED);
+        }
+    }
+
+    private void checkComplete(Row envelope) {
+        if (MORE.stream().anyMatch(field -> envelope.text(field) != null)) {
+            resources.note("incomplete: there are further rows behind its " + "nextLink or skip token");
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.hotfleet.inventory.merge;
+
+import io.hotfleet.inventory.Window;
+import io.hotfleet.inventory.fact.FactSheet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Which defaults hold for a machine: those of the fleet files that name it; those of every fleet file if none does.
+final class Defaults {
+    record Block(FactSheet facts, Window window) {}
+
+    private final List<InventoryFile> fleetFiles;
+    private final Map<List<InventoryFile>, Block> blocks = new HashMap<>();
+
+    Defaults(List<InventoryFile> files) {
+        fleetFiles = files.stream()
+                .filter(file -> file.kind == InventoryFile.Kind.FLEET_FILE)
+                .toList();
+    }
+
+    Block of(Mentions mentions) {
+        List<InventoryFile> naming = mentions.fleetFiles();
+        return blocks.computeIfAbsent(naming.isEmpty() ? fleetFiles : naming, Defaults::together);
+    }
+
+    private static Block together(List<InventoryFile> files) {
+        Block block = new Block(FactSheet.EMPTY, null);
+        for (InventoryFile file : files) {
+            block = new Block(
+                    file.settings.defaults.over(block.facts()),
+                    file.settings.defaultWindow == null ? block.window() : file.settings.defaultWindow);
+        }
+        return block;
+    }
+}

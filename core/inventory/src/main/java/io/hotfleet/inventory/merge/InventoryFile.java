@@ -1,0 +1,142 @@
+package io.hotfleet.inventory.merge;
+
+import io.hotfleet.inventory.FleetInvalid;
+import io.hotfleet.inventory.Window;
+import io.hotfleet.inventory.document.Location;
+import io.hotfleet.inventory.fact.FactSheet;
+import io.hotfleet.windows.HostName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/// Everything that one file tells of a fleet, in the order of the file.
+public final class InventoryFile {
+    /// Letters, digits, `-`, `.`, `_`: machines, clusters and fleets.
+    public static final Pattern NAME = Pattern.compile(HostName.SPELLING);
+
+    /// Addresses change hands and are never names.
+    public static final Pattern ADDRESS = Pattern.compile("[0-9]{1,3}([.][0-9]{1,3}){3}|[0-9A-Fa-f]*:[0-9A-Fa-f:.%]*");
+
+    public static final String NAME_ACCEPTED = HostName.ACCEPTED;
+
+    /// Why a machine is left out of which no question of Windows updates can be asked.
+    public static final String NOT_WINDOWS = "not Windows";
+
+    /// Who speaks: a fleet file describes machines by hand, a table too, all else was read from machines.
+    public enum Kind {
+        FLEET_FILE,
+        TABLE,
+        IMPORT
+    }
+
+    final String name;
+    final Kind kind;
+    final FleetSettings settings = new FleetSettings();
+    final List<MachineRecord> machines = new ArrayList<>();
+    final List<ChildRecord> joined = new ArrayList<>();
+    final List<ClusterRecord> clusters = new ArrayList<>();
+    final List<EventRecord> events = new ArrayList<>();
+    final Map<String, String> leftOut = new LinkedHashMap<>();
+
+    final Conflicts notes = new Conflicts();
+    final RowTally tally = new RowTally();
+    private final Map<FactSheet, FactSheet> sheets = new HashMap<>();
+    private final SizeLimit limit;
+
+    public InventoryFile(String name, Kind kind) {
+        this(name, kind, SizeLimit.ofThisHeap());
+    }
+
+    InventoryFile(String name, Kind kind, SizeLimit limit) {
+        this.name = name;
+        this.kind = kind;
+        this.limit = limit;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /// What the file says of the fleet as a whole.
+    public FleetSettings settings() {
+        return settings;
+    }
+
+    /// What became of the file's rows.
+    public RowTally tally() {
+        return tally;
+    }
+
+    public void machine(String name, FactSheet facts, String cluster, Window window, int line) {
+        machine(new MachineRecord(name, facts, cluster, window, line, false, null, false));
+    }
+
+    /// What a command on a machine tells of it.
+    ///
+    /// @param name null where the source tells none
+    /// @param whole whether the source would tell a name of more than 15 characters
+    public void imported(String name, boolean whole, FactSheet facts, Location place) {
+        machine(new MachineRecord(named(name, place), facts, null, null, place.line(), false, null, whole));
+    }
+
+    /// What an Azure resource tells of the machine that it stands for.
+    public void resource(String host, Resource resource, FactSheet facts, Location place) {
+        machine(new MachineRecord(named(host, place), facts, null, null, place.line(), false, resource, true));
+    }
+
+    /// What a row below the resource of a machine tells; whose row that is may stand in another file.
+    ///
+    /// @param machineId of the machine's resource
+    public void joined(String machineId, FactSheet facts, Location place) {
+        String name = machineId.substring(machineId.lastIndexOf('/') + 1);
+        joined.add(new ChildRecord(named(name, place), Resource.key(machineId), facts, place.line()));
+        tally.joined();
+    }
+
+    private static String named(String name, Location place) {
+        if (name == null || !NAME.matcher(name).matches()) {
+            throw place.invalid((name == null ? "tells no machine" : "names the machine \"" + name + "\"")
+                    + ", accepted is " + NAME_ACCEPTED);
+        }
+        return name;
+    }
+
+    /// A node that has no name of its own in the file: the cluster's number makes one up.
+    public void numberedNode(String cluster, int number, FactSheet facts, int line) {
+        machine(new MachineRecord(cluster + "-" + number, facts, cluster, null, line, true, null, true));
+    }
+
+    private void machine(MachineRecord machine) {
+        if (ADDRESS.matcher(machine.name()).matches()) {
+            throw new FleetInvalid(name + ":" + machine.line() + ": \"" + machine.name()
+                    + "\" is an address, accepted is the name of the machine");
+        }
+        if (machines.size() == limit.machines()) {
+            throw new FleetInvalid(
+                    name + ":" + machine.line() + ": names one machine too many, accepted are " + limit.accepted());
+        }
+        FactSheet same = sheets.putIfAbsent(machine.facts(), machine.facts());
+        machines.add(same == null ? machine : machine.with(same));
+    }
+
+    public void cluster(ClusterRecord cluster) {
+        clusters.add(cluster);
+    }
+
+    public void event(EventRecord event) {
+        events.add(event);
+    }
+
+    /// A machine that cannot be part of a fleet, unless another file describes it as one that can.
+    public void leaveOut(String name, String reason) {
+        leftOut.put(name, reason);
+    }
+
+    /// A line for the person who reads the result.
+    public void note(String line) {
+        notes.add(name + ": " + line);
+    }
+}

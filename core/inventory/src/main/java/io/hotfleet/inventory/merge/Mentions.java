@@ -1,0 +1,219 @@
+package io.hotfleet.inventory.merge;
+
+import io.hotfleet.inventory.Evidence.Telling;
+import io.hotfleet.inventory.Facts;
+import io.hotfleet.inventory.FleetInvalid;
+import io.hotfleet.inventory.Installed.Update;
+import io.hotfleet.inventory.Window;
+import io.hotfleet.inventory.fact.Fact;
+import io.hotfleet.inventory.fact.FactSheet;
+import io.hotfleet.inventory.merge.FactMerge.Statement;
+import io.hotfleet.windows.HostName;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// All mentions of one machine, in the order of the files.
+final class Mentions {
+    record Mention(MachineRecord machine, InventoryFile file) {
+        Resource resource() {
+            return machine.resource();
+        }
+
+        boolean measured() {
+            return file.kind == InventoryFile.Kind.IMPORT;
+        }
+
+        String place() {
+            return file.name + ":" + machine.line();
+        }
+    }
+
+    final String key;
+    private final List<Mention> mentions = new ArrayList<>(1);
+    private List<Statement> joined = List.of();
+    private List<ChildRecord> below = List.of();
+
+    Mentions(String key) {
+        this.key = key;
+    }
+
+    void add(MachineRecord machine, InventoryFile file) {
+        if (file.kind != InventoryFile.Kind.IMPORT
+                && !mentions.isEmpty()
+                && mentions.getLast().file() == file) {
+            throw new FleetInvalid(file.name + ":" + machine.line() + ": machine \"" + machine.name()
+                    + "\" is named twice, first in line "
+                    + mentions.getLast().machine().line());
+        }
+        mentions.add(new Mention(machine, file));
+    }
+
+    List<Mention> all() {
+        return mentions;
+    }
+
+    /// What a row below one of its resources tells, unless that resource does not speak for it.
+    void join(ChildRecord row, String file) {
+        boolean silenced = mentions.stream()
+                        .noneMatch(m -> m.resource() != null && m.resource().key() == row.key())
+                && mentions.stream().anyMatch(m -> m.resource() != null);
+        if (!silenced) {
+            joined = joined.isEmpty() ? new ArrayList<>(2) : joined;
+            joined.add(new Statement(row.facts(), file + ":" + row.line(), true));
+        }
+        if (!silenced && mentions.size() > 1) {
+            below = below.isEmpty() ? new ArrayList<>(2) : below;
+            below.add(row);
+        }
+    }
+
+    /// What each resource that speaks for it tells, with the rows below; nothing where one row alone names the machine.
+    Collection<List<FactSheet>> resources() {
+        if (mentions.size() < 2) {
+            return List.of();
+        }
+        Map<Long, List<FactSheet>> byResource = new HashMap<>();
+        for (Mention one : mentions) {
+            if (one.resource() != null) {
+                // rows without an id are told apart by their hardware
+                long id = one.resource().key() == 0
+                        ? one.resource().hardware()
+                        : one.resource().key();
+                byResource
+                        .computeIfAbsent(id, unused -> new ArrayList<>())
+                        .add(one.machine().facts());
+            }
+        }
+        below.stream()
+                .filter(row -> byResource.containsKey(row.key()))
+                .forEach(row -> byResource.get(row.key()).add(row.facts()));
+        return byResource.values();
+    }
+
+    /// The spelling of the first file that a person wrote, else the short name where that is enough; never a name that
+    /// was cut off where another is whole.
+    String displayName(NameIndex names) {
+        for (Mention mention : mentions) {
+            if (!mention.measured() && isWhole(mention)) {
+                return mention.machine().name();
+            }
+        }
+        Mention first = mentions.stream().filter(this::isWhole).findFirst().orElseGet(mentions::getFirst);
+        String name = first.machine().name();
+        int dot = name.indexOf('.');
+        return dot > 0 && names.shortNameIsEnough(name) ? name.substring(0, dot) : name;
+    }
+
+    private boolean isWhole(Mention mention) {
+        String name = mention.machine().name();
+        return name.length() != HostName.NETBIOS_CHARS
+                || label(NameIndex.lower(name)).equals(label(key));
+    }
+
+    private static String label(String name) {
+        int dot = name.indexOf('.');
+        return dot < 0 ? name : name.substring(0, dot);
+    }
+
+    /// Whether only fleet files speak of the machine.
+    boolean described() {
+        return mentions.stream().allMatch(m -> m.file().kind == InventoryFile.Kind.FLEET_FILE);
+    }
+
+    /// Whether something that was read from the machine itself tells a product.
+    boolean measuresProduct() {
+        return mentions.stream()
+                .anyMatch(m -> m.measured() && m.machine().facts().get(Fact.PRODUCT) != null);
+    }
+
+    /// A row below a resource knows what it tells better than the resource itself.
+    List<Statement> statements() {
+        List<Statement> statements = new ArrayList<>(mentions.size() + joined.size());
+        for (Mention mention : mentions) {
+            FactSheet facts = mention.machine().facts();
+            if (mention.resource() != null) {
+                for (Statement row : joined) {
+                    facts = facts.without(row.facts());
+                }
+            }
+            statements.add(new Statement(facts, mention.file().name, mention.measured()));
+        }
+        statements.addAll(joined);
+        return statements;
+    }
+
+    /// What each place tells, and what the fleet files tell of all their machines.
+    ///
+    /// @param described whether only fleet files speak of the machine: what they leave out is said to be left out
+    List<Telling> tellings(FactSheet defaults, Facts facts, boolean described) {
+        List<Telling> tellings = new ArrayList<>();
+        for (Mention mention : mentions) {
+            add(tellings, mention.machine().facts(), mention.place());
+        }
+        joined.forEach(row -> add(tellings, row.facts(), row.file()));
+        add(tellings, defaults, "defaults of the fleet files");
+        String product = Fact.PRODUCT.key();
+        if (!described && tellings.stream().noneMatch(one -> one.fact().equals(product))) {
+            boolean follows = facts.edition() != null || facts.build() != null;
+            String place = follows ? "no file; it follows from edition and build" : "no file; it is assumed";
+            tellings.add(new Telling(product, facts.product(), place));
+        }
+        return tellings;
+    }
+
+    private static void add(List<Telling> tellings, FactSheet facts, String place) {
+        for (Fact fact : Fact.values()) {
+            if (facts.get(fact) != null) {
+                tellings.add(new Telling(fact.key(), text(facts.get(fact)), place));
+            }
+        }
+    }
+
+    private static String text(Object value) {
+        return value instanceof List<?> several
+                ? several.stream().map(Mentions::text).collect(Collectors.joining(", "))
+                : value instanceof Update update ? update.kb() : String.valueOf(value);
+    }
+
+    List<InventoryFile> fleetFiles() {
+        List<InventoryFile> files = new ArrayList<>(1);
+        for (Mention mention : mentions) {
+            if (mention.file().kind == InventoryFile.Kind.FLEET_FILE) {
+                files.add(mention.file());
+            }
+        }
+        return files;
+    }
+
+    /// The window of the last file that tells one; null if none does.
+    Window window() {
+        Window window = null;
+        for (Mention mention : mentions) {
+            window = mention.machine().window() == null
+                    ? window
+                    : mention.machine().window();
+        }
+        return window;
+    }
+
+    /// The cluster that the last file tells; null if none does.
+    String cluster(Conflicts conflicts) {
+        Mention last = null;
+        for (Mention mention : mentions) {
+            String cluster = mention.machine().cluster();
+            if (cluster == null) {
+                continue;
+            }
+            if (last != null && !cluster.equalsIgnoreCase(last.machine().cluster())) {
+                conflicts.add(mention.machine().name() + ": cluster is " + cluster + " (" + mention.file().name
+                        + "), not " + last.machine().cluster() + " (" + last.file().name + ")");
+            }
+            last = mention;
+        }
+        return last == null ? null : last.machine().cluster();
+    }
+}

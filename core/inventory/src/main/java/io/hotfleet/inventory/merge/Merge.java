@@ -1,0 +1,301 @@
+package io.hotfleet.inventory.merge;
+
+import io.hotfleet.domain.Assumptions;
+import io.hotfleet.inventory.AzureFleet;
+import io.hotfleet.inventory.Cluster;
+import io.hotfleet.inventory.Evidence;
+import io.hotfleet.inventory.Evidence.Telling;
+import io.hotfleet.inventory.FactChanges;
+import io.hotfleet.inventory.Facts;
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.FleetInvalid;
+import io.hotfleet.inventory.Machine;
+import io.hotfleet.inventory.MachineEvent;
+import io.hotfleet.inventory.Policy;
+import io.hotfleet.inventory.Window;
+import io.hotfleet.inventory.fact.Fact;
+import io.hotfleet.inventory.fact.Passing;
+import io.hotfleet.windows.HostName;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// One fleet out of what all files tell; later files win, and what differs is said in a line.
+public final class Merge {
+    static final String FLEET_NAME = "inventory";
+    private static final int NAMES_SHOWN_MAX = 5;
+
+    private final List<InventoryFile> files;
+    private final Unheard unheard;
+    private final Conflicts conflicts = new Conflicts();
+    private final Unjudged unjudged = new Unjudged();
+    private final List<String> inputs = new ArrayList<>();
+    private final NameIndex names = new NameIndex();
+    private final Hearsay hearsay = new Hearsay(names, conflicts);
+    private final Set<String> leftOut = new HashSet<>();
+    private final Map<String, Mentions> machines = new LinkedHashMap<>();
+    private final Map<String, List<Telling>> tellings = new LinkedHashMap<>();
+    private final List<String> asked;
+
+    /// @param unread every file that could not be read
+    /// @param asked names of machines of which [#evidence] tells who told what
+    public Merge(List<InventoryFile> files, List<Unread> unread, List<String> asked) {
+        this.files = files;
+        this.unheard = new Unheard(unread, files);
+        this.asked = asked;
+        unread.forEach(file -> inputs.add(file.why()));
+        unread.forEach(unjudged::unread);
+        inputs.forEach(conflicts::add);
+    }
+
+    public Evidence evidence() {
+        return new Evidence(fleet(), tellings);
+    }
+
+    public AzureFleet azureFleet() {
+        Fleet fleet = fleet();
+        Map<String, List<String>> ids = new HashMap<>();
+        machines.values().forEach(mentions -> ids.put(mentions.displayName(names), Resource.ids(mentions.all())));
+        return new AzureFleet(fleet, ids);
+    }
+
+    public Fleet fleet() {
+        ClusterMerge clusterMerge = new ClusterMerge(files, conflicts);
+        for (InventoryFile file : files) {
+            file.machines.forEach(machine -> names.learn(machine.name(), machine.whole()));
+        }
+        keepApartWhatPersonsName();
+        files.forEach(file -> collect(file, clusterMerge));
+        new DuplicateResources(conflicts).settle(machines.values(), names);
+        join();
+        leaveOut();
+        files.forEach(this::account);
+        requireMachines();
+        List<Machine> described = describe(clusterMerge);
+        requireMachines();
+        List<Cluster> clusters = clusterMerge.clusters(described, assumptions(), this::displayName);
+        Doubts.of(described).forEach(conflicts::add);
+        List<MachineEvent> events = events();
+        files.forEach(file -> file.notes.lines().forEach(conflicts::add));
+        return new Fleet(
+                name(),
+                described,
+                clusters,
+                assumptions(),
+                policy(),
+                events,
+                conflicts.lines(),
+                List.copyOf(inputs),
+                unjudged.beside(machines.keySet()));
+    }
+
+    /// Names that persons wrote: in their files, and into the command that asked the machines.
+    private void keepApartWhatPersonsName() {
+        names.keepApart(files.stream()
+                .filter(file -> file.kind != InventoryFile.Kind.IMPORT)
+                .flatMap(file -> file.machines.stream())
+                .map(MachineRecord::name));
+        files.forEach(file -> names.keepApart(file.tally.called.stream()));
+    }
+
+    private void collect(InventoryFile file, ClusterMerge clusterMerge) {
+        for (MachineRecord machine : file.machines) {
+            if (machine.numbered() && clusterMerge.nodesAreNamed(machine.cluster())) {
+                continue;
+            }
+            boolean measured = file.kind == InventoryFile.Kind.IMPORT;
+            if (!measured || !hearsay.takes(machine.name(), machine.facts(), file.name, machine.line())) {
+                String key = names.key(machine.name(), file.name, machine.line());
+                machines.computeIfAbsent(key, Mentions::new).add(machine, file);
+            }
+        }
+    }
+
+    /// Rows below a machine's resource, wherever the machine's own row stands.
+    private void join() {
+        if (files.stream().allMatch(file -> file.joined.isEmpty())) {
+            return;
+        }
+        Map<Long, Mentions> byResource = new HashMap<>();
+        for (Mentions mentions : machines.values()) {
+            mentions.all().stream()
+                    .filter(one -> one.resource() != null)
+                    .forEach(one -> byResource.put(one.resource().key(), mentions));
+        }
+        TreeSet<String> orphans = new TreeSet<>();
+        for (InventoryFile file : files) {
+            for (ChildRecord row : file.joined) {
+                Mentions mentions = byResource.get(row.key());
+                if (mentions == null && hearsay.takes(row.resource(), row.facts(), file.name, row.line())) {
+                    continue;
+                }
+                if (mentions == null) {
+                    mentions = machines.get(names.key(row.resource(), file.name, row.line()));
+                }
+                if (mentions == null) {
+                    orphans.add(row.resource());
+                } else {
+                    mentions.join(row, file.name);
+                }
+            }
+        }
+        if (!orphans.isEmpty()) {
+            orphans.forEach(name -> unjudged.machine(name, "no row tells of it but some below it"));
+            conflicts.add("rows below machines that no file names tell nothing: " + some(List.copyOf(orphans)));
+        }
+    }
+
+    private void leaveOut() {
+        Map<String, Set<String>> namesByReason = new TreeMap<>();
+        for (InventoryFile file : files) {
+            file.leftOut.forEach((name, reason) -> {
+                String key = names.mayBe(name).isEmpty() ? names.key(name, file.name, 1) : "";
+                Mentions mentions = machines.get(key);
+                if (mentions == null || !mentions.measuresProduct()) {
+                    machines.remove(key);
+                    leftOut.add(key);
+                    if (!reason.equals(InventoryFile.NOT_WINDOWS)) {
+                        unjudged.machine(name, reason);
+                    }
+                    namesByReason
+                            .computeIfAbsent(reason, unused -> new TreeSet<>())
+                            .add(name);
+                }
+            });
+        }
+        namesByReason.forEach((reason, left) -> conflicts.add("left out, " + reason + ": " + some(List.copyOf(left))));
+    }
+
+    private void account(InventoryFile file) {
+        unjudged.refused(file);
+        String became = file.name + ": "
+                + switch (file.kind) {
+                    case IMPORT -> file.tally.line(file.machines.size());
+                    case TABLE -> file.tally.line("table", file.machines.size());
+                    case FLEET_FILE -> file.tally.line("fleet file", file.machines.size());
+                };
+        inputs.add(became);
+        if (file.tally.passesSomethingOver()) {
+            conflicts.add(became);
+        }
+    }
+
+    private void requireMachines() {
+        SizeLimit.ofThisHeap().require(machines.size());
+        if (machines.isEmpty()) {
+            List<String> reasons = new ArrayList<>(conflicts.lines());
+            files.forEach(file -> reasons.addAll(file.notes.lines()));
+            inputs.stream().filter(line -> !reasons.contains(line)).forEach(reasons::add);
+            String whose = files.size() == 1 ? files.getFirst().name : "all that was given";
+            throw new FleetInvalid("%s: names 0 machines whose updates can be judged; %s"
+                    .formatted(whose, String.join("; ", reasons)));
+        }
+    }
+
+    /// The name under which the fleet has the machine; null where it is none of it.
+    private String displayName(String name) {
+        Mentions mentions = names.mayBe(name).isEmpty() ? machines.get(names.key(name, "", 1)) : null;
+        return mentions == null ? null : mentions.displayName(names);
+    }
+
+    static String some(List<String> all) {
+        String first = String.join(", ", all.subList(0, Math.min(NAMES_SHOWN_MAX, all.size())));
+        return all.size() <= NAMES_SHOWN_MAX ? first : first + " and " + (all.size() - NAMES_SHOWN_MAX) + " more";
+    }
+
+    private List<Machine> describe(ClusterMerge clusterMerge) {
+        FactMerge factMerge = new FactMerge(conflicts, hearsay);
+        Defaults defaults = new Defaults(files);
+        List<Machine> result = new ArrayList<>(machines.size());
+        List<String> productAssumed = new ArrayList<>();
+        OtherBuilds otherBuilds = new OtherBuilds(unjudged);
+        for (Mentions mentions : machines.values()) {
+            String name = mentions.displayName(names);
+            hearsay.dispute(name, mentions.resources());
+            Defaults.Block block = defaults.of(mentions);
+            boolean described = mentions.described() && !hearsay.isOf(name) && !unheard.has(name);
+            List<FactMerge.Statement> statements = mentions.statements();
+            Facts facts = factMerge.facts(name, statements, block.facts(), described);
+            boolean told = statements.stream().anyMatch(one -> one.facts().get(Fact.PRODUCT) != null)
+                    || block.facts().get(Fact.PRODUCT) != null;
+            if (!described && !told && Doubts.isProductAssumed(facts)) {
+                productAssumed.add(name);
+            }
+            if (otherBuilds.has(name, facts)) {
+                leftOut.add(mentions.key);
+                continue;
+            }
+            if (asked.stream().anyMatch(one -> HostName.mayBeOne(one, name))) {
+                tellings.put(name, mentions.tellings(block.facts(), facts, described));
+            }
+            Window window = mentions.window() == null ? block.window() : mentions.window();
+            String cluster = clusterMerge.name(mentions.cluster(conflicts));
+            result.add(
+                    new Machine(name, cluster, facts, cluster == null ? window : clusterMerge.window(cluster, window)));
+        }
+        otherBuilds.remarks().forEach(conflicts::add);
+        machines.keySet().removeAll(leftOut);
+        unheard.remark().ifPresent(conflicts::add);
+        if (!productAssumed.isEmpty()) {
+            conflicts.add("no file tells the product, " + Passing.PRODUCT + " is assumed: " + some(productAssumed));
+        }
+        return result;
+    }
+
+    private List<MachineEvent> events() {
+        List<MachineEvent> events = new ArrayList<>();
+        for (InventoryFile file : files) {
+            for (EventRecord row : file.events) {
+                String key =
+                        names.key(row.event().machine(), file.name, row.place().line());
+                Mentions mentions = machines.get(key);
+                if (mentions == null && leftOut.contains(key)) {
+                    continue;
+                }
+                if (mentions == null) {
+                    throw row.place().invalid("\"" + row.event().machine() + "\" is not a machine of the fleet");
+                }
+                String name = mentions.displayName(names);
+                events.add(
+                        switch (row.event()) {
+                            case MachineEvent.Install(Instant at, String unused, String kb) ->
+                                new MachineEvent.Install(at, name, kb);
+                            case MachineEvent.Upgrade(Instant at, String unused, String version) ->
+                                new MachineEvent.Upgrade(at, name, version);
+                            case MachineEvent.Offline(Instant from, Instant to, String unused) ->
+                                new MachineEvent.Offline(from, to, name);
+                            case MachineEvent.Change(Instant at, String unused, FactChanges facts) ->
+                                new MachineEvent.Change(at, name, facts);
+                        });
+            }
+        }
+        return List.copyOf(events);
+    }
+
+    private String name() {
+        String name = FLEET_NAME;
+        for (InventoryFile file : files) {
+            name = file.settings.name == null ? name : file.settings.name;
+        }
+        return name;
+    }
+
+    private Assumptions assumptions() {
+        Map<String, Object> stated = new HashMap<>();
+        files.forEach(file -> stated.putAll(file.settings.assumptions));
+        return Assumptions.DEFAULTS.with(stated);
+    }
+
+    private Policy policy() {
+        Map<String, Object> stated = new HashMap<>();
+        files.forEach(file -> stated.putAll(file.settings.policy));
+        return Policy.DEFAULT.with(stated);
+    }
+}

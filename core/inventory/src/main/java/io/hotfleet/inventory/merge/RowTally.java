@@ -1,0 +1,124 @@
+package io.hotfleet.inventory.merge;
+
+import io.hotfleet.windows.HostName;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// What became of the rows of one file, so that no row goes without a word.
+public final class RowTally {
+    static final int SHOWN_MAX = 3;
+
+    final Set<String> called = new HashSet<>();
+    private final TreeMap<String, Integer> passedOver = new TreeMap<>();
+    private final TreeMap<String, Integer> unread = new TreeMap<>();
+    private final List<String> refused = new ArrayList<>();
+    final Map<String, String> refusedOf = new LinkedHashMap<>();
+    private int read;
+    private int joined;
+    private int refusedRows;
+
+    RowTally() {}
+
+    public void read() {
+        read++;
+    }
+
+    /// A row that belongs to a machine which another row is.
+    public void joined() {
+        joined++;
+    }
+
+    /// A row that tells nothing of hotpatching.
+    ///
+    /// @param type of the row, as a person reads it
+    public void passedOver(String type) {
+        passedOver.merge(type, 1, Integer::sum);
+    }
+
+    /// A field that could mean something and is not read.
+    public void unread(String field) {
+        unread.merge(field, 1, Integer::sum);
+    }
+
+    /// A row that cannot be accepted.
+    ///
+    /// @param machine of which it was to tell; empty where nobody knows that
+    public void refused(String machine, String why) {
+        refusedRows++;
+        refusedOf.putIfAbsent(machine, why);
+        if (refused.size() < SHOWN_MAX) {
+            refused.add(why);
+        }
+    }
+
+    /// Whether there were rows, and every one of them was refused.
+    public boolean refusedAll() {
+        return refusedRows > 0 && refusedRows == read;
+    }
+
+    /// What is wrong with the first row that was refused.
+    public Optional<String> firstRefused() {
+        return refused.stream().findFirst();
+    }
+
+    /// Whether the file held something that did not become a machine or a fact of one.
+    boolean passesSomethingOver() {
+        return !passedOver.isEmpty() || !unread.isEmpty() || refusedRows > 0;
+    }
+
+    /// Such as `8 rows read: 6 passed over (6 microsoft.hybridcompute/machines/extensions)`.
+    String line(int machines) {
+        List<String> parts = new ArrayList<>();
+        parts.add(machines + (machines == 1 ? " machine" : " machines"));
+        if (joined > 0) {
+            parts.add(joined + " joined to their machine");
+        }
+        if (!passedOver.isEmpty()) {
+            parts.add(sum(passedOver) + " passed over (" + counted(passedOver) + ")");
+        }
+        refusals().ifPresent(parts::add);
+        if (!unread.isEmpty()) {
+            parts.add("fields not read: " + String.join(", ", unread.keySet()));
+        }
+        return read + (read == 1 ? " row read: " : " rows read: ") + String.join(", ", parts);
+    }
+
+    /// Such as `table of 3 machines, 1 refused (…)`, for what a person wrote.
+    String line(String kind, int machines) {
+        return kind + " of " + machines + (machines == 1 ? " machine" : " machines")
+                + refusals().map(", "::concat).orElse("");
+    }
+
+    /// Such as `1 refused (…)`; empty where none was.
+    private Optional<String> refusals() {
+        int more = refusedRows - refused.size();
+        return refusedRows == 0
+                ? Optional.empty()
+                : Optional.of(refusedRows + " refused (" + String.join("; ", refused)
+                        + (more > 0 ? "; and " + more + " more" : "") + ")");
+    }
+
+    private static int sum(Map<String, Integer> counts) {
+        return counts.values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    private static String counted(Map<String, Integer> counts) {
+        return counts.entrySet().stream()
+                .map(entry -> entry.getValue() + " " + entry.getKey())
+                .collect(Collectors.joining(", "));
+    }
+
+    /// The name by which a command has asked a machine; those that NetBIOS leaves whole are not kept.
+    public void called(String name) {
+        if (name.length() >= HostName.NETBIOS_CHARS) {
+            called.add(name);
+        }
+    }
+}

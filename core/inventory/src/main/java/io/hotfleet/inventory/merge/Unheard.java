@@ -1,0 +1,43 @@
+package io.hotfleet.inventory.merge;
+
+import io.hotfleet.windows.HostName;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Machines of which something was handed in that could not be read. What a fleet file leaves out has the passing value
+/// only where nobody looked at the machine, and here somebody did.
+final class Unheard {
+    private final boolean any;
+    private final Set<String> stems = new HashSet<>();
+    private final List<String> found = new ArrayList<>();
+
+    Unheard(List<Unread> unread, List<InventoryFile> files) {
+        any = unread.stream().anyMatch(file -> file.machine() == null)
+                || files.stream()
+                        .anyMatch(file -> file.kind == InventoryFile.Kind.IMPORT
+                                && file.tally.firstRefused().isPresent());
+        unread.stream()
+                .filter(file -> file.machine() != null)
+                .forEach(file -> stems.add(HostName.stem(file.machine())));
+    }
+
+    /// @param machine of which fleet files alone speak
+    boolean has(String machine) {
+        boolean has = any || stems.contains(HostName.stem(machine));
+        if (has) {
+            found.add(machine);
+        }
+        return has;
+    }
+
+    Optional<String> remark() {
+        return found.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "what could not be read may tell more of these machines, so what their fleet file leaves out"
+                                + " is unknown: " + Merge.some(found));
+    }
+}

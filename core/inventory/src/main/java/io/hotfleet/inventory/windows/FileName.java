@@ -1,0 +1,60 @@
+package io.hotfleet.inventory.windows;
+
+import io.hotfleet.inventory.FleetInvalid;
+import io.hotfleet.inventory.merge.InventoryFile;
+import java.util.List;
+import java.util.Locale;
+
+/// The machine or cluster that a file's name tells: `SQL-N1.azcmagent.json`, `azcmagent-SQL-N1.json`.
+public final class FileName {
+    private static final List<String> EXTENSIONS = List.of(".json", ".txt", ".csv");
+    private static final List<String> OF_MACHINES =
+            List.of("secureboot", "deviceguard", "computerinfo", "registry", "hotfix", "azcmagent");
+
+    private FileName() {}
+
+    /// The machine of which a file was to tell, where the name says both that and what; null where it does not.
+    public static String machine(String file) {
+        return OF_MACHINES.stream()
+                .filter(kind -> bare(file).toLowerCase(Locale.ROOT).contains(kind))
+                .map(kind -> subject(file, kind))
+                .filter(subject -> subject != null && !subject.equals(bare(file)))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /// Without folder and extension.
+    private static String bare(String file) {
+        String name = file.substring(Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1);
+        return EXTENSIONS.stream()
+                .filter(name.toLowerCase(Locale.ROOT)::endsWith)
+                .findFirst()
+                .map(extension -> name.substring(0, name.length() - extension.length()))
+                .orElse(name);
+    }
+
+    /// What the name says beside the kind; null if it says nothing else.
+    static String subject(String file, String kind) {
+        String name = bare(file);
+        String lower = name.toLowerCase(Locale.ROOT);
+        int rest = name.length() - kind.length();
+        if (rest > 0 && lower.endsWith(kind) && ".-_".indexOf(name.charAt(rest - 1)) >= 0) {
+            name = name.substring(0, rest - 1);
+        } else if (rest > 0 && lower.startsWith(kind) && ".-_".indexOf(name.charAt(kind.length())) >= 0) {
+            name = name.substring(kind.length() + 1);
+        } else if (lower.equals(kind)) {
+            return null;
+        }
+        return InventoryFile.NAME.matcher(name).matches() ? name : null;
+    }
+
+    /// @param what machine or cluster
+    public static String require(String file, String kind, String what) {
+        String subject = subject(file, kind);
+        if (subject == null) {
+            throw new FleetInvalid(file + ": tells no " + what + ", accepted is its name in the file's name: <" + what
+                    + ">." + kind + ".json");
+        }
+        return subject;
+    }
+}

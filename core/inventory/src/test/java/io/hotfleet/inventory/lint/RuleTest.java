@@ -1,0 +1,141 @@
+package io.hotfleet.inventory.lint;
+
+import static io.hotfleet.inventory.lint.Templates.GOOD;
+import static io.hotfleet.inventory.lint.Templates.SECURE;
+import static io.hotfleet.inventory.lint.Templates.lint;
+import static io.hotfleet.inventory.lint.Templates.rules;
+import static io.hotfleet.inventory.lint.Templates.template;
+import static io.hotfleet.inventory.lint.Templates.vm;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.argumentSet;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class RuleTest {
+    static Stream<Arguments> contradictions() {
+        return Stream.concat(ofMachines(), ofPatching());
+    }
+
+    private static Stream<Arguments> ofMachines() {
+        return Stream.of(
+                broken("another mode", GOOD.replace("AutomaticByPlatform", "AutomaticByOS"), "hotpatch-patch-mode"),
+                broken(
+                        "no mode at all",
+                        GOOD.replace(", \"patchMode\": \"AutomaticByPlatform\"", ""),
+                        "hotpatch-patch-mode"),
+                broken(
+                        "no agent",
+                        GOOD.replace("\"provisionVMAgent\": true", "\"provisionVMAgent\": false"),
+                        "hotpatch-agent"),
+                broken(
+                        "an image without hotpatching",
+                        GOOD.replace("2025-datacenter-azure-edition-core", "2022-datacenter-azure-edition"),
+                        "hotpatch-image"),
+                broken(
+                        "an image of one's own",
+                        GOOD.replace("\"publisher\"", "\"id\": \"/subscriptions/s/images/gold\", \"publisher\""),
+                        "hotpatch-own-image"),
+                broken(
+                        "no Secure Boot",
+                        GOOD.replace("\"secureBootEnabled\": true", "\"secureBootEnabled\": false"),
+                        "hotpatch-secure-boot"),
+                broken("a standard machine", GOOD.replace("TrustedLaunch", "Standard"), "hotpatch-secure-boot"),
+                broken(
+                        "customer-managed schedules",
+                        GOOD.replace(
+                                "\"patchMode\"",
+                                "\"automaticByPlatformSettings\": {\"bypassPlatformSafetyChecksOnUserSchedule\": true},"
+                                        + " \"patchMode\""),
+                        "hotpatch-bypass"));
+    }
+
+    private static Stream<Arguments> ofPatching() {
+        return Stream.of(
+                broken(
+                        "a restart each time",
+                        GOOD.replace(
+                                "\"patchMode\"",
+                                "\"automaticByPlatformSettings\": {\"rebootSetting\": \"Always\"}, \"patchMode\""),
+                        "hotpatch-reboot-always"),
+                broken(
+                        "never a restart",
+                        GOOD.replace(
+                                "\"patchMode\"",
+                                "\"automaticByPlatformSettings\": {\"rebootSetting\": \"Never\"}, \"patchMode\""),
+                        "hotpatch-reboot-never"),
+                broken(
+                        "an image that could",
+                        GOOD.replace("\"enableHotpatching\": true", "\"enableHotpatching\": false"),
+                        "hotpatch-not-used"),
+                broken(
+                        "an image that could, not set",
+                        GOOD.replace("\"enableHotpatching\": true, ", ""),
+                        "hotpatch-not-used"),
+                broken("schedules in another mode", SECURE + """
+                        , "osProfile": {"windowsConfiguration": {"patchSettings": {"patchMode": "AutomaticByOS",
+                          "automaticByPlatformSettings": {"bypassPlatformSafetyChecksOnUserSchedule": true}}}}""", "bypass-without-platform"),
+                broken(
+                        "automatic updates switched off",
+                        GOOD.replace("\"enableAutomaticUpdates\": true", "\"enableAutomaticUpdates\": false"),
+                        "mode-automatic-updates"),
+                broken("a manual mode beside automatic updates", """
+                        "osProfile": {"windowsConfiguration": {"enableAutomaticUpdates": true,
+                          "patchSettings": {"patchMode": "Manual"}}}""", "mode-automatic-updates"),
+                broken("the platform's mode without agent", """
+                        "osProfile": {"windowsConfiguration": {"provisionVMAgent": false,
+                          "patchSettings": {"patchMode": "AutomaticByPlatform"}}}""", "mode-agent"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("contradictions")
+    void aContradictionIsFoundInATemplate(String properties, String rule) {
+        assertThat(rules(lint("main.json", template(properties)))).contains(rule);
+    }
+
+    @ParameterizedTest
+    @MethodSource("contradictions")
+    void aContradictionIsFoundInAnExportUnlessItHangsOnWhatIsNotTold(String properties, String rule) {
+        LintReport report = lint("graph.json", "{\"data\": [%s]}".formatted(vm(properties)));
+
+        if (properties.contains("\"patchMode\"") && properties.contains("\"enableHotpatching\"")) {
+            assertThat(rules(report)).contains(rule);
+        } else {
+            assertThat(rules(report)).isSubsetOf(rule);
+        }
+    }
+
+    @Test
+    void whatAgreesIsNoFinding() {
+        assertThat(lint("main.json", template(GOOD)).findings()).isEmpty();
+        assertThat(lint("graph.json", "[" + vm(GOOD) + "]").findings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Rule.class)
+    void everyRuleHasACase(Rule rule) {
+        Stream<String> cases = Stream.concat(
+                contradictions().map(one -> (String) one.get()[1]),
+                Stream.of("licence-not-used", "opt-in-without-licence", "licence-product", "hotpatch-uniform"));
+
+        assertThat(cases).contains(rule.id());
+    }
+
+    @ParameterizedTest
+    @EnumSource(Rule.class)
+    void everyRuleIsInTheDocs(Rule rule) throws IOException {
+        assertThat(Files.readString(Path.of("../../docs/lint.md")))
+                .contains("| `%s` | %s |".formatted(rule.id(), rule.level().word()));
+    }
+
+    private static Arguments broken(String name, String properties, String rule) {
+        return argumentSet(name, properties, rule);
+    }
+}

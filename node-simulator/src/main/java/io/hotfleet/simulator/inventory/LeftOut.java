@@ -1,6 +1,0 @@
-package io.hotfleet.simulator.inventory;
-
-/// What was handed in and is none of the fleet, so that no answer about the fleet is one about it.
-///
-/// @param machine its name as it was told; the file's where nobody knows which machine a file or a row was to tell of
-public record LeftOut(String machine, String why) {}

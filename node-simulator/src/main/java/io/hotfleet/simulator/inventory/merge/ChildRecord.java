@@ -1,9 +1,0 @@
-package io.hotfleet.simulator.inventory.merge;
-
-import io.hotfleet.simulator.inventory.fact.FactSheet;
-
-/// What a row below a machine tells of it.
-///
-/// @param resource name of the machine's resource, for where no file tells the machine itself
-/// @param key as in [Resource]
-record ChildRecord(String resource, long key, FactSheet facts, int line) {}
