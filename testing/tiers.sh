@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154 # sourced by ./hotfleet, which defines checkout, fail, learn and the Maven functions
+# shellcheck shell=bash disable=SC2154 # sourced by ./hotfleet, which defines checkout, fail, the caches and the Maven functions
 # The test tiers behind `./hotfleet test`. The profiles tier-* in pom.xml select their tests.
 
 readonly LONG_PARTS=(scenarios kills floods requests seeds)
@@ -30,15 +30,17 @@ run_on_packages() { # options of the tier, then the user's
     run_goal package "$@" -DskipTests || return
   fi
   if ! has_current_caches; then
-    tool=cli learn
+    learn
   fi
+  has_current_cache || train_cli
   run_goal verify -Dquarkus.build.skip=true -Dcyclonedx.skip=true "$@"
 }
 
 has_current_caches() {
-  local module
+  local module package
   for module in "${SERVICES[@]}"; do
-    [ "$checkout/$module/target/start.aot" -nt "$(packaged "$module")" ] || return 1
+    find_package "$module"
+    [ "$checkout/$module/target/start.aot" -nt "$package" ] || return 1
   done
 }
 

@@ -18,6 +18,7 @@ import picocli.CommandLine.Spec;
             "",
             "Also, built when they are called first (each explains itself with --help):",
             "  bench     Measures Hotfleet on this machine and verifies each result.",
+            "  build     Builds the command and the services ahead of their first use.",
             "  images    Builds the container images.",
             "  scenario  Plays scenarios on a Kubernetes cluster.",
             "  test      Builds everything and runs every test; takes options of Maven.",
@@ -25,7 +26,7 @@ import picocli.CommandLine.Spec;
             "Exit codes: 0 done, 1 failed, 2 bad input or usage, 130 interrupted.",
             "Environment: JAVA_HOME, HOTFLEET_HOME (data, logs and state; default .hotfleet in the checkout),",
             "HOTFLEET_DATABASE_URL (postgresql://user:password@host:port/ in place of the embedded one),",
-            "HOTFLEET_MAVEN_ARGS (options of the builds).",
+            "HOTFLEET_JAVA_OPTIONS (for the command and the services), HOTFLEET_MAVEN_ARGS (options of the builds).",
             ""
         },
         subcommands = {

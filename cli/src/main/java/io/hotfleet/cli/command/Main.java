@@ -1,12 +1,24 @@
 package io.hotfleet.cli.command;
 
+import io.hotfleet.stack.terminal.Messages;
+
 /// Where the script `hotfleet` arrives.
 final class Main {
     private Main() {}
 
     public static void main(String[] args) {
+        System.exit(run(args));
+    }
+
+    static int run(String... args) {
         // libraries would tell on standard error that nobody takes their logs
         System.setProperty("slf4j.internal.verbosity", "ERROR");
-        System.exit(CommandLineFactory.create().execute(args));
+        try {
+            return CommandLineFactory.create().execute(args);
+        } catch (OutOfMemoryError e) {
+            Messages.print("out of memory with a heap of %d MiB; set a larger one, such as HOTFLEET_JAVA_OPTIONS=-Xmx8g"
+                    .formatted(Runtime.getRuntime().maxMemory() >> 20));
+            return 1;
+        }
     }
 }

@@ -9,7 +9,7 @@ public enum Setting {
     HOTFLEET_HOME(""),
     /// A PostgreSQL to be used in place of the embedded one.
     HOTFLEET_DATABASE_URL(""),
-    /// More options for the JVM of each service, with spaces between them.
+    /// More options for the JVM of the command and of each service, with spaces between them.
     HOTFLEET_JAVA_OPTIONS(""),
     /// What services are started from: `auto` (a native executable where one is packaged), `jvm` or `native`.
     HOTFLEET_PACKAGE("auto"),

@@ -1,5 +1,6 @@
 package io.hotfleet.stack.supervisor;
 
+import io.hotfleet.stack.SourceBuild;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotfleet.stack.Failure;
@@ -54,6 +55,10 @@ public final class StackLease implements AutoCloseable {
     /// @param console whether somebody wants to look
     /// @param progress is told what is being started, line by line
     public static StackLease take(Home home, PortPlan ports, boolean console, Consumer<String> progress) {
+        // A command that merely uses a running stack does not rebuild the jars from under it.
+        if (console || SupervisorClient.find(home).map(SupervisorClient::outdated).orElse(true)) {
+            SourceBuild.SERVICES.update();
+        }
         try {
             for (int tries = 0; tries < TRIES_MAX; tries++) {
                 Optional<SupervisorClient> running = SupervisorClient.find(home);

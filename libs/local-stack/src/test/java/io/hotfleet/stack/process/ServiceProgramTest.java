@@ -46,6 +46,18 @@ class ServiceProgramTest {
     }
 
     @Test
+    void aCacheIsUsedOnlyUntilTheJarIsRebuilt() throws IOException {
+        Path cache = Files.writeString(checkout.resolve("licensing-service/target/start.aot"), "");
+        Files.setLastModifiedTime(cache, FileTime.from(BUILT.plusSeconds(1)));
+
+        packageJar(BUILT);
+        assertThat(program(Choice.AUTO).command()).contains("-XX:AOTCache=" + cache);
+
+        packageJar(BUILT.plusSeconds(2));
+        assertThat(program(Choice.AUTO).command()).noneMatch(option -> option.contains("AOTCache"));
+    }
+
+    @Test
     void anExecutableIsTakenInItsPlace() throws IOException {
         packageJar(BUILT);
         packageExecutable(BUILT.plusSeconds(1));

@@ -2,6 +2,12 @@ package io.hotfleet.system.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.provider.CsvSource;
 import io.hotfleet.system.stack.Cli;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +25,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("service")
 class ScriptTest {
 
+    private static final Instant WRITTEN = Instant.parse("2020-01-01T00:00:00Z");
+    private static final String SERVICES = "licensing-service,patch-service,node-simulator,console,libs/local-stack";
+
+    /// Logs its arguments, and makes the packages of the modules after `-pl`.
+    private static final String MAVEN = """
+            [ "$1" = -v ] && echo 'Apache Maven 3.9.9' && exit
+            echo "$@" >>maven.log
+            for module in $(echo "$4" | tr , ' '); do
+              mkdir -p "$module/target/quarkus-app" "$module/target/postgres"
+              touch "$module/target/${module##*/}.jar" "$module/target/quarkus-app/quarkus-run.jar"
+            done""";
+
+    /// Logs its arguments, and makes a cache if it is asked for one.
+    private static final String JAVA = """
+            echo "$@" >>"$JAVA_HOME/../java.log"
+            for argument in "$@"; do
+              case $argument in -XX:AOTCacheOutput=*) echo classes >"${argument#*=}" ;; esac
+            done""";
+
     @TempDir
     Path checkout;
 
@@ -31,7 +56,19 @@ class ScriptTest {
         Files.createDirectories(checkout.resolve("jdk/bin"));
         Files.writeString(checkout.resolve("jdk/release"), "JAVA_VERSION=\"25\"\n");
         program("jdk/bin/javac", "");
-        program("jdk/bin/java", "");
+        program("jdk/bin/java", JAVA);
+        program("bin/mvn", MAVEN);
+        source("pom.xml", "");
+        module("core/domain");
+        module("core/rehearsal", "domain");
+        module("libs/postgres", "domain");
+        module("libs/local-stack", "domain");
+        module("cli", "local-stack", "rehearsal");
+        module("testing/benchmarks", "local-stack");
+        module("licensing-service", "postgres");
+        module("patch-service", "postgres");
+        module("node-simulator", "postgres", "rehearsal");
+        module("console");
     }
 
     // as a JVM ends after SIGINT and SIGTERM
@@ -78,15 +115,118 @@ class ScriptTest {
         assertThat(ended.err()).contains("that failed, later starts are as slow as this one");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"check fleet.yaml", "rehearse fleet.yaml", "import releases.json", "--help", "status"})
+    void aCommandBuildsOnlyTheCliAndOnlyOnce(String command) throws Exception {
+        run(false, command);
+        Ended second = run(false, command);
+
+        assertThat(log("maven")).singleElement().asString().contains("-pl cli -am", "-Dcli-only");
+        assertThat(log("java")).hasSize(3).noneMatch(line -> line.endsWith(" learn"));
+        assertThat(log("java").getLast())
+                .contains("-XX:AOTCache=", "-Dhotfleet.launcher=" + checkout.resolve("hotfleet"))
+                .endsWith("cli.jar " + command);
+        assertThat(second).isEqualTo(new Ended(0, ""));
+    }
+
+    @Test
+    void aToolBuildsItselfAndNoService() throws Exception {
+        run(false, "bench --help");
+
+        assertThat(built()).containsExactly("testing/benchmarks");
+        assertThat(log("java")).singleElement().asString().endsWith("benchmarks.jar bench --help");
+    }
+
+    @Test
+    void theServicesAreTrainedAfterTheirFirstBuild() throws Exception {
+        run(false, "build");
+
+        assertThat(built()).containsExactly("cli", SERVICES);
+        // a build from within the training would wait for the lock of the build that started it
+        assertThat(log("java").getLast()).endsWith(" learn").doesNotContain("hotfleet.launcher");
+    }
+
+    @Test
+    void postgresAloneNeedsNoServices() throws Exception {
+        run(false, "build postgres");
+
+        assertThat(built()).containsExactly("libs/local-stack");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "core/domain | cli licensing-service,patch-service,node-simulator",
+                "core/rehearsal | cli node-simulator",
+                "libs/local-stack | cli",
+                "libs/postgres | licensing-service,patch-service,node-simulator",
+                "console | console"
+            })
+    void anEditRebuildsTheProgramsThatContainTheModule(String module, String rebuilt) throws Exception {
+        run(false, "build");
+        Files.delete(checkout.resolve("maven.log"));
+        age();
+
+        Files.writeString(checkout.resolve(module).resolve("src/main/Source.java"), "edited");
+        run(false, "build");
+
+        assertThat(built()).containsExactly(rebuilt.split(" "));
+    }
+
+    @Test
+    void aCacheThatIsOlderThanTheJarIsNotUsed() throws Exception {
+        run(false, "build cli");
+        age();
+        Files.writeString(checkout.resolve("cli/target/cli.jar"), "built with Maven itself");
+
+        run(true, "--version");
+        assertThat(log("java").getLast()).doesNotContain("AOTCache", "hotfleet.launcher");
+
+        run(false, "--version");
+        assertThat(log("java").getLast()).contains("-XX:AOTCache=");
+        assertThat(built()).containsExactly("cli");
+    }
+
+    @Test
+    void aFailedTrainingIsReportedOnceAndTheCommandRuns() throws Exception {
+        program("jdk/bin/java", "case $* in *AOTCache*) exit 1 ;; esac");
+
+        Ended first = run(false, "--version");
+        Ended second = run(false, "--version");
+
+        assertThat(first.status()).isZero();
+        assertThat(first.err()).contains("the start cache could not be made");
+        assertThat(second).isEqualTo(new Ended(0, ""));
+    }
+
+    @Test
+    void javaOptionsComeLastAndReplaceWhatConflictsWithThem() throws Exception {
+        run(false, "--version");
+        String defaults = log("java").getLast();
+        run(false, "--version", "-Xmx3g -XX:+UseG1GC -Xshare:off");
+
+        assertThat(defaults).contains("-XX:MaxRAMPercentage=", "SerialGC").doesNotContain("-Xmx");
+        assertThat(log("java").getLast())
+                .containsSubsequence("-XX:MaxRAMPercentage=", "-Xmx3g -XX:+UseG1GC -Xshare:off", "-jar")
+                .doesNotContain("SerialGC", "AOTCache");
+    }
+
+    @Test
+    void anUnknownPartIsBadUsage() throws Exception {
+        Ended ended = run(false, "build docs");
+
+        assertThat(ended.status()).isEqualTo(2);
+        assertThat(ended.err()).contains("'docs'", "cli services postgres");
+    }
+
     @Test
     void whereAnExecutableIsPackagedNoJarIsBuilt() throws Exception {
-        program("bin/mvn", "[ \"$1\" = -v ] && echo 'Apache Maven 3.9.9' || exit 1");
-        Files.createDirectories(checkout.resolve("licensing-service/target"));
         program("licensing-service/target/licensing-service-0.1.0-runner", "");
 
-        Ended ended = run(false, "--version");
+        run(false, "build services");
 
-        assertThat(ended.err()).contains("hotfleet: building console, node-simulator, patch-service, cli (");
+        assertThat(built()).first().isEqualTo("patch-service,node-simulator,console,libs/local-stack");
     }
 
     @Test
@@ -98,6 +238,41 @@ class ScriptTest {
         assertThat(ended.err()).contains("reads by C.UTF-8");
     }
 
+    private void module(String path, String... dependencies) throws IOException {
+        source(
+                path + "/pom.xml",
+                Stream.of(dependencies).map("<artifactId>%s</artifactId>\n"::formatted).collect(Collectors.joining()));
+        source(path + "/src/main/Source.java", "");
+    }
+
+    private void source(String path, String text) throws IOException {
+        Path file = checkout.resolve(path);
+        Files.createDirectories(file.getParent());
+        Files.setLastModifiedTime(Files.writeString(file, text), FileTime.from(WRITTEN));
+        Files.setLastModifiedTime(file.getParent(), FileTime.from(WRITTEN));
+    }
+
+    /// Moves everything that was built into the past, so that the next edit is later on any file system.
+    private void age() throws IOException {
+        try (Stream<Path> files = Files.walk(checkout)) {
+            for (Path file : files.toList()) {
+                Instant modified = Files.getLastModifiedTime(file).toInstant();
+                Files.setLastModifiedTime(file, FileTime.from(modified.minusSeconds(3_600)));
+            }
+        }
+    }
+
+    private List<String> log(String program) throws IOException {
+        return Files.readAllLines(checkout.resolve(program + ".log"));
+    }
+
+    /// The modules of each run of Maven.
+    private List<String> built() throws IOException {
+        return log("maven").stream()
+                .map(line -> line.replaceFirst(".*-pl (\\S+).*", "$1"))
+                .toList();
+    }
+
     private void program(String path, String commands) throws IOException {
         Path file = checkout.resolve(path);
         Files.createDirectories(file.getParent());
@@ -105,8 +280,15 @@ class ScriptTest {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
-    private Ended run(boolean built, String argument) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(checkout.resolve("hotfleet").toString(), argument);
+    private Ended run(boolean built, String arguments) throws IOException, InterruptedException {
+        return run(built, arguments, "");
+    }
+
+    private Ended run(boolean built, String arguments, String javaOptions) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(checkout.resolve("hotfleet").toString());
+        builder.command().addAll(List.of(arguments.split(" ")));
+        builder.environment().keySet().removeIf(name -> name.matches("HOTFLEET_.*|MAVEN_ARGS|.*JAVA.*_OPTIONS"));
+        builder.environment().put("HOTFLEET_JAVA_OPTIONS", javaOptions);
         builder.environment().put("JAVA_HOME", checkout.resolve("jdk").toString());
         builder.environment().merge("PATH", checkout.resolve("bin").toString(), (path, own) -> own + ":" + path);
         builder.environment().put("LC_ALL", "C");

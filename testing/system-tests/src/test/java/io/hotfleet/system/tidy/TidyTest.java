@@ -130,6 +130,17 @@ class TidyTest {
     private static final Pattern ENDPOINT = Pattern.compile(
             "(?m)^ {4}@(GET|PUT|POST|PATCH|DELETE)\\n(?: {4}@.*\\n(?: {5,}.*\\n| {4}\\}?\\).*\\n)*)* {4}(\\w.*)$");
 
+    /// The profile cli-only unbinds test jars by this id. One that stayed bound would fail the first build of a clone.
+    @Test
+    void everyTestJarIsBuiltByAnExecutionNamedFixtures() {
+        Pattern execution = Pattern.compile("(\\S+)\\s*<goals>\\s*<goal>test-jar<");
+
+        assertThat(Sources.files("pom.xml").stream()
+                        .flatMap(pom -> matches(pom, execution))
+                        .map(found -> found.group(1)))
+                .containsOnly("<id>fixtures</id>");
+    }
+
     @Test
     void classesNamedInTheArchitectureExist() {
         Set<String> types = JAVA.stream()

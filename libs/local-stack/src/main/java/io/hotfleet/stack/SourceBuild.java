@@ -1,0 +1,49 @@
+package io.hotfleet.stack;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.util.Locale;
+import org.jspecify.annotations.NullMarked;
+
+/// The parts of a source checkout that are built only when a command is about to start them.
+///
+/// The launcher script builds nothing but the command, and names itself in the system property `hotfleet.launcher`.
+/// Without that property (`HOTFLEET_NO_BUILD=1`, tests, the supervisor) the existing packages are used as they are.
+@NullMarked
+public enum SourceBuild {
+    /// The services, the console and PostgreSQL.
+    SERVICES,
+    POSTGRES;
+
+    private static final String LAUNCHER = "hotfleet.launcher";
+
+    /// Builds this part if it is out of date. The launcher reports its progress and errors on standard error.
+    ///
+    /// @throws Failure if the build fails
+    public void update() {
+        String launcher = System.getProperty(LAUNCHER);
+        if (launcher != null) {
+            update(launcher);
+        }
+    }
+
+    void update(String launcher) {
+        String part = name().toLowerCase(Locale.ROOT);
+        try {
+            Process build = new ProcessBuilder(launcher, "build", part)
+                    .redirectOutput(Redirect.DISCARD)
+                    .redirectError(Redirect.INHERIT)
+                    .start();
+            build.getOutputStream().close();
+            int exitCode = build.waitFor();
+            if (exitCode != 0) {
+                throw Failure.of("./hotfleet build %s ended with exit code %d".formatted(part, exitCode));
+            }
+        } catch (IOException e) {
+            throw Failure.of("cannot run " + launcher, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Failure.of("interrupted");
+        }
+    }
+}
