@@ -1,25 +1,25 @@
 package io.hotfleet.stack.postgres;
 
-import io.hotfleet.stack.SourceBuild;
-import io.hotfleet.stack.Home;
-import java.net.URI;
-import java.util.Arrays;
-import java.util.Comparator;
-import java.util.stream.Stream;
 import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.Home;
+import io.hotfleet.stack.SourceBuild;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.tukaani.xz.XZInputStream;
@@ -65,7 +65,8 @@ public record PostgresBinaries(Path folder, String version) {
     /// The archive in the latest version: the build leaves the jars of earlier versions in the folder.
     static URL downloaded(Path folder, String archive) {
         try (Stream<Path> files = Files.isDirectory(folder) ? Files.list(folder) : Stream.empty()) {
-            Path jar = files.filter(file -> JAR.matcher(file.getFileName().toString()).matches())
+            Path jar = files.filter(
+                            file -> JAR.matcher(file.getFileName().toString()).matches())
                     .max(Comparator.comparing(PostgresBinaries::versionOf, Arrays::compare))
                     .orElseThrow(() -> Failure.of(("no embedded PostgreSQL in %s: run ./hotfleet build postgres, or set"
                                     + " HOTFLEET_DATABASE_URL to a PostgreSQL of your own")

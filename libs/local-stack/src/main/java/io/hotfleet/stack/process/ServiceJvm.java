@@ -11,7 +11,8 @@ import java.util.List;
 
 /// The Java command line of a packaged service.
 ///
-/// A start takes a third of the time with a cache of what an earlier one has learnt. The JVM ignores a cache that another
+/// A start takes a third of the time with a cache of what an earlier one has learnt. The JVM ignores a cache that
+// another
 /// JVM made. It does not notice that the jars have changed, and would run the earlier classes, so a cache that is older
 /// than the jar is not used.
 public record ServiceJvm(String module, Path jar) {
@@ -40,7 +41,8 @@ public record ServiceJvm(String module, Path jar) {
     }
 
     boolean hasCache() {
-        return Files.isReadable(cache()) && cache().toFile().lastModified() >= jar.toFile().lastModified();
+        return Files.isReadable(cache())
+                && cache().toFile().lastModified() >= jar.toFile().lastModified();
     }
 
     /// To run it and write down at its end what it has learnt.

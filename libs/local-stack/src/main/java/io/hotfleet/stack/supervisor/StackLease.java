@@ -1,11 +1,11 @@
 package io.hotfleet.stack.supervisor;
 
-import io.hotfleet.stack.SourceBuild;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Service;
+import io.hotfleet.stack.SourceBuild;
 import io.hotfleet.stack.access.StackKey;
 import io.hotfleet.stack.client.ServiceClient;
 import io.hotfleet.stack.process.PortPlan;
@@ -56,7 +56,8 @@ public final class StackLease implements AutoCloseable {
     /// @param progress is told what is being started, line by line
     public static StackLease take(Home home, PortPlan ports, boolean console, Consumer<String> progress) {
         // A command that merely uses a running stack does not rebuild the jars from under it.
-        if (console || SupervisorClient.find(home).map(SupervisorClient::outdated).orElse(true)) {
+        if (console
+                || SupervisorClient.find(home).map(SupervisorClient::outdated).orElse(true)) {
             SourceBuild.SERVICES.update();
         }
         try {

@@ -31,7 +31,8 @@ class PostgresBinariesTest {
             }
         }
 
-        try (InputStream archive = PostgresBinaries.downloaded(folder, "/postgres.txz").openStream()) {
+        try (InputStream archive =
+                PostgresBinaries.downloaded(folder, "/postgres.txz").openStream()) {
             assertThat(archive).hasContent("18.10.0");
         }
     }

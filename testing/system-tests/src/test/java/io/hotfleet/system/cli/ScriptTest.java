@@ -2,23 +2,23 @@ package io.hotfleet.system.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.attribute.FileTime;
-import java.time.Instant;
-import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.junit.jupiter.params.provider.CsvSource;
 import io.hotfleet.system.stack.Cli;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The script in a checkout of its own, with programs that end as they are told to.
@@ -241,7 +241,9 @@ class ScriptTest {
     private void module(String path, String... dependencies) throws IOException {
         source(
                 path + "/pom.xml",
-                Stream.of(dependencies).map("<artifactId>%s</artifactId>\n"::formatted).collect(Collectors.joining()));
+                Stream.of(dependencies)
+                        .map("<artifactId>%s</artifactId>\n"::formatted)
+                        .collect(Collectors.joining()));
         source(path + "/src/main/Source.java", "");
     }
 
