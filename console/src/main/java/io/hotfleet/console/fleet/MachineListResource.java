@@ -1,5 +1,6 @@
 package io.hotfleet.console.fleet;
 
+import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.console.page.Address;
 import io.hotfleet.rest.Limit;
 import io.hotfleet.rest.Page;
@@ -27,25 +28,7 @@ import org.jboss.resteasy.reactive.RestQuery;
 @RunOnVirtualThread
 class MachineListResource {
     private static final List<String> STATUSES = List.of("ELIGIBLE", "BLOCKED", "UNKNOWN");
-    /// In the order in which licensing-service asks them.
-    private static final List<String> GATES = List.of(
-            "EDITION",
-            "BUILD",
-            "INSTALL_OPTION",
-            "PLATFORM",
-            "IMAGE",
-            "FIRMWARE",
-            "VBS_NOT_RUNNING",
-            "TABLE_SIZE",
-            "ARC",
-            "SUBSCRIPTION",
-            "LICENCE",
-            "OPT_IN",
-            "PATCH_MODE",
-            "EXTENSION",
-            "UPDATE_SOURCE",
-            "POLICY",
-            "CHPE");
+    private static final List<String> GATES = Gate.DECIDED_BY_FACTS.stream().map(Gate::name).toList();
 
     private final Licensing licensing;
     private final Rollouts rollouts;
@@ -151,7 +134,7 @@ class MachineListResource {
     private static List<String> remedies(String chosen) {
         return Stream.concat(
                         Stream.ofNullable(chosen),
-                        GATES.stream().map(gate -> "FIND_OUT_" + gate.replace("_NOT_RUNNING", "")))
+                        Gate.DECIDED_BY_FACTS.stream().map(gate -> gate.reading().name()))
                 .distinct()
                 .toList();
     }

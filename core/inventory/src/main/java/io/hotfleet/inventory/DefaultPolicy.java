@@ -1,5 +1,7 @@
 package io.hotfleet.inventory;
 
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,8 +12,9 @@ import java.util.Map;
 /// What holds for clients that are in no quality update policy, in a tenant that has changed nothing: until 12 May 2026
 /// they take no hotpatches, from then on they do.
 public final class DefaultPolicy {
-    private static final String DEFAULT = "default";
-    private static final String FACT = "policy";
+    /// The value of `policy` that files may have, and that must be resolved before the gates are decided.
+    public static final String DEFAULT = "default";
+
     private static final Instant ALLOWS_SINCE = Instant.parse("2026-05-12T00:00:00Z");
 
     private DefaultPolicy() {}
@@ -24,7 +27,7 @@ public final class DefaultPolicy {
         Map<Facts, Facts> settled = new HashMap<>();
         List<Machine> machines = fleet.machines().stream()
                 .map(machine -> isDefault(machine)
-                        ? machine.with(settled.computeIfAbsent(machine.facts(), facts -> facts.withPolicy(value(at))))
+                        ? machine.with(settled.computeIfAbsent(machine.facts(), facts -> facts.with(Fact.POLICY, value(at))))
                         : machine)
                 .toList();
         return fleet.with(machines, List.of());
@@ -44,7 +47,7 @@ public final class DefaultPolicy {
                 .filter(MachineEvent.Change.class::isInstance)
                 .map(MachineEvent.Change.class::cast)
                 .filter(change -> change.at().isBefore(ALLOWS_SINCE))
-                .filter(change -> change.facts().values().containsKey(FACT))
+                .filter(change -> change.facts().values().containsKey(Fact.POLICY))
                 .sorted(Comparator.comparing(MachineEvent.Change::at))
                 .forEach(change -> byDefault.put(change.machine(), isDefault(change)));
         if (start.isBefore(ALLOWS_SINCE) && ALLOWS_SINCE.isBefore(end)) {
@@ -68,11 +71,11 @@ public final class DefaultPolicy {
     }
 
     private static boolean isDefault(MachineEvent.Change change) {
-        return DEFAULT.equals(change.facts().values().get(FACT));
+        return DEFAULT.equals(change.facts().values().get(Fact.POLICY));
     }
 
     private static FactChanges policy(Instant at) {
-        return new FactChanges(Map.of(FACT, value(at)));
+        return new FactChanges(Map.of(Fact.POLICY, value(at)));
     }
 
     private static String value(Instant at) {

@@ -1,5 +1,8 @@
 package io.hotfleet.inventory;
 
+import java.util.EnumMap;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Fact;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Collections;
@@ -9,15 +12,24 @@ import java.util.Optional;
 
 /// Facts of one machine that change at once; those that are not named stay as they are.
 ///
-/// @param values by name, spelt as in the fleet file; an unknown fact is the text `unknown`
-public record FactChanges(@JsonValue Map<String, Object> values) {
+/// @param values [Facts#UNKNOWN] for a fact that is no longer known
+public record FactChanges(Map<Fact, String> values) {
     public static final FactChanges NONE = new FactChanges(Map.of());
 
-    private static final String VBS = "vbs";
+    public FactChanges {
+        Map<Fact, String> ordered = new EnumMap<>(Fact.class);
+        ordered.putAll(values);
+        values = Collections.unmodifiableMap(ordered);
+    }
 
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-    public FactChanges {
-        values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
+    public static FactChanges fromJson(Map<String, Object> json) {
+        return new FactChanges(Facts.valuesOf(json));
+    }
+
+    @JsonValue
+    public Map<String, Object> json() {
+        return Facts.json(values);
     }
 
     public boolean isEmpty() {
@@ -26,13 +38,13 @@ public record FactChanges(@JsonValue Map<String, Object> values) {
 
     /// These, and others that win where both name a fact.
     FactChanges and(FactChanges others) {
-        Map<String, Object> both = new LinkedHashMap<>(values);
+        Map<Fact, String> both = new LinkedHashMap<>(values);
         both.putAll(others.values);
         return new FactChanges(both);
     }
 
     /// What becomes of virtualization-based security; empty where it stays as it is.
     public Optional<VbsState> vbs() {
-        return values.containsKey(VBS) ? Optional.of(VbsState.of((String) values.get(VBS))) : Optional.empty();
+        return Optional.ofNullable(values.get(Fact.VBS)).map(VbsState::of);
     }
 }

@@ -1,5 +1,7 @@
 package io.hotfleet.inventory;
 
+import io.hotfleet.domain.eligibility.Facts;
+
 /// One machine of a fleet.
 ///
 /// @param cluster its failover cluster; null for a stand-alone machine

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.reader.FleetReader;
 import java.io.IOException;
 import java.nio.file.Path;

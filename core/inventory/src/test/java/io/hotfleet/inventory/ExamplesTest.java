@@ -3,6 +3,7 @@ package io.hotfleet.inventory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.reader.FleetReader;
 import java.io.IOException;
 import java.nio.file.Files;

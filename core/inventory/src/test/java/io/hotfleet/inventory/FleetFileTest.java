@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 import io.hotfleet.domain.Assumptions.Span;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.Cluster.ClusteredRole;
 import io.hotfleet.inventory.Policy.Ring;
 import io.hotfleet.inventory.reader.FleetReader;
@@ -55,32 +56,7 @@ class FleetFileTest {
         Fleet fleet = Sources.read("servers: [a]");
 
         assertThat(fleet.machines().getFirst().facts())
-                .isEqualTo(new Facts(
-                        "windows-server-2025",
-                        "datacenter",
-                        "on-premises",
-                        "released",
-                        "desktop",
-                        "listed",
-                        "uefi-secure-boot",
-                        "running",
-                        "on",
-                        "connected",
-                        "active",
-                        "enabled",
-                        true,
-                        "automatic-by-platform",
-                        "healthy",
-                        "windows-update",
-                        "allow",
-                        "off",
-                        16,
-                        null,
-                        List.of(),
-                        "x64",
-                        null,
-                        null,
-                        null));
+                .isEqualTo(Facts.passing());
     }
 
     @Test

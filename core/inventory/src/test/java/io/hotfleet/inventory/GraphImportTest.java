@@ -3,6 +3,8 @@ package io.hotfleet.inventory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Installed;
 import io.hotfleet.inventory.reader.FleetReader;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,9 +1,13 @@
 package io.hotfleet.inventory;
 
+import java.util.Map;
+import io.hotfleet.domain.eligibility.Fact;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Installed;
 import io.hotfleet.inventory.reader.FleetReader;
 import java.time.LocalDate;
 import java.util.List;
@@ -63,32 +67,7 @@ class ImportTest {
         Fleet fleet = read("a.azcmagent.json", "{\"agentVersion\": \"1\", \"status\": \"Disconnected\"}");
 
         assertThat(fleet.machines().getFirst().facts())
-                .isEqualTo(new Facts(
-                        "windows-server-2025",
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        "none",
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        List.of(),
-                        null,
-                        null,
-                        null,
-                        null));
+                .isEqualTo(new Facts(Map.of(Fact.PRODUCT, "windows-server-2025", Fact.ARC, "none", Fact.ROLES, "")));
         assertThat(fleet.conflicts()).containsExactly("no file tells the product, windows-server-2025 is assumed: a");
     }
 

@@ -2,6 +2,8 @@ package io.hotfleet.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Installed;
 import io.hotfleet.inventory.reader.FleetReader;
 import java.util.List;
 import org.junit.jupiter.api.Test;

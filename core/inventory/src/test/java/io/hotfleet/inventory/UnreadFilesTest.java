@@ -2,6 +2,7 @@ package io.hotfleet.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.eligibility.Installed;
 import io.hotfleet.inventory.reader.FleetReader;
 import java.util.List;
 import java.util.stream.Stream;

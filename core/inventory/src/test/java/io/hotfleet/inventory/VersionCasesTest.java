@@ -3,6 +3,7 @@ package io.hotfleet.inventory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.reader.FleetReader;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -15,10 +15,6 @@ import java.util.stream.Collectors;
 
 /// Reads facts from bodies. A value that is not accepted is a fault that names those that are.
 public final class FactsIn {
-    static final int CORES_MAX = 4_096;
-    static final int ROLES_MAX = 50;
-    static final Pattern KB = Pattern.compile("KB[0-9]{4,8}");
-    static final Pattern BUILD = Pattern.compile("[0-9]{5}([.][0-9]{1,5})?");
     static final Pattern WORD = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
     private FactsIn() {}
@@ -74,16 +70,16 @@ public final class FactsIn {
         return switch (fact.kind()) {
             case WORD -> value.isTextual() && fact.accepted().contains(value.textValue());
             case FLAG -> value.isBoolean();
-            case COUNT -> value.isInt() && value.intValue() >= 1 && value.intValue() <= CORES_MAX;
-            case KB -> value.isTextual() && KB.matcher(value.textValue()).matches();
+            case COUNT -> value.isInt() && value.intValue() >= 1 && value.intValue() <= Fact.CORES_MAX;
+            case KB -> value.isTextual() && Fact.KB_NUMBER.matcher(value.textValue()).matches();
             case WORDS -> words(value);
-            case BUILD -> value.isTextual() && BUILD.matcher(value.textValue()).matches();
+            case BUILD -> value.isTextual() && Fact.BUILD_NUMBER.matcher(value.textValue()).matches();
         };
     }
 
     private static boolean words(JsonNode value) {
         return value.isArray()
-                && value.size() <= ROLES_MAX
+                && value.size() <= Fact.ROLES_MAX
                 && value.valueStream()
                         .allMatch(role -> role.isTextual()
                                 && WORD.matcher(role.textValue()).matches());
@@ -100,15 +96,15 @@ public final class FactsIn {
         return switch (fact.kind()) {
             case WORD -> fact == Fact.PRODUCT ? list(fact.accepted()) : list(fact.accepted()) + ", unknown";
             case FLAG -> "true, false, \"unknown\"";
-            case COUNT -> "a whole number from 1 to " + CORES_MAX + ", null";
+            case COUNT -> "a whole number from 1 to " + Fact.CORES_MAX + ", null";
             case KB -> "a number such as KB5048794, null";
             case BUILD -> "a build such as \"26100.6899\" or \"26100\", null";
-            case WORDS -> "an array of up to " + ROLES_MAX + " role names such as wsus";
+            case WORDS -> "an array of up to " + Fact.ROLES_MAX + " role names such as wsus";
         };
     }
 
     private static String known() {
-        return Arrays.stream(Fact.values()).map(Fact::json).collect(Collectors.joining(", "));
+        return Fact.WRITTEN.stream().map(Fact::json).collect(Collectors.joining(", "));
     }
 
     private static String list(List<String> values) {

@@ -17,7 +17,7 @@ public final class FactsSchema implements OASFilter {
     @Override
     public void filterOpenAPI(OpenAPI api) {
         Schema facts = of(SchemaType.OBJECT).description("A machine that is told whole needs its product.");
-        for (Fact fact : Fact.values()) {
+        for (Fact fact : Fact.WRITTEN) {
             facts.addProperty(fact.json(), of(fact));
         }
         api.getComponents().addSchema("Facts", facts);
@@ -29,16 +29,16 @@ public final class FactsSchema implements OASFilter {
                 Schema words = of(SchemaType.STRING).enumeration(new ArrayList<>(fact.accepted()));
                 yield fact == Fact.PRODUCT ? words : words.addEnumeration(Facts.UNKNOWN);
             }
-            case KB -> of(SchemaType.STRING).pattern(FactsIn.KB + "|" + Facts.UNKNOWN);
-            case BUILD -> of(SchemaType.STRING).pattern(FactsIn.BUILD + "|" + Facts.UNKNOWN);
+            case KB -> of(SchemaType.STRING).pattern(Fact.KB_NUMBER + "|" + Facts.UNKNOWN);
+            case BUILD -> of(SchemaType.STRING).pattern(Fact.BUILD_NUMBER + "|" + Facts.UNKNOWN);
             case FLAG -> orUnknown(of(SchemaType.BOOLEAN));
             case COUNT ->
                 orUnknown(
-                        of(SchemaType.INTEGER).minimum(BigDecimal.ONE).maximum(BigDecimal.valueOf(FactsIn.CORES_MAX)));
+                        of(SchemaType.INTEGER).minimum(BigDecimal.ONE).maximum(BigDecimal.valueOf(Fact.CORES_MAX)));
             // an empty array says the same as "unknown", and generators of clients fail at "an array or a text"
             case WORDS ->
                 of(SchemaType.ARRAY)
-                        .maxItems(FactsIn.ROLES_MAX)
+                        .maxItems(Fact.ROLES_MAX)
                         .items(of(SchemaType.STRING).pattern(FactsIn.WORD.pattern()));
         };
     }

@@ -1,7 +1,7 @@
 package io.hotfleet.simulator.assessment;
 
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.Cluster;
-import io.hotfleet.inventory.Facts;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.report.CheckReport.MachineLine;

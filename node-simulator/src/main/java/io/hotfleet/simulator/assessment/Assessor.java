@@ -1,6 +1,6 @@
 package io.hotfleet.simulator.assessment;
 
-import io.hotfleet.inventory.Facts;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.rest.ProblemException;

@@ -2,9 +2,9 @@ package io.hotfleet.simulator.assessment;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.Evidence;
 import io.hotfleet.inventory.Evidence.Telling;
-import io.hotfleet.inventory.Facts;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.report.Explanation;

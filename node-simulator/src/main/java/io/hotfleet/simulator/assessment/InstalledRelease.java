@@ -1,7 +1,7 @@
 package io.hotfleet.simulator.assessment;
 
-import io.hotfleet.inventory.Facts;
-import io.hotfleet.inventory.Installed.Update;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Installed.Update;
 import io.hotfleet.simulator.client.KnownReleases;
 import io.hotfleet.simulator.client.Release;
 import java.time.LocalDate;

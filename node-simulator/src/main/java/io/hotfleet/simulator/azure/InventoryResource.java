@@ -1,8 +1,8 @@
 package io.hotfleet.simulator.azure;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.AzureFleet;
-import io.hotfleet.inventory.Facts;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.LeftOut;
 import io.hotfleet.inventory.Window;

@@ -1,7 +1,7 @@
 package io.hotfleet.simulator.azure;
 
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.FactChanges;
-import io.hotfleet.inventory.Facts;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.simulator.client.Licensing.FactChange;
 import io.hotfleet.simulator.client.Licensing.KnownMachine;
@@ -100,7 +100,7 @@ record Refresh(List<MachineFacts> added, List<FactChange> changed, List<String> 
         AZURES_OWN.keySet().forEach(fact -> changes.putIfAbsent(fact, UNKNOWN));
         changes.entrySet().removeIf(fact -> fact.getValue().equals(known.facts().getOrDefault(fact.getKey(), UNKNOWN)));
         if (!changes.isEmpty()) {
-            changed.add(new FactChange(known.machine(), null, new FactChanges(changes)));
+            changed.add(new FactChange(known.machine(), null, FactChanges.fromJson(changes)));
         }
     }
 }

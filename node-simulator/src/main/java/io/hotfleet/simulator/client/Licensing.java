@@ -1,8 +1,8 @@
 package io.hotfleet.simulator.client;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.FactChanges;
-import io.hotfleet.inventory.Facts;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.client.Repeated;
 import io.quarkus.rest.client.reactive.ClientQueryParam;

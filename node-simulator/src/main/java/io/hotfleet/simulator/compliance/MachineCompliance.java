@@ -1,8 +1,8 @@
 package io.hotfleet.simulator.compliance;
 
-import io.hotfleet.inventory.Facts;
-import io.hotfleet.inventory.Installed;
-import io.hotfleet.inventory.Installed.Update;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Installed;
+import io.hotfleet.domain.eligibility.Installed.Update;
 import io.hotfleet.report.ComplianceReport.State;
 import io.hotfleet.simulator.client.Release;
 import io.hotfleet.windows.WindowsBuild;

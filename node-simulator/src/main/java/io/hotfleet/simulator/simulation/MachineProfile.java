@@ -1,6 +1,6 @@
 package io.hotfleet.simulator.simulation;
 
-import io.hotfleet.inventory.Facts;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.node.memory.Setup.Shape;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package io.hotfleet.simulator.assessment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hotfleet.inventory.Facts;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.Sources;

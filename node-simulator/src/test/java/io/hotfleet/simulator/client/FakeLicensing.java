@@ -1,7 +1,7 @@
 package io.hotfleet.simulator.client;
 
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.FactChanges;
-import io.hotfleet.inventory.Facts;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.client.CallRefused;
 import jakarta.annotation.Priority;

@@ -2,7 +2,7 @@ package io.hotfleet.simulator.simulation;
 
 import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.Assumptions.Span;
-import io.hotfleet.inventory.Facts;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.MachineEvent;

@@ -1,37 +1,42 @@
 package io.hotfleet.domain.eligibility;
 
+import java.util.Arrays;
 import java.util.List;
 
-/// The conditions that this service decides. (The baseline is the patch service's.)
+/// The conditions for hotpatching, in the order in which reports list them.
 ///
 /// Each reads one fact; which of them a machine meets, and in which order, is its [Route]'s to say.
 public enum Gate {
-    EDITION(Fact.EDITION, ""),
-    BUILD(Fact.OS_BUILD, "released"),
-    INSTALL_OPTION(Fact.INSTALL_OPTION, "core"),
-    PLATFORM(Fact.PLATFORM, ""),
-    IMAGE(Fact.IMAGE, "listed"),
-    FIRMWARE(Fact.FIRMWARE, "uefi-secure-boot"),
-    VBS_NOT_RUNNING(Fact.VBS, "running"),
-    TABLE_SIZE(Fact.HOT_PATCH_TABLE, "on"),
-    ARC(Fact.ARC, "connected"),
-    SUBSCRIPTION(Fact.SUBSCRIPTION, "active"),
-    LICENCE(Fact.LICENCE, "enabled"),
-    OPT_IN(Fact.OPT_IN, "true"),
-    PATCH_MODE(Fact.PATCH_MODE, "automatic-by-platform"),
-    EXTENSION(Fact.EXTENSION, "healthy"),
-    UPDATE_SOURCE(Fact.UPDATE_SOURCE, "windows-update"),
-    POLICY(Fact.POLICY, "allow"),
-    CHPE(Fact.CHPE, "off");
+    EDITION(Fact.EDITION),
+    BUILD(Fact.OS_BUILD),
+    INSTALL_OPTION(Fact.INSTALL_OPTION),
+    PLATFORM(Fact.PLATFORM),
+    IMAGE(Fact.IMAGE),
+    FIRMWARE(Fact.FIRMWARE),
+    VBS_NOT_RUNNING(Fact.VBS),
+    TABLE_SIZE(Fact.HOT_PATCH_TABLE),
+    ARC(Fact.ARC),
+    SUBSCRIPTION(Fact.SUBSCRIPTION),
+    LICENCE(Fact.LICENCE),
+    OPT_IN(Fact.OPT_IN),
+    PATCH_MODE(Fact.PATCH_MODE),
+    EXTENSION(Fact.EXTENSION),
+    POLICY(Fact.POLICY),
+    CHPE(Fact.CHPE),
+    /// Whether the installed release is on the hotpatch track. That depends on the catalogue, so this gate is on no
+    /// route, and [Eligibility#decide] never reports it.
+    BASELINE(Fact.KB),
+    UPDATE_SOURCE(Fact.UPDATE_SOURCE);
+
+    /// The gates that [Eligibility#decide] can report.
+    public static final List<Gate> DECIDED_BY_FACTS = Arrays.stream(values()).filter(gate -> gate != BASELINE).toList();
 
     private static final String AZURE_EDITION = "datacenter-azure-edition";
 
     private final Fact fact;
-    private final String passing;
-
-    Gate(Fact fact, String passing) {
+    
+    Gate(Fact fact) {
         this.fact = fact;
-        this.passing = passing;
     }
 
     public Fact fact() {
@@ -40,7 +45,17 @@ public enum Gate {
 
     /// The value that opens the gate wherever it can be fixed.
     public String passing() {
-        return passing;
+        return fact.passing();
+    }
+
+    /// Whether the gate checks what was installed and where, which no update changes.
+    public boolean isOfTheInstallation() {
+        return compareTo(FIRMWARE) < 0;
+    }
+
+    /// The remedy that reads this gate's fact while it is unknown.
+    public Remedy reading() {
+        return Remedy.reading(this);
     }
 
     Answer answer(Facts facts, Route route) {
@@ -92,7 +107,7 @@ public enum Gate {
         if (this == INSTALL_OPTION) {
             return installOptions(facts);
         }
-        return List.of(passing);
+        return List.of(passing());
     }
 
     private static List<String> editions(Facts facts) {

@@ -43,7 +43,12 @@ public enum Remedy {
     FIND_OUT_EXTENSION(Effort.READ, Commands.READ_EXTENSION),
     FIND_OUT_UPDATE_SOURCE(Effort.READ, Commands.READ_UPDATE_SOURCE),
     FIND_OUT_POLICY(Effort.READ, Commands.READ_POLICY),
-    FIND_OUT_CHPE(Effort.READ, Commands.READ_CHPE);
+    FIND_OUT_CHPE(Effort.READ, Commands.READ_CHPE),
+    // The remedies of Gate.BASELINE. A finding names the release or the month in its own command.
+    FIND_OUT_KB(Effort.READ, "Get-HotFix"),
+    WAIT_FOR_BASELINE(Effort.NOW, "none: the product's next baseline brings it back"),
+    CATCH_UP(Effort.RESTART, "none: the next hotpatch month brings the missed baseline"),
+    INSTALL_BASELINE(Effort.RESTART, "install the missed baseline");
 
     private enum Effort {
         NOW,
@@ -91,7 +96,7 @@ public enum Remedy {
         return gate == Gate.BUILD || facts.isUnknown(gate.fact()) ? reading(gate) : FIND_OUT_EDITION;
     }
 
-    private static Remedy reading(Gate gate) {
+    static Remedy reading(Gate gate) {
         return switch (gate) {
             case EDITION -> FIND_OUT_EDITION;
             case BUILD -> FIND_OUT_BUILD;
@@ -110,6 +115,7 @@ public enum Remedy {
             case UPDATE_SOURCE -> FIND_OUT_UPDATE_SOURCE;
             case POLICY -> FIND_OUT_POLICY;
             case CHPE -> FIND_OUT_CHPE;
+ case BASELINE -> FIND_OUT_KB;
         };
     }
 
@@ -132,6 +138,7 @@ public enum Remedy {
             case UPDATE_SOURCE -> CHANGE_UPDATE_SOURCE;
             case POLICY -> ALLOW_HOTPATCH_POLICY;
             case CHPE -> DISABLE_CHPE;
+ case BASELINE -> WAIT_FOR_BASELINE;
         };
     }
 

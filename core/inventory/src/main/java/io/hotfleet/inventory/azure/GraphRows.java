@@ -1,10 +1,11 @@
 package io.hotfleet.inventory.azure;
 
+import io.hotfleet.inventory.fact.FactValues;
 import static io.hotfleet.inventory.windows.WindowsVersion.put;
 
-import io.hotfleet.inventory.Installed.Update;
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Installed.Update;
 import io.hotfleet.inventory.document.Row;
-import io.hotfleet.inventory.fact.Fact;
 import io.hotfleet.inventory.fact.FactSheet;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.merge.Resource;
@@ -182,14 +183,14 @@ public final class GraphRows {
     private static Integer cores(ResourceRow row) {
         Integer detected = row.number("detectedProperties", "coreCount");
         if (detected != null) {
-            return Fact.plausibleCores(detected);
+            return FactValues.plausibleCores(detected);
         }
         int cores = 0;
         for (Row processor : row.rows("hardwareProfile", "processors")) {
             Integer number = processor.number("numberOfCores");
             cores += number == null ? 0 : number;
         }
-        return Fact.plausibleCores(cores);
+        return FactValues.plausibleCores(cores);
     }
 
     /// A licence profile as a resource of its own.

@@ -1,6 +1,6 @@
 package io.hotfleet.inventory.azure;
 
-import io.hotfleet.inventory.fact.Fact;
+import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.windows.WindowsVersion;
 import io.hotfleet.windows.HardwareId;
 import java.util.EnumMap;

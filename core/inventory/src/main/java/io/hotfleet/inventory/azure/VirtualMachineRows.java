@@ -2,8 +2,8 @@ package io.hotfleet.inventory.azure;
 
 import static io.hotfleet.inventory.windows.WindowsVersion.put;
 
+import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.document.Row;
-import io.hotfleet.inventory.fact.Fact;
 import io.hotfleet.inventory.fact.FactSheet;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.merge.Resource;

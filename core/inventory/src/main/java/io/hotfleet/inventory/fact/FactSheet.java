@@ -1,5 +1,7 @@
 package io.hotfleet.inventory.fact;
 
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Fact;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -9,9 +11,9 @@ import java.util.Set;
 
 /// The facts that one place tells of a machine: told, told as unknown, or not told.
 public final class FactSheet {
-    public static final String UNKNOWN = "unknown";
+    public static final String UNKNOWN = Facts.UNKNOWN;
     private static final Set<Fact> OF_A_PRODUCT = EnumSet.of(Fact.EDITION, Fact.PLATFORM, Fact.KB, Fact.BUILD);
-    public static final FactSheet EMPTY = new FactSheet(new Object[Fact.values().length]);
+    public static final FactSheet EMPTY = new FactSheet(new Object[Fact.ALL.size()]);
 
     private final Object[] values;
     private final int hash;
@@ -22,7 +24,7 @@ public final class FactSheet {
     }
 
     public static FactSheet of(Map<Fact, Object> told) {
-        Object[] values = new Object[Fact.values().length];
+        Object[] values = new Object[Fact.ALL.size()];
         told.forEach((fact, value) -> values[fact.ordinal()] = value);
         return new FactSheet(values);
     }
@@ -44,7 +46,7 @@ public final class FactSheet {
         Object widerProduct = Objects.requireNonNullElse(wider.get(Fact.PRODUCT), Passing.PRODUCT);
         boolean sameProduct = get(Fact.PRODUCT) == null || get(Fact.PRODUCT).equals(widerProduct);
         Map<Fact, Object> both = new EnumMap<>(Fact.class);
-        for (Fact fact : Fact.values()) {
+        for (Fact fact : Fact.ALL) {
             boolean inherits = sameProduct || !OF_A_PRODUCT.contains(fact);
             Object value = get(fact) == null && inherits ? wider.get(fact) : get(fact);
             if (value != null) {
@@ -57,7 +59,7 @@ public final class FactSheet {
     /// These facts but those that the other sheet tells; installed updates add up, so they stay.
     public FactSheet without(FactSheet other) {
         Map<Fact, Object> left = new EnumMap<>(Fact.class);
-        for (Fact fact : Fact.values()) {
+        for (Fact fact : Fact.ALL) {
             if (get(fact) != null && (other.get(fact) == null || fact == Fact.UPDATES)) {
                 left.put(fact, get(fact));
             }

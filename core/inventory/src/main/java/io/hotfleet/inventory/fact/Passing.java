@@ -1,23 +1,22 @@
 package io.hotfleet.inventory.fact;
 
+import io.hotfleet.domain.eligibility.ProductIds;
+import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.windows.WindowsBuild;
 import java.util.List;
 import java.util.Set;
 
 /// The value of a fact that passes the gates of a product: what a fleet file means where it leaves the fact out.
 public final class Passing {
-    public static final String PRODUCT = "windows-server-2025";
-    static final int CORES = 16;
-    public static final String CLIENT = "windows-11-24h2";
+    public static final String PRODUCT = Fact.PRODUCT.passing();
+    public static final String CLIENT = ProductIds.WINDOWS_11;
     private static final String AZURE_EDITION = "datacenter-azure-edition";
-    private static final Set<String> CLIENT_EDITIONS =
-            Set.of("enterprise", "education", "business-premium", "pro", "home");
 
     private Passing() {}
 
     /// Whether no server has this edition.
     public static boolean isOfClients(String edition) {
-        return CLIENT_EDITIONS.contains(edition);
+        return ProductIds.CLIENT_EDITIONS.contains(edition);
     }
 
     /// The product where nobody names it: by edition and build, else [#PRODUCT]. Windows Server 2022 of the Azure
@@ -34,7 +33,7 @@ public final class Passing {
         int number = build.isEmpty() ? 0 : Integer.parseInt(build.split("\\.")[0]);
         boolean clientAlone = WindowsBuild.of(number, false).isPresent()
                 && WindowsBuild.of(number, true).isEmpty();
-        if (CLIENT_EDITIONS.contains(edition) || edition.isEmpty() && clientAlone) {
+        if (ProductIds.CLIENT_EDITIONS.contains(edition) || edition.isEmpty() && clientAlone) {
             return CLIENT;
         }
         return !WindowsBuild.fits(WindowsBuild.SERVER_2022, number)
@@ -48,40 +47,22 @@ public final class Passing {
     }
 
     /// Null for the KB: the newest release before the period, which only the catalogue knows.
-    public static Object value(Fact fact, FactSheet facts) {
+    public static String value(Fact fact, FactSheet facts) {
         return switch (fact) {
-            case PRODUCT -> PRODUCT;
             case EDITION -> edition(facts);
-            case PLATFORM -> azureEdition(facts) ? "azure" : "on-premises";
-            case OS_BUILD -> "released";
-            case INSTALL_OPTION -> "desktop";
-            case IMAGE -> "listed";
-            case FIRMWARE -> "uefi-secure-boot";
-            case VBS -> "running";
-            case HOT_PATCH_TABLE -> "on";
-            case ARC -> "connected";
-            case SUBSCRIPTION -> "active";
-            case LICENCE -> "enabled";
-            case OPT_IN -> true;
-            case PATCH_MODE -> "automatic-by-platform";
-            case EXTENSION -> "healthy";
-            case UPDATE_SOURCE -> "windows-update";
-            case POLICY -> "allow";
-            case CHPE -> "off";
-            case CORES -> CORES;
-            case KB, BUILD, UPDATES -> null;
+            case PLATFORM -> azureEdition(facts) ? "azure" : fact.passing();
             // CHPE is of Arm alone, and Arm of clients
             case ARCHITECTURE ->
-                CLIENT.equals(facts.get(Fact.PRODUCT)) && "on".equals(facts.get(Fact.CHPE)) ? "arm64" : "x64";
-            case ROLES -> List.of();
+                CLIENT.equals(facts.get(Fact.PRODUCT)) && "on".equals(facts.get(Fact.CHPE)) ? "arm64" : fact.passing();
+            default -> fact.passing();
         };
     }
 
-    private static Object edition(FactSheet facts) {
+    private static String edition(FactSheet facts) {
         if (CLIENT.equals(facts.get(Fact.PRODUCT))) {
             return "enterprise";
         }
-        return azureEdition(facts) ? AZURE_EDITION : "datacenter";
+        return azureEdition(facts) ? AZURE_EDITION : Fact.EDITION.passing();
     }
 
     private static boolean azureEdition(FactSheet facts) {

@@ -1,9 +1,11 @@
 package io.hotfleet.inventory.fleetfile;
 
+import java.util.EnumMap;
+import io.hotfleet.inventory.fact.FactValues;
+import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.inventory.MachineEvent;
 import io.hotfleet.inventory.document.Value;
-import io.hotfleet.inventory.fact.Fact;
 import io.hotfleet.inventory.merge.EventRecord;
 import io.hotfleet.inventory.merge.InventoryFile;
 import java.time.DateTimeException;
@@ -22,7 +24,7 @@ import java.util.regex.Pattern;
 final class EventEntry {
     private static final List<String> FIELDS =
             List.of("at", "from", "to", "machine", "install", "upgrade", "offline", "set");
-    private static final List<String> CHANGEABLE = Fact.keys().stream()
+    private static final List<String> CHANGEABLE = FactValues.KEYS.stream()
             .filter(Predicate.not(List.of("product", "kb", "roles", "architecture", "build")::contains))
             .toList();
     private static final Pattern MOMENT =
@@ -55,7 +57,7 @@ final class EventEntry {
         Map<String, Value> fields = event.fields();
         if (fields.containsKey("install")) {
             only(event, 3);
-            String kb = (String) Fact.KB.read(fields.get("install"));
+            String kb = (String) FactValues.read(Fact.KB, fields.get("install"));
             return new MachineEvent.Install(moment(event, "at"), machine, kb);
         }
         if (fields.containsKey("upgrade")) {
@@ -105,8 +107,11 @@ final class EventEntry {
         if (mapping.fields().isEmpty()) {
             throw value.place().invalid("is empty, accepted are: " + String.join(", ", CHANGEABLE));
         }
-        Map<String, Object> facts = new LinkedHashMap<>();
-        mapping.fields().forEach((key, fact) -> facts.put(key, Fact.of(key).read(fact)));
+        Map<Fact, String> facts = new EnumMap<>(Fact.class);
+        mapping.fields().forEach((key, written) -> {
+            Fact fact = Fact.named(key);
+            facts.put(fact, Fact.fromJson(FactValues.read(fact, written)));
+        });
         return new FactChanges(facts);
     }
 }

@@ -1,8 +1,9 @@
 package io.hotfleet.inventory.fleetfile;
 
+import io.hotfleet.inventory.fact.FactValues;
+import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.Window;
 import io.hotfleet.inventory.document.Value;
-import io.hotfleet.inventory.fact.Fact;
 import io.hotfleet.inventory.fact.FactSheet;
 import io.hotfleet.inventory.merge.InventoryFile;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ final class MachineEntry {
 
     static List<String> fields(String... more) {
         List<String> fields = new ArrayList<>(List.of(more));
-        fields.addAll(Fact.keys());
+        fields.addAll(FactValues.KEYS);
         return List.copyOf(fields);
     }
 
@@ -65,9 +66,9 @@ final class MachineEntry {
     static FactSheet facts(Value.Mapping mapping) {
         Map<Fact, Object> facts = new EnumMap<>(Fact.class);
         mapping.fields().forEach((key, value) -> {
-            Fact fact = Fact.of(key);
+            Fact fact = Fact.named(key);
             if (fact != null) {
-                facts.put(fact, fact.read(value));
+                facts.put(fact, FactValues.read(fact, value));
             }
         });
         return facts.isEmpty() ? FactSheet.EMPTY : FactSheet.of(facts);

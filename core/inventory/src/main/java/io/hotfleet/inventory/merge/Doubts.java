@@ -1,6 +1,6 @@
 package io.hotfleet.inventory.merge;
 
-import io.hotfleet.inventory.Facts;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.fact.Passing;
 import io.hotfleet.windows.MachineRole;

@@ -1,9 +1,9 @@
 package io.hotfleet.inventory.merge;
 
-import io.hotfleet.inventory.Facts;
-import io.hotfleet.inventory.Installed;
-import io.hotfleet.inventory.Installed.Update;
-import io.hotfleet.inventory.fact.Fact;
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Installed;
+import io.hotfleet.domain.eligibility.Installed.Update;
 import io.hotfleet.inventory.fact.FactSheet;
 import io.hotfleet.inventory.fact.Passing;
 import io.hotfleet.windows.WindowsBuild;
@@ -77,7 +77,7 @@ final class FactMerge {
                 conflicts.add(machine + ": " + statement.file() + " tells build "
                         + statement.facts().get(Fact.BUILD) + ", another file build " + base + ", which counts");
             }
-            for (Fact fact : Fact.values()) {
+            for (Fact fact : Fact.ALL) {
                 Object value = statement.facts().get(fact);
                 if (value != null && !(older && OF_A_VERSION.contains(fact))) {
                     hold(machine, held, fact, new Held(value, statement));
@@ -124,7 +124,7 @@ final class FactMerge {
         }
         boolean counts = fact != Fact.CORES && fact != Fact.ROLES;
         if (counts && before.by().measured() && more.by().measured()) {
-            conflicts.add(machine + ": " + fact.key() + " is " + before.value() + " ("
+            conflicts.add(machine + ": " + fact.json() + " is " + before.value() + " ("
                     + before.by().file() + ") and " + more.value() + " ("
                     + more.by().file() + "), so it is unknown: leave out what is out of date");
             return new Held(
@@ -135,7 +135,7 @@ final class FactMerge {
     }
 
     private void say(String machine, Fact fact, Held holds, Held other) {
-        conflicts.add(machine + ": " + fact.key() + " is " + holds.value() + " ("
+        conflicts.add(machine + ": " + fact.json() + " is " + holds.value() + " ("
                 + holds.by().file() + "), not " + other.value() + " ("
                 + other.by().file() + ")");
     }
@@ -170,58 +170,23 @@ final class FactMerge {
             FactSheet settled = FactSheet.of(Map.of(Fact.PRODUCT, product));
             known = known.without(settled).over(settled);
         }
-        Object[] values = new Object[Fact.values().length];
-        for (Fact fact : Fact.values()) {
-            Object value = known.get(fact);
-            if (value == null && (described || fact == Fact.ROLES)) {
-                value = Passing.value(fact, known);
+        Map<Fact, String> values = new EnumMap<>(Fact.class);
+        for (Fact fact : Fact.WRITTEN) {
+            if (known.get(fact) != null) {
+                values.put(fact, Fact.fromJson(known.get(fact)));
+            } else if (described || fact == Fact.ROLES) {
+                values.put(fact, Passing.value(fact, known));
             }
-            // without a KB the newest release before the period counts, so an unknown one stays said
-            values[fact.ordinal()] = FactSheet.UNKNOWN.equals(value) && fact != Fact.KB ? null : value;
         }
-        if (known.get(Fact.OS_BUILD) == null && known.get(Fact.BUILD) != null) {
-            values[Fact.OS_BUILD.ordinal()] =
-                    WindowsBuild.state((String) known.get(Fact.PRODUCT), (String) known.get(Fact.BUILD), (String)
-                            values[Fact.ARCHITECTURE.ordinal()]);
+        // without a KB the newest release before the period counts, so an unknown one stays said
+        Facts facts = new Facts(values)
+                .withKb(values.get(Fact.KB))
+                .withInstalled(installed(values.get(Fact.BUILD), known.get(Fact.UPDATES)));
+        if (known.get(Fact.OS_BUILD) == null && facts.build() != null) {
+            facts = facts.with(Fact.OS_BUILD, WindowsBuild.state(product, facts.build(), facts.architecture()));
         }
-        Facts facts = asFacts(values);
         Facts same = interned.putIfAbsent(facts, facts);
         return same == null ? facts : same;
-    }
-
-    private static Facts asFacts(Object[] values) {
-        Map<Fact, Object> by = new EnumMap<>(Fact.class);
-        for (Fact fact : Fact.values()) {
-            by.put(fact, values[fact.ordinal()]);
-        }
-        @SuppressWarnings("unchecked") // Fact.ROLES reads nothing but lists of texts
-        List<String> roles = (List<String>) by.get(Fact.ROLES);
-        return new Facts(
-                (String) by.get(Fact.PRODUCT),
-                (String) by.get(Fact.EDITION),
-                (String) by.get(Fact.PLATFORM),
-                (String) by.get(Fact.OS_BUILD),
-                (String) by.get(Fact.INSTALL_OPTION),
-                (String) by.get(Fact.IMAGE),
-                (String) by.get(Fact.FIRMWARE),
-                (String) by.get(Fact.VBS),
-                (String) by.get(Fact.HOT_PATCH_TABLE),
-                (String) by.get(Fact.ARC),
-                (String) by.get(Fact.SUBSCRIPTION),
-                (String) by.get(Fact.LICENCE),
-                (Boolean) by.get(Fact.OPT_IN),
-                (String) by.get(Fact.PATCH_MODE),
-                (String) by.get(Fact.EXTENSION),
-                (String) by.get(Fact.UPDATE_SOURCE),
-                (String) by.get(Fact.POLICY),
-                (String) by.get(Fact.CHPE),
-                (Integer) by.get(Fact.CORES),
-                (String) by.get(Fact.KB),
-                roles,
-                (String) by.get(Fact.ARCHITECTURE),
-                (String) by.get(Fact.BUILD),
-                installed((String) by.get(Fact.BUILD), by.get(Fact.UPDATES)),
-                null);
     }
 
     @SuppressWarnings("unchecked") // Fact.UPDATES holds nothing but lists of updates

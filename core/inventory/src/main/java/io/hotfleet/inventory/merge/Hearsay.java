@@ -1,6 +1,6 @@
 package io.hotfleet.inventory.merge;
 
-import io.hotfleet.inventory.fact.Fact;
+import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.fact.FactSheet;
 import io.hotfleet.inventory.fact.Passing;
 import io.hotfleet.windows.HostName;
@@ -40,7 +40,7 @@ final class Hearsay {
             return false;
         }
         Map<Fact, Object> told = byStem.computeIfAbsent(HostName.stem(name), unused -> new EnumMap<>(Fact.class));
-        for (Fact fact : Fact.values()) {
+        for (Fact fact : Fact.ALL) {
             Object value = facts.get(fact);
             if (value != null && !value.equals(FactSheet.UNKNOWN)) {
                 told.merge(fact, value, (one, other) -> one.equals(other) ? one : FactSheet.UNKNOWN);
@@ -88,7 +88,7 @@ final class Hearsay {
             open.addAll(OF_A_RELEASE);
         }
         Map<Fact, Object> left = new EnumMap<>(Fact.class);
-        for (Fact fact : Fact.values()) {
+        for (Fact fact : Fact.ALL) {
             Object value = open.contains(fact) ? unknown(fact) : known.get(fact);
             if (value != null) {
                 left.put(fact, value);

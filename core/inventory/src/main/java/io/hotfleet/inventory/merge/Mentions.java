@@ -1,11 +1,11 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Installed.Update;
 import io.hotfleet.inventory.Evidence.Telling;
-import io.hotfleet.inventory.Facts;
 import io.hotfleet.inventory.FleetInvalid;
-import io.hotfleet.inventory.Installed.Update;
 import io.hotfleet.inventory.Window;
-import io.hotfleet.inventory.fact.Fact;
 import io.hotfleet.inventory.fact.FactSheet;
 import io.hotfleet.inventory.merge.FactMerge.Statement;
 import io.hotfleet.windows.HostName;
@@ -156,7 +156,7 @@ final class Mentions {
         }
         joined.forEach(row -> add(tellings, row.facts(), row.file()));
         add(tellings, defaults, "defaults of the fleet files");
-        String product = Fact.PRODUCT.key();
+        String product = Fact.PRODUCT.json();
         if (!described && tellings.stream().noneMatch(one -> one.fact().equals(product))) {
             boolean follows = facts.edition() != null || facts.build() != null;
             String place = follows ? "no file; it follows from edition and build" : "no file; it is assumed";
@@ -166,9 +166,9 @@ final class Mentions {
     }
 
     private static void add(List<Telling> tellings, FactSheet facts, String place) {
-        for (Fact fact : Fact.values()) {
+        for (Fact fact : Fact.ALL) {
             if (facts.get(fact) != null) {
-                tellings.add(new Telling(fact.key(), text(facts.get(fact)), place));
+                tellings.add(new Telling(fact.json(), text(facts.get(fact)), place));
             }
         }
     }

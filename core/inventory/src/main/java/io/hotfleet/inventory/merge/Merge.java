@@ -1,19 +1,19 @@
 package io.hotfleet.inventory.merge;
 
 import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.AzureFleet;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.Evidence;
 import io.hotfleet.inventory.Evidence.Telling;
 import io.hotfleet.inventory.FactChanges;
-import io.hotfleet.inventory.Facts;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.MachineEvent;
 import io.hotfleet.inventory.Policy;
 import io.hotfleet.inventory.Window;
-import io.hotfleet.inventory.fact.Fact;
 import io.hotfleet.inventory.fact.Passing;
 import io.hotfleet.windows.HostName;
 import java.time.Instant;

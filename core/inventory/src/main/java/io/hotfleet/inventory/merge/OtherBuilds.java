@@ -1,6 +1,6 @@
 package io.hotfleet.inventory.merge;
 
-import io.hotfleet.inventory.Facts;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.windows.WindowsBuild;
 import java.util.ArrayList;
 import java.util.List;

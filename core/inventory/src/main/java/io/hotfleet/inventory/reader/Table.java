@@ -1,5 +1,7 @@
 package io.hotfleet.inventory.reader;
 
+import io.hotfleet.inventory.fact.FactValues;
+import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Window;
 import io.hotfleet.inventory.document.CsvReader;
@@ -8,7 +10,6 @@ import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.document.Row;
 import io.hotfleet.inventory.document.TextFile;
 import io.hotfleet.inventory.document.Value;
-import io.hotfleet.inventory.fact.Fact;
 import io.hotfleet.inventory.fact.FactSheet;
 import io.hotfleet.inventory.fleetfile.WindowEntry;
 import io.hotfleet.inventory.imported.RowImport;
@@ -46,7 +47,7 @@ public final class Table {
     private static Map<String, String> columns() {
         Map<String, String> columns = new LinkedHashMap<>();
         List.of("name", "cluster", "window").forEach(column -> columns.put(column, column));
-        Fact.keys().forEach(key -> columns.put(key.toLowerCase(Locale.ROOT), key));
+        FactValues.KEYS.forEach(key -> columns.put(key.toLowerCase(Locale.ROOT), key));
         return columns;
     }
 
@@ -174,7 +175,7 @@ public final class Table {
         Map<Fact, Object> facts = new EnumMap<>(Fact.class);
         for (int i = 0; i < cells.size(); i++) {
             if (cells.get(i).isBlank()) {
-                if (columns.get(i).equals(Fact.KB.key())) {
+                if (columns.get(i).equals(Fact.KB.json())) {
                     facts.put(Fact.KB, FactSheet.UNKNOWN);
                 }
                 continue;
@@ -186,8 +187,8 @@ public final class Table {
                 case "cluster" -> cluster = cell.text(InventoryFile.NAME, InventoryFile.NAME_ACCEPTED);
                 case "window" -> window = window(cell);
                 default -> {
-                    Fact fact = Fact.of(columns.get(i));
-                    facts.put(fact, fact.read(typed(fact, fact == Fact.BUILD ? build(cell, inventory) : cell)));
+                    Fact fact = Fact.named(columns.get(i));
+                    facts.put(fact, FactValues.read(fact, typed(fact, fact == Fact.BUILD ? build(cell, inventory) : cell)));
                 }
             }
         }

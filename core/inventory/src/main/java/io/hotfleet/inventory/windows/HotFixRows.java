@@ -1,9 +1,9 @@
 package io.hotfleet.inventory.windows;
 
-import io.hotfleet.inventory.Installed.Update;
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Installed.Update;
 import io.hotfleet.inventory.document.Location;
 import io.hotfleet.inventory.document.Row;
-import io.hotfleet.inventory.fact.Fact;
 import io.hotfleet.inventory.fact.FactSheet;
 import io.hotfleet.inventory.merge.InventoryFile;
 import java.time.LocalDate;

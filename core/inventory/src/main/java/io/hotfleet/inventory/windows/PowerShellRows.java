@@ -1,7 +1,8 @@
 package io.hotfleet.inventory.windows;
 
+import io.hotfleet.inventory.fact.FactValues;
+import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.document.Row;
-import io.hotfleet.inventory.fact.Fact;
 import io.hotfleet.inventory.fact.FactSheet;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.windows.HostName;
@@ -120,7 +121,7 @@ public final class PowerShellRows {
             Integer number = processor.number("NumberOfCores");
             cores += number == null ? 0 : number;
         }
-        return Fact.plausibleCores(cores);
+        return FactValues.plausibleCores(cores);
     }
 
     private void leaveOutIfUnsupported(String machine, WindowsVersion version) {

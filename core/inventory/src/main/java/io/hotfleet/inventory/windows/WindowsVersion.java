@@ -1,6 +1,6 @@
 package io.hotfleet.inventory.windows;
 
-import io.hotfleet.inventory.fact.Fact;
+import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.windows.WindowsBuild;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package io.hotfleet.inventory;
+package io.hotfleet.domain.eligibility;
 
 import java.time.LocalDate;
 import java.util.List;
