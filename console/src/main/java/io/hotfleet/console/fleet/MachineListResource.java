@@ -1,7 +1,7 @@
 package io.hotfleet.console.fleet;
 
-import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.console.page.Address;
+import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.rest.Limit;
 import io.hotfleet.rest.Page;
 import io.quarkus.qute.TemplateInstance;
@@ -28,7 +28,8 @@ import org.jboss.resteasy.reactive.RestQuery;
 @RunOnVirtualThread
 class MachineListResource {
     private static final List<String> STATUSES = List.of("ELIGIBLE", "BLOCKED", "UNKNOWN");
-    private static final List<String> GATES = Gate.DECIDED_BY_FACTS.stream().map(Gate::name).toList();
+    private static final List<String> GATES =
+            Gate.DECIDED_BY_FACTS.stream().map(Gate::name).toList();
 
     private final Licensing licensing;
     private final Rollouts rollouts;
@@ -134,7 +135,8 @@ class MachineListResource {
     private static List<String> remedies(String chosen) {
         return Stream.concat(
                         Stream.ofNullable(chosen),
-                        Gate.DECIDED_BY_FACTS.stream().map(gate -> gate.reading().name()))
+                        Gate.DECIDED_BY_FACTS.stream()
+                                .map(gate -> gate.reading().name()))
                 .distinct()
                 .toList();
     }

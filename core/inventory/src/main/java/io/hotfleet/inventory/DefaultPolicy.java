@@ -27,7 +27,8 @@ public final class DefaultPolicy {
         Map<Facts, Facts> settled = new HashMap<>();
         List<Machine> machines = fleet.machines().stream()
                 .map(machine -> isDefault(machine)
-                        ? machine.with(settled.computeIfAbsent(machine.facts(), facts -> facts.with(Fact.POLICY, value(at))))
+                        ? machine.with(
+                                settled.computeIfAbsent(machine.facts(), facts -> facts.with(Fact.POLICY, value(at))))
                         : machine)
                 .toList();
         return fleet.with(machines, List.of());

@@ -1,11 +1,11 @@
 package io.hotfleet.inventory;
 
-import java.util.EnumMap;
-import io.hotfleet.domain.eligibility.Facts;
-import io.hotfleet.domain.eligibility.Fact;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

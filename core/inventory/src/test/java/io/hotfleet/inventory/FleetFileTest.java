@@ -55,8 +55,7 @@ class FleetFileTest {
     void takesThePassingValueForWhatIsLeftOut() {
         Fleet fleet = Sources.read("servers: [a]");
 
-        assertThat(fleet.machines().getFirst().facts())
-                .isEqualTo(Facts.passing());
+        assertThat(fleet.machines().getFirst().facts()).isEqualTo(Facts.passing());
     }
 
     @Test
@@ -193,7 +192,7 @@ class FleetFileTest {
                         new MachineEvent.Change(
                                 Instant.parse("2025-06-01T10:00:00Z"),
                                 "a",
-                                new FactChanges(Map.of("vbs", "configured", "optIn", "unknown", "cores", 8))));
+                                FactChanges.fromJson(Map.of("vbs", "configured", "optIn", "unknown", "cores", 8))));
     }
 
     @Test

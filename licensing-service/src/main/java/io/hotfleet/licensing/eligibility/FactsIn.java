@@ -6,7 +6,6 @@ import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.rest.Faults;
 import io.hotfleet.rest.JsonFaults;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -71,9 +70,12 @@ public final class FactsIn {
             case WORD -> value.isTextual() && fact.accepted().contains(value.textValue());
             case FLAG -> value.isBoolean();
             case COUNT -> value.isInt() && value.intValue() >= 1 && value.intValue() <= Fact.CORES_MAX;
-            case KB -> value.isTextual() && Fact.KB_NUMBER.matcher(value.textValue()).matches();
+            case KB ->
+                value.isTextual() && Fact.KB_NUMBER.matcher(value.textValue()).matches();
             case WORDS -> words(value);
-            case BUILD -> value.isTextual() && Fact.BUILD_NUMBER.matcher(value.textValue()).matches();
+            case BUILD ->
+                value.isTextual()
+                        && Fact.BUILD_NUMBER.matcher(value.textValue()).matches();
         };
     }
 

@@ -33,8 +33,7 @@ public final class FactsSchema implements OASFilter {
             case BUILD -> of(SchemaType.STRING).pattern(Fact.BUILD_NUMBER + "|" + Facts.UNKNOWN);
             case FLAG -> orUnknown(of(SchemaType.BOOLEAN));
             case COUNT ->
-                orUnknown(
-                        of(SchemaType.INTEGER).minimum(BigDecimal.ONE).maximum(BigDecimal.valueOf(Fact.CORES_MAX)));
+                orUnknown(of(SchemaType.INTEGER).minimum(BigDecimal.ONE).maximum(BigDecimal.valueOf(Fact.CORES_MAX)));
             // an empty array says the same as "unknown", and generators of clients fail at "an array or a text"
             case WORDS ->
                 of(SchemaType.ARRAY)

@@ -24,7 +24,7 @@ record Histories(Map<String, List<HistoryEntry>> byMachine, List<String> warning
         int entries = 0;
         for (Source source : Source.shortlyNamed(sources)) {
             HistoryFile file = new HistoryFile(source.name(), ENTRIES_MAX - entries);
-            FleetReader.rows(source, file::row, note -> histories.warnings.add(source.name() + ": " + note));
+            FleetReader.rows(source, file::row, note -> histories.warnings.add(note.message()));
             entries += file.told.size();
             files.add(file);
         }

@@ -1,9 +1,9 @@
 package io.hotfleet.simulator.actuals;
 
-import io.hotfleet.inventory.fact.FactValues;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.document.Location;
 import io.hotfleet.inventory.document.Value;
+import io.hotfleet.inventory.fact.FactValues;
 import io.hotfleet.report.ActualsReport;
 import io.hotfleet.report.ActualsReport.MachineMonth;
 import io.hotfleet.report.ActualsReport.MonthOutcome;
@@ -108,7 +108,8 @@ record Prediction(String fleet, Period period, List<MachineLine> machines, Map<S
         }
         for (MachineLine machine : report.machinesInDetail()) {
             Objects.requireNonNull(machine.name());
-            FactValues.read(Fact.PRODUCT, 
+            FactValues.read(
+                    Fact.PRODUCT,
                     new Value.Scalar(new Location("report", 1, "product"), Objects.requireNonNull(machine.product())));
             machine.installs().forEach(install -> Instant.parse(install.at()));
         }

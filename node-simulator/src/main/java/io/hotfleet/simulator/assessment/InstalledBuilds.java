@@ -1,5 +1,8 @@
 package io.hotfleet.simulator.assessment;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.diagnostic.DiagnosticGroups;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.DefaultPolicy;
 import io.hotfleet.inventory.Fleet;
@@ -16,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
@@ -90,7 +92,7 @@ public class InstalledBuilds {
     private static Fleet recognised(Fleet fleet, KnownReleases known, YearMonth asked, String earlierKb) {
         Map<Facts, Found> releases = new HashMap<>();
         Map<Facts, Facts> settled = new HashMap<>();
-        Map<String, List<String>> remarks = new TreeMap<>();
+        DiagnosticGroups remarks = new DiagnosticGroups();
         List<Machine> machines = new ArrayList<>(fleet.machines().size());
         for (Machine machine : fleet.machines()) {
             Facts facts = machine.facts();
@@ -100,14 +102,12 @@ public class InstalledBuilds {
             }
             Found found = releases.computeIfAbsent(facts, one -> Found.of(one, known, asked));
             if (found.remark() != null) {
-                remarks.computeIfAbsent(facts.product() + " " + found.remark(), _ -> new ArrayList<>())
-                        .add(machine.name());
+                remarks.add(
+                        Diagnostic.of(DiagnosticCode.KB_UNDECIDED, facts.product(), found.remark()), machine.name());
             }
             Facts recognised = facts.recognised(found.kb() == null ? earlierKb : found.kb(), found.build());
             machines.add(machine.with(settled.computeIfAbsent(recognised, one -> one)));
         }
-        List<String> lines = new ArrayList<>();
-        remarks.forEach((why, names) -> lines.add(why + ": " + Assessment.some(names) + "."));
-        return fleet.with(machines, lines);
+        return fleet.with(machines, remarks.toList());
     }
 }

@@ -27,7 +27,7 @@ class RefreshTest {
         Refresh refresh = Refresh.of(inAzure("web-1.a.example"), List.of(known));
 
         assertThat(refresh.added()).isEmpty();
-        assertThat(refresh.changed().getFirst().facts().values())
+        assertThat(refresh.changed().getFirst().facts().json())
                 .containsEntry("arc", "connected")
                 .containsEntry("licence", "unknown")
                 .doesNotContainKeys("vbs", "cores", "build");
@@ -40,7 +40,7 @@ class RefreshTest {
                 .changed()
                 .getFirst()
                 .facts()
-                .values();
+                .json();
 
         assertThat(Refresh.of(machines, List.of(known("web-1", facts))).changed())
                 .isEmpty();
@@ -52,7 +52,7 @@ class RefreshTest {
                 inAzure("web-1.a.example", "web-1.b.example"), List.of(known("web-1", Map.of("arc", "connected"))));
 
         assertThat(refresh.ambiguous()).hasSize(2);
-        assertThat(refresh.changed().getFirst().facts().values()).isEqualTo(Map.of("arc", "unknown"));
+        assertThat(refresh.changed().getFirst().facts().json()).isEqualTo(Map.of("arc", "unknown"));
     }
 
     private static KnownMachine known(String name, Map<String, Object> facts) {

@@ -75,8 +75,8 @@ public class FakeLicensing implements Licensing {
                 .filter(machine -> !passes(machine.facts()))
                 .map(machine -> new Fix(
                         machine.machine(),
-                        new FactChanges(Map.of("optIn", true)),
-                        new FactChanges(Map.of("vbs", "running"))))
+                        FactChanges.fromJson(Map.of("optIn", true)),
+                        FactChanges.fromJson(Map.of("vbs", "running"))))
                 .toList();
         return new FixPage(fixes, names.size() == PAGE ? names.getLast() : null);
     }

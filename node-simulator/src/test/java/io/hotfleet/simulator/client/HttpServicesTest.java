@@ -140,7 +140,7 @@ class HttpServicesTest {
                 List.of(new FactChange(
                         "legacy-01",
                         Instant.parse("2025-01-01T00:09:00Z"),
-                        new FactChanges(Map.of("vbs", "running")))));
+                        FactChanges.fromJson(Map.of("vbs", "running")))));
         patch.putClusters(
                 new FleetId("f"),
                 List.of(new FleetCluster(
@@ -221,8 +221,8 @@ class HttpServicesTest {
         assertThat(licensing.fixes(new FleetId("f"), null).items())
                 .containsExactly(new Fix(
                         "legacy-01",
-                        new FactChanges(Map.of("optIn", true)),
-                        new FactChanges(Map.of("vbs", "running"))));
+                        FactChanges.fromJson(Map.of("optIn", true)),
+                        FactChanges.fromJson(Map.of("vbs", "running"))));
         assertThat(licensing
                         .eligibility(new EligibilityRequest(Instant.EPOCH, List.of()))
                         .items()

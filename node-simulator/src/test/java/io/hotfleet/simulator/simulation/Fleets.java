@@ -2,6 +2,7 @@ package io.hotfleet.simulator.simulation;
 
 import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.Assumptions.Span;
+import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
@@ -37,32 +38,18 @@ public final class Fleets {
     }
 
     public static Facts facts(String vbs, String kb) {
-        return new Facts(
-                "windows-server-2025",
-                "standard",
-                "on-premises",
-                "released",
-                "core",
-                "listed",
-                "uefi-secure-boot",
-                vbs,
-                "on",
-                "connected",
-                "active",
-                "enabled",
-                true,
-                "automatic-by-platform",
-                "healthy",
-                "windows-update",
-                "allow",
-                "off",
-                8,
-                kb,
-                List.of(),
-                null,
-                null,
-                null,
-                null);
+        return Facts.passing()
+                .with(Map.of(
+                        Fact.EDITION,
+                        "standard",
+                        Fact.INSTALL_OPTION,
+                        "core",
+                        Fact.CORES,
+                        "8",
+                        Fact.ARCHITECTURE,
+                        Facts.UNKNOWN))
+                .with(Fact.VBS, vbs)
+                .withKb(kb);
     }
 
     private static Fleet fleet(int machines, String vbs, List<MachineEvent> events) {

@@ -219,7 +219,9 @@ class StrategyRunTest {
                 Fleets.with(
                         1,
                         new MachineEvent.Change(
-                                Instant.parse("2025-02-01T00:00:00Z"), "m1", new FactChanges(Map.of("vbs", "off")))));
+                                Instant.parse("2025-02-01T00:00:00Z"),
+                                "m1",
+                                FactChanges.fromJson(Map.of("vbs", "off")))));
 
         assertThat(licensing.calls(new FleetId("r1-HOTPATCH"))).contains("patch m1 2025-02-01T00:00:00Z {vbs=off}");
         assertThat(patch.fleet(new FleetId("r1-HOTPATCH")).log)

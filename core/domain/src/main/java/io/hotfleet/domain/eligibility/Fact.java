@@ -17,7 +17,11 @@ public enum Fact {
             "product",
             Kind.WORD,
             ProductIds.SERVER_2025,
-            List.of(ProductIds.SERVER_2025, ProductIds.SERVER_2022_AZURE_EDITION, ProductIds.SERVER_2022, ProductIds.WINDOWS_11)),
+            List.of(
+                    ProductIds.SERVER_2025,
+                    ProductIds.SERVER_2022_AZURE_EDITION,
+                    ProductIds.SERVER_2022,
+                    ProductIds.WINDOWS_11)),
     EDITION(
             "edition",
             Kind.WORD,

@@ -239,8 +239,8 @@ public final class Facts {
 
     /// The same with the KB that the measured updates and build stand for.
     ///
-    /// @param itsBuild the build of that KB, such as `26100.6899`, which decides `osBuild` if that is unknown. For an
-    ///     unknown KB, the measured build if nothing contradicts it; otherwise null
+    /// @param itsBuild the build of that KB, such as `26100.6899`, which decides `osBuild` if that is unknown. For
+    ///     an unknown KB, the measured build if nothing contradicts it; otherwise null
     public Facts recognised(String decidingKb, String itsBuild) {
         String[] values = byOrdinal.clone();
         values[Fact.KB.ordinal()] = decidingKb;

@@ -29,12 +29,13 @@ public enum Gate {
     UPDATE_SOURCE(Fact.UPDATE_SOURCE);
 
     /// The gates that [Eligibility#decide] can report.
-    public static final List<Gate> DECIDED_BY_FACTS = Arrays.stream(values()).filter(gate -> gate != BASELINE).toList();
+    public static final List<Gate> DECIDED_BY_FACTS =
+            Arrays.stream(values()).filter(gate -> gate != BASELINE).toList();
 
     private static final String AZURE_EDITION = "datacenter-azure-edition";
 
     private final Fact fact;
-    
+
     Gate(Fact fact) {
         this.fact = fact;
     }

@@ -9,7 +9,8 @@ public final class ProductIds {
     public static final String SERVER_2022 = "windows-server-2022";
     public static final String WINDOWS_11 = "windows-11-24h2";
 
-    public static final List<String> CLIENT_EDITIONS = List.of("enterprise", "education", "pro", "business-premium", "home");
+    public static final List<String> CLIENT_EDITIONS =
+            List.of("enterprise", "education", "pro", "business-premium", "home");
 
     private ProductIds() {}
 

@@ -115,7 +115,7 @@ public enum Remedy {
             case UPDATE_SOURCE -> FIND_OUT_UPDATE_SOURCE;
             case POLICY -> FIND_OUT_POLICY;
             case CHPE -> FIND_OUT_CHPE;
- case BASELINE -> FIND_OUT_KB;
+            case BASELINE -> FIND_OUT_KB;
         };
     }
 
@@ -138,7 +138,7 @@ public enum Remedy {
             case UPDATE_SOURCE -> CHANGE_UPDATE_SOURCE;
             case POLICY -> ALLOW_HOTPATCH_POLICY;
             case CHPE -> DISABLE_CHPE;
- case BASELINE -> WAIT_FOR_BASELINE;
+            case BASELINE -> WAIT_FOR_BASELINE;
         };
     }
 

@@ -1,12 +1,14 @@
 package io.hotfleet.inventory.azure;
 
-import io.hotfleet.inventory.fact.FactValues;
 import static io.hotfleet.inventory.windows.WindowsVersion.put;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Installed.Update;
 import io.hotfleet.inventory.document.Row;
 import io.hotfleet.inventory.fact.FactSheet;
+import io.hotfleet.inventory.fact.FactValues;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.merge.Resource;
 import io.hotfleet.inventory.windows.WindowsVersion;
@@ -52,10 +54,10 @@ public final class GraphRows {
         put(known, Fact.CORES, cores(row));
         // UEFI says nothing of Secure Boot
         put(known, Fact.FIRMWARE, "bios".equalsIgnoreCase(row.text("firmwareProfile", "type")) ? "bios" : null);
-        inventory.resource(name, resource(row), FactSheet.of(known), plain.place());
+        inventory.resource(name, resource(row, name), FactSheet.of(known), plain.place());
         row.tell(inventory.tally());
         if ("linux".equalsIgnoreCase(row.text("osType")) || "linux".equalsIgnoreCase(row.text("osName"))) {
-            inventory.leaveOut(name, InventoryFile.NOT_WINDOWS);
+            inventory.leaveOut(name, Diagnostic.of(DiagnosticCode.NOT_WINDOWS));
         } else if (facts.unsupported(version) != null) {
             inventory.leaveOut(name, facts.unsupported(version));
         }
@@ -80,11 +82,13 @@ public final class GraphRows {
         return resource != null && HostName.isCutOff(host, resource) ? resource : host;
     }
 
-    private Resource resource(ResourceRow row) {
+    private Resource resource(ResourceRow row, String name) {
         String hardware = row.text("vmUuid") == null ? row.text("vmId") : row.text("vmUuid");
         if (ResourceFacts.identifiesNothing(hardware)) {
-            inventory.note(row.row().text("name") + ": SMBIOS id " + hardware
-                    + " identifies nothing, many machines tell it;" + " its name alone counts");
+            inventory.note(
+                    Diagnostic.of(DiagnosticCode.HARDWARE_ID_PLACEHOLDER, hardware),
+                    name,
+                    row.row().place());
             hardware = null;
         }
         return Resource.of(
@@ -112,7 +116,10 @@ public final class GraphRows {
             case "connected" -> "connected";
             case "disconnected", "error", "awaitingconnection", "expired" -> "disconnected";
             default -> {
-                inventory.note(name + ": status is " + status + ", arc stays unknown");
+                inventory.note(
+                        Diagnostic.of(DiagnosticCode.STATUS_UNRECOGNISED, "status", status, Fact.ARC.json()),
+                        name,
+                        row.row().place());
                 yield null;
             }
         };
@@ -127,8 +134,7 @@ public final class GraphRows {
         cloud = cloud == null ? row.text("cloudMetadata", "provider") : cloud;
         if (cloud != null && !row.row().has("kind") && !lacksKind) {
             lacksKind = true;
-            inventory.note(
-                    "the platform is unknown where a row has no column kind, which tells Azure Local from the rest");
+            inventory.note(Diagnostic.of(DiagnosticCode.KIND_COLUMN_MISSING));
         }
         if (cloud == null || !row.row().has("kind")) {
             return null;
@@ -174,7 +180,14 @@ public final class GraphRows {
             case "enabled" -> true;
             case "disabled" -> false;
             default -> {
-                inventory.note(name + ": hotpatchEnablementStatus is " + status + ", optIn stays unknown");
+                inventory.note(
+                        Diagnostic.of(
+                                DiagnosticCode.STATUS_UNRECOGNISED,
+                                "hotpatchEnablementStatus",
+                                status,
+                                Fact.OPT_IN.json()),
+                        name,
+                        row.row().place());
                 yield FactSheet.UNKNOWN;
             }
         };

@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.azure;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.windows.WindowsVersion;
 import io.hotfleet.windows.HardwareId;
@@ -12,7 +13,7 @@ import java.util.Optional;
 /// worked out once.
 final class ResourceFacts {
     private final Map<WindowsVersion, Map<Fact, Object>> versions = new HashMap<>();
-    private final Map<WindowsVersion, Optional<String>> unsupported = new HashMap<>();
+    private final Map<WindowsVersion, Optional<Diagnostic>> unsupported = new HashMap<>();
 
     /// The facts of a version, to which more may be added.
     Map<Fact, Object> of(WindowsVersion version) {
@@ -20,7 +21,7 @@ final class ResourceFacts {
     }
 
     /// Why a version is none of the products; null if it is one or nothing is known.
-    String unsupported(WindowsVersion version) {
+    Diagnostic unsupported(WindowsVersion version) {
         return unsupported
                 .computeIfAbsent(version, one -> Optional.ofNullable(one.unsupported()))
                 .orElse(null);

@@ -2,6 +2,8 @@ package io.hotfleet.inventory.azure;
 
 import static io.hotfleet.inventory.windows.WindowsVersion.put;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.document.Row;
 import io.hotfleet.inventory.fact.FactSheet;
@@ -57,7 +59,7 @@ public final class VirtualMachineRows {
         row.tell(inventory.tally());
         warn(row, name, sku, osName);
         if ("linux".equalsIgnoreCase(row.text("storageProfile", "osDisk", "osType"))) {
-            inventory.leaveOut(name, InventoryFile.NOT_WINDOWS);
+            inventory.leaveOut(name, Diagnostic.of(DiagnosticCode.NOT_WINDOWS));
         } else if (facts.unsupported(windows) != null) {
             inventory.leaveOut(name, facts.unsupported(windows));
         }
@@ -122,16 +124,18 @@ public final class VirtualMachineRows {
     private void warn(ResourceRow row, String name, String sku, String osName) {
         boolean optIn = Boolean.TRUE.equals(row.flag(ResourceRow.path(PATCHING, "enableHotpatching")));
         if (optIn && Boolean.TRUE.equals(row.flag(BYPASS))) {
-            inventory.note(name
-                    + ": enableHotpatching and bypassPlatformSafetyChecksOnUserSchedule are both true; Azure refused"
-                    + " the two together in 2025-03 (ARM's answer, 400), a text of 2026-10 that nobody confirmed says they"
-                    + " can be combined");
+            inventory.note(
+                    Diagnostic.of(DiagnosticCode.SAFETY_CHECKS_BYPASSED),
+                    name,
+                    row.row().place());
         }
         List<String> years = List.of("2022", "2025");
         for (String year : years) {
             if (sku.startsWith(year + "-") && osName != null && !osName.contains(year)) {
                 inventory.note(
-                        name + ": its image is " + sku + ", its instance view says " + osName + ", which counts");
+                        Diagnostic.of(DiagnosticCode.IMAGE_VERSION_DIFFERS, sku, osName),
+                        name,
+                        row.row().place());
             }
         }
     }

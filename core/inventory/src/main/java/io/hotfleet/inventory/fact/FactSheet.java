@@ -1,7 +1,7 @@
 package io.hotfleet.inventory.fact;
 
-import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;

@@ -5,8 +5,10 @@ import io.hotfleet.inventory.DefaultPolicy;
 import io.hotfleet.inventory.document.Value;
 import io.hotfleet.windows.MachineRole;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -17,13 +19,18 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class FactValues {
     /// The keys of all facts that files may contain, in their order.
-    public static final List<String> KEYS = Fact.WRITTEN.stream().map(Fact::json).toList();
+    public static final List<String> KEYS =
+            Fact.WRITTEN.stream().map(Fact::json).toList();
 
     private static final String BUILD_PREFIX = "10.0.";
     private static final Pattern KB = Pattern.compile("(?i:" + Fact.KB_NUMBER + ")|" + FactSheet.UNKNOWN);
     private static final Pattern BUILD = Pattern.compile("(" + Pattern.quote(BUILD_PREFIX) + ")?" + Fact.BUILD_NUMBER);
     private static final Pattern ROLE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9 ._-]{0,63}");
-    private static final List<List<String>> WORDS_BY_ORDINAL = Fact.ALL.stream().map(FactValues::words).toList();
+    private static final Map<Fact, List<String>> WORDS = new EnumMap<>(Fact.class);
+
+    static {
+        Fact.ALL.forEach(fact -> WORDS.put(fact, words(fact)));
+    }
 
     private FactValues() {}
 
@@ -32,7 +39,7 @@ public final class FactValues {
     /// @throws io.hotfleet.inventory.FleetInvalid if the fact cannot have this value
     public static Object read(Fact fact, Value value) {
         return switch (fact.kind()) {
-            case WORD -> value.choice(WORDS_BY_ORDINAL.get(fact.ordinal()));
+            case WORD -> value.choice(WORDS.get(fact));
             case FLAG -> flag(value);
             case COUNT -> value.integer(1, Fact.CORES_MAX);
             case KB -> kb(value);

@@ -1,10 +1,8 @@
 package io.hotfleet.inventory.fact;
 
-import io.hotfleet.domain.eligibility.ProductIds;
 import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.ProductIds;
 import io.hotfleet.windows.WindowsBuild;
-import java.util.List;
-import java.util.Set;
 
 /// The value of a fact that passes the gates of a product: what a fleet file means where it leaves the fact out.
 public final class Passing {

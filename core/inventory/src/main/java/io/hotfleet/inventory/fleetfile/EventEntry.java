@@ -1,11 +1,12 @@
 package io.hotfleet.inventory.fleetfile;
 
-import java.util.EnumMap;
-import io.hotfleet.inventory.fact.FactValues;
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.inventory.MachineEvent;
 import io.hotfleet.inventory.document.Value;
+import io.hotfleet.inventory.fact.FactValues;
 import io.hotfleet.inventory.merge.EventRecord;
 import io.hotfleet.inventory.merge.InventoryFile;
 import java.time.DateTimeException;
@@ -13,7 +14,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
-import java.util.LinkedHashMap;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -47,8 +48,10 @@ final class EventEntry {
         if (read instanceof MachineEvent.Upgrade upgrade) {
             LocalDate released = VERSIONS.get(upgrade.version());
             if (upgrade.at().isBefore(released.atStartOfDay(ZoneOffset.UTC).toInstant())) {
-                inventory.note("line %d: %s upgrades to %s at %s, which came out on %s: played as if it had been there"
-                        .formatted(value.place().line(), machine, upgrade.version(), upgrade.at(), released));
+                inventory.note(
+                        Diagnostic.of(DiagnosticCode.UPGRADE_BEFORE_RELEASE, upgrade.version(), upgrade.at(), released)
+                                .about(machine)
+                                .at(inventory.name(), value.place().line()));
             }
         }
     }

@@ -1,10 +1,10 @@
 package io.hotfleet.inventory.fleetfile;
 
-import io.hotfleet.inventory.fact.FactValues;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.Window;
 import io.hotfleet.inventory.document.Value;
 import io.hotfleet.inventory.fact.FactSheet;
+import io.hotfleet.inventory.fact.FactValues;
 import io.hotfleet.inventory.merge.InventoryFile;
 import java.util.ArrayList;
 import java.util.EnumMap;

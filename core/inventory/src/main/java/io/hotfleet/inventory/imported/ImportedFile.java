@@ -1,6 +1,8 @@
 package io.hotfleet.inventory.imported;
 
 import com.fasterxml.jackson.core.JsonToken;
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.inventory.document.Location;
 import io.hotfleet.inventory.document.Row;
 import io.hotfleet.inventory.document.TextFile;
@@ -24,12 +26,12 @@ public final class ImportedFile {
 
     private final ValueReader reader;
     private final Consumer<Row> rows;
-    private final Consumer<String> notes;
+    private final Consumer<Diagnostic> notes;
     private long rowsSeen;
     private boolean enveloped;
     private boolean resourcesSeen;
 
-    private ImportedFile(ValueReader reader, Consumer<Row> rows, Consumer<String> notes) {
+    private ImportedFile(ValueReader reader, Consumer<Row> rows, Consumer<Diagnostic> notes) {
         this.reader = reader;
         this.rows = rows;
         this.notes = notes;
@@ -49,9 +51,9 @@ public final class ImportedFile {
         return inventory;
     }
 
-    public static void rows(TextFile file, Consumer<Row> rows, Consumer<String> notes) {
+    public static void rows(TextFile file, Consumer<Row> rows, Consumer<Diagnostic> notes) {
         try (ValueReader reader = ValueReader.json(file)) {
-            new ImportedFile(reader, rows, notes).read();
+            new ImportedFile(reader, rows, note -> notes.accept(note.in(file.name()))).read();
         }
     }
 
@@ -66,7 +68,7 @@ public final class ImportedFile {
 
         checkFull();
         if (rowsSeen == 0) {
-            notes.accept("tells nothing: it has no rows");
+            notes.accept(Diagnostic.of(DiagnosticCode.EXPORT_EMPTY));
         }
     }
 
@@ -116,19 +118,15 @@ public final class ImportedFile {
         }
         if (total != null && total > rowsSeen || cut) {
             boolean link = envelope.text("nextLink") != null || envelope.text("@odata.nextLink") != null;
-            notes.accept("incomplete, " + rowsSeen + (rowsSeen == 1 ? " row of " : " rows of ")
-                    + (total == null ? "more" : total) + ": "
-                    + (link
-                            ? "the answer has a nextLink, fetch what it leads to and give that file, too"
-                            : "query again with --first 1000 and --skip-token"));
+            DiagnosticCode code = link ? DiagnosticCode.EXPORT_HAS_NEXT_PAGE : DiagnosticCode.EXPORT_INCOMPLETE;
+            notes.accept(Diagnostic.of(code, rowsSeen, total == null ? "an unknown total" : total));
         }
     }
 
     /// Tools stop at 100 or 1,000 rows without a word where nobody keeps the envelope.
     private void checkFull() {
         if (resourcesSeen && !enveloped && (rowsSeen == DEFAULT_ROWS || rowsSeen == PAGE_ROWS)) {
-            notes.accept("perhaps incomplete: exactly " + rowsSeen
-                    + " rows are where az graph query and Search-AzGraph stop" + " unless told otherwise");
+            notes.accept(Diagnostic.of(DiagnosticCode.EXPORT_AT_PAGE_LIMIT, rowsSeen));
         }
     }
 

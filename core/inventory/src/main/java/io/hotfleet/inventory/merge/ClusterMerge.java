@@ -1,6 +1,8 @@
 package io.hotfleet.inventory.merge;
 
 import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.Cluster.ClusteredRole;
 import io.hotfleet.inventory.Cluster.NodeState;
@@ -62,16 +64,20 @@ final class ClusterMerge {
         }
         entries.values().stream()
                 .filter(entry -> entry.named && entry.counted)
-                .forEach(entry -> conflicts.add(entry.name
-                        + ": the nodes that a file names are used, not the number that " + entry.file + " tells"));
+                .forEach(entry ->
+                        conflicts.add(Diagnostic.of(DiagnosticCode.NODE_COUNT_IGNORED, entry.name, entry.file)));
     }
 
     private void add(InventoryFile file, ClusterRecord cluster) {
         Entry entry = entry(cluster.name(), file, cluster.line());
         if (cluster.witness() != null) {
             if (entry.witness != null && !entry.witness.equals(cluster.witness())) {
-                conflicts.add(cluster.name() + ": witness is " + cluster.witness() + " (" + file.name + "), not "
-                        + entry.witness + " (an earlier file)");
+                conflicts.add(Diagnostic.of(
+                        DiagnosticCode.WITNESS_OVERRIDDEN,
+                        cluster.name(),
+                        cluster.witness(),
+                        file.name,
+                        entry.witness));
             }
             entry.witness = cluster.witness();
         }
@@ -133,8 +139,7 @@ final class ClusterMerge {
         for (Entry entry : entries.values()) {
             Cluster cluster = cluster(entry, nodes.getOrDefault(entry.name, List.of()), displayName);
             votes(cluster);
-            clusters.add(
-                    "soft".equals(entry.restart) && softly.has(cluster.name()) ? cluster.restartingSoftly() : cluster);
+            clusters.add("soft".equals(entry.restart) && softly.has(cluster) ? cluster.restartingSoftly() : cluster);
         }
         return List.copyOf(clusters);
     }
@@ -143,10 +148,11 @@ final class ClusterMerge {
         List<String> voters = new ArrayList<>(cluster.nodes());
         cluster.states().stream().filter(node -> !node.vote()).forEach(node -> voters.remove(node.node()));
         if (voters.isEmpty()) {
-            conflicts.add(cluster.name() + ": no node has a vote, and no cluster runs so: each is taken to have one");
+            conflicts.add(Diagnostic.of(DiagnosticCode.CLUSTER_WITHOUT_VOTES, cluster.name())
+                    .about(cluster.nodes()));
         } else if (voters.size() == 1) {
-            conflicts.add(cluster.name() + ": only " + voters.getFirst()
-                    + " has a vote: its restart would stop the cluster, and is held until another node has one");
+            conflicts.add(Diagnostic.of(DiagnosticCode.CLUSTER_WITH_ONE_VOTE, cluster.name())
+                    .about(voters));
         }
     }
 
@@ -157,7 +163,8 @@ final class ClusterMerge {
                     + NODES_MAX);
         }
         if (entry.witness == null && entry.imported) {
-            conflicts.add(entry.name + ": no file tells the witness, none is assumed");
+            conflicts.add(Diagnostic.of(DiagnosticCode.WITNESS_NOT_SPECIFIED, entry.name)
+                    .about(nodes));
         }
         return new Cluster(
                 entry.name,
@@ -190,11 +197,12 @@ final class ClusterMerge {
             }
             states.add(new NodeState(name, node.state(), node.vote(), node.votesNow()));
             if (!node.isUp()) {
-                conflicts.add(entry.name + ": node " + name + " is " + node.state()
-                        + (node.votesNow() ? "" : " and has no vote at present")
-                        + ": no role can move to it, and no other node should restart before it is up");
+                DiagnosticCode code =
+                        node.votesNow() ? DiagnosticCode.NODE_NOT_UP : DiagnosticCode.NODE_NOT_UP_WITHOUT_VOTE;
+                conflicts.add(Diagnostic.of(code, entry.name, node.state()).about(name));
             } else if (!node.vote()) {
-                conflicts.add(entry.name + ": node " + name + " has no vote (NodeWeight 0)");
+                conflicts.add(Diagnostic.of(DiagnosticCode.NODE_WITHOUT_VOTE, entry.name)
+                        .about(name));
             }
         }
         return List.copyOf(states);

@@ -1,27 +1,34 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Lines for the person who reads the result; beyond a limit they are only counted.
+/// Diagnostics for the person who reads the result; beyond a limit they are only counted.
 final class Conflicts {
     static final int LINES_MAX = 1_000;
 
-    private final List<String> lines = new ArrayList<>();
-    private int more;
+    private final List<Diagnostic> kept = new ArrayList<>();
+    private int omitted;
 
-    void add(String line) {
-        if (lines.size() < LINES_MAX) {
-            lines.add(line);
+    void add(Diagnostic diagnostic) {
+        if (kept.size() < LINES_MAX) {
+            kept.add(diagnostic);
         } else {
-            more++;
+            omitted++;
         }
     }
 
-    List<String> lines() {
-        List<String> all = new ArrayList<>(lines);
-        if (more > 0) {
-            all.add("and " + more + " more lines like these");
+    void addAll(Conflicts others) {
+        others.kept.forEach(this::add);
+        omitted += others.omitted;
+    }
+
+    List<Diagnostic> toList() {
+        List<Diagnostic> all = new ArrayList<>(kept);
+        if (omitted > 0) {
+            all.add(Diagnostic.of(DiagnosticCode.DIAGNOSTICS_OMITTED, omitted));
         }
         return List.copyOf(all);
     }

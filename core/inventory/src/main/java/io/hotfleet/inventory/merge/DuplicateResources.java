@@ -1,5 +1,7 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.inventory.merge.Mentions.Mention;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -35,11 +37,10 @@ final class DuplicateResources {
         }
         byHardware.values().stream()
                 .filter(TreeSet.class::isInstance)
-                .map(alike -> String.join(", ", strings((TreeSet<?>) alike)))
-                .sorted()
-                .forEach(alike ->
-                        conflicts.add(alike + ": these names tell one hardware id: clones, or one machine under"
-                                + " several names; each counts as a machine of its own"));
+                .map(alike -> strings((TreeSet<?>) alike))
+                .sorted(Comparator.comparing(List::toString))
+                .forEach(alike -> conflicts.add(
+                        Diagnostic.of(DiagnosticCode.HARDWARE_ID_SHARED).about(alike)));
     }
 
     private static List<Mention> resources(Mentions mentions) {
@@ -81,11 +82,12 @@ final class DuplicateResources {
             mentions.removeIf(one -> one.resource() != null && one != ranked.getFirst());
         }
         List<String> shown = ranked.stream().map(DuplicateResources::shown).toList();
-        conflicts.add(machine + ": " + shown.size() + " Azure resources tell of this host, " + String.join(", ", shown)
-                + (settled
-                        ? "; the first one speaks"
-                        : "; " + (differ(first, second) ? "their hardware ids differ" : "none is the newer one")
-                                + ": what they tell differently is unknown"));
+        DiagnosticCode unsettled = differ(first, second)
+                ? DiagnosticCode.DUPLICATE_RESOURCES_HARDWARE
+                : DiagnosticCode.DUPLICATE_RESOURCES_UNORDERED;
+        DiagnosticCode code = settled ? DiagnosticCode.DUPLICATE_RESOURCES : unsettled;
+        conflicts.add(
+                Diagnostic.of(code, shown.size(), String.join(", ", shown)).about(machine));
     }
 
     private static boolean differ(Resource one, Resource other) {

@@ -1,5 +1,7 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.Installed;
@@ -74,8 +76,12 @@ final class FactMerge {
         for (Statement statement : statements) {
             boolean older = statement.isOlderThan(base);
             if (older) {
-                conflicts.add(machine + ": " + statement.file() + " tells build "
-                        + statement.facts().get(Fact.BUILD) + ", another file build " + base + ", which counts");
+                conflicts.add(Diagnostic.of(
+                                DiagnosticCode.BUILD_OUTDATED,
+                                statement.file(),
+                                statement.facts().get(Fact.BUILD),
+                                base)
+                        .about(machine));
             }
             for (Fact fact : Fact.ALL) {
                 Object value = statement.facts().get(fact);
@@ -118,26 +124,29 @@ final class FactMerge {
             }
             boolean newer = order((String) more.value()) > order((String) before.value());
             if (!hearsay.disputes(machine, fact)) {
-                say(machine, fact, newer ? more : before, newer ? before : more);
+                report(DiagnosticCode.FACT_OVERRIDDEN, machine, fact, newer ? more : before, newer ? before : more);
             }
             return newer ? more : before;
         }
         boolean counts = fact != Fact.CORES && fact != Fact.ROLES;
         if (counts && before.by().measured() && more.by().measured()) {
-            conflicts.add(machine + ": " + fact.json() + " is " + before.value() + " ("
-                    + before.by().file() + ") and " + more.value() + " ("
-                    + more.by().file() + "), so it is unknown: leave out what is out of date");
+            report(DiagnosticCode.FACT_CONFLICT, machine, fact, before, more);
             return new Held(
                     FactSheet.UNKNOWN, new Statement(FactSheet.EMPTY, more.by().file(), true));
         }
-        say(machine, fact, more, before);
+        report(DiagnosticCode.FACT_OVERRIDDEN, machine, fact, more, before);
         return more;
     }
 
-    private void say(String machine, Fact fact, Held holds, Held other) {
-        conflicts.add(machine + ": " + fact.json() + " is " + holds.value() + " ("
-                + holds.by().file() + "), not " + other.value() + " ("
-                + other.by().file() + ")");
+    private void report(DiagnosticCode code, String machine, Fact fact, Held first, Held second) {
+        conflicts.add(Diagnostic.of(
+                        code,
+                        fact.json(),
+                        first.value(),
+                        first.by().file(),
+                        second.value(),
+                        second.by().file())
+                .about(machine));
     }
 
     /// The build without its revision.

@@ -1,5 +1,7 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.fact.FactSheet;
 import io.hotfleet.inventory.fact.Passing;
@@ -46,8 +48,8 @@ final class Hearsay {
                 told.merge(fact, value, (one, other) -> one.equals(other) ? one : FactSheet.UNKNOWN);
             }
         }
-        conflicts.add("%s:%d: %s is cut off after 15 characters and may be any of %s: what it tells is unknown of each"
-                .formatted(file, line, name, String.join(", ", mayBe)));
+        conflicts.add(
+                Diagnostic.of(DiagnosticCode.NAME_AMBIGUOUS, name).about(mayBe).at(file, line));
         return true;
     }
 

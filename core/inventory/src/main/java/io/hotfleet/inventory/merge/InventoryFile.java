@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Window;
 import io.hotfleet.inventory.document.Location;
@@ -22,9 +23,6 @@ public final class InventoryFile {
 
     public static final String NAME_ACCEPTED = HostName.ACCEPTED;
 
-    /// Why a machine is left out of which no question of Windows updates can be asked.
-    public static final String NOT_WINDOWS = "not Windows";
-
     /// Who speaks: a fleet file describes machines by hand, a table too, all else was read from machines.
     public enum Kind {
         FLEET_FILE,
@@ -39,7 +37,7 @@ public final class InventoryFile {
     final List<ChildRecord> joined = new ArrayList<>();
     final List<ClusterRecord> clusters = new ArrayList<>();
     final List<EventRecord> events = new ArrayList<>();
-    final Map<String, String> leftOut = new LinkedHashMap<>();
+    final Map<String, Diagnostic> leftOut = new LinkedHashMap<>();
 
     final Conflicts notes = new Conflicts();
     final RowTally tally = new RowTally();
@@ -131,12 +129,19 @@ public final class InventoryFile {
     }
 
     /// A machine that cannot be part of a fleet, unless another file describes it as one that can.
-    public void leaveOut(String name, String reason) {
+    public void leaveOut(String name, Diagnostic reason) {
         leftOut.put(name, reason);
     }
 
-    /// A line for the person who reads the result.
-    public void note(String line) {
-        notes.add(name + ": " + line);
+    /// Records a diagnostic about this file, or about the line that it names.
+    public void note(Diagnostic diagnostic) {
+        notes.add(diagnostic.location() == null ? diagnostic.in(name) : diagnostic);
+    }
+
+    /// Records a diagnostic about the machine of a row.
+    ///
+    /// @throws FleetInvalid if the row has no valid machine name
+    public void note(Diagnostic diagnostic, String machine, Location row) {
+        note(diagnostic.about(named(machine, row)).at(name, row.line()));
     }
 }

@@ -1,5 +1,7 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.Installed.Update;
@@ -209,8 +211,14 @@ final class Mentions {
                 continue;
             }
             if (last != null && !cluster.equalsIgnoreCase(last.machine().cluster())) {
-                conflicts.add(mention.machine().name() + ": cluster is " + cluster + " (" + mention.file().name
-                        + "), not " + last.machine().cluster() + " (" + last.file().name + ")");
+                conflicts.add(Diagnostic.of(
+                                DiagnosticCode.FACT_OVERRIDDEN,
+                                "cluster",
+                                cluster,
+                                mention.file().name,
+                                last.machine().cluster(),
+                                last.file().name)
+                        .about(mention.machine().name()));
             }
             last = mention;
         }

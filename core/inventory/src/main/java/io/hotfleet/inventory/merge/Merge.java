@@ -1,6 +1,8 @@
 package io.hotfleet.inventory.merge;
 
 import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.AzureFleet;
@@ -18,6 +20,7 @@ import io.hotfleet.inventory.fact.Passing;
 import io.hotfleet.windows.HostName;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -30,7 +33,6 @@ import java.util.TreeSet;
 /// One fleet out of what all files tell; later files win, and what differs is said in a line.
 public final class Merge {
     static final String FLEET_NAME = "inventory";
-    private static final int NAMES_SHOWN_MAX = 5;
 
     private final List<InventoryFile> files;
     private final Unheard unheard;
@@ -52,7 +54,7 @@ public final class Merge {
         this.asked = asked;
         unread.forEach(file -> inputs.add(file.why()));
         unread.forEach(unjudged::unread);
-        inputs.forEach(conflicts::add);
+        unread.forEach(file -> conflicts.add(file.diagnostic()));
     }
 
     public Evidence evidence() {
@@ -83,7 +85,7 @@ public final class Merge {
         List<Cluster> clusters = clusterMerge.clusters(described, assumptions(), this::displayName);
         Doubts.of(described).forEach(conflicts::add);
         List<MachineEvent> events = events();
-        files.forEach(file -> file.notes.lines().forEach(conflicts::add));
+        files.forEach(file -> conflicts.addAll(file.notes));
         return new Fleet(
                 name(),
                 described,
@@ -91,7 +93,7 @@ public final class Merge {
                 assumptions(),
                 policy(),
                 events,
-                conflicts.lines(),
+                conflicts.toList(),
                 List.copyOf(inputs),
                 unjudged.beside(machines.keySet()));
     }
@@ -147,13 +149,14 @@ public final class Merge {
             }
         }
         if (!orphans.isEmpty()) {
-            orphans.forEach(name -> unjudged.machine(name, "no row tells of it but some below it"));
-            conflicts.add("rows below machines that no file names tell nothing: " + some(List.copyOf(orphans)));
+            Diagnostic reason = Diagnostic.of(DiagnosticCode.MACHINE_ROW_MISSING);
+            orphans.forEach(name -> unjudged.machine(name, reason.message()));
+            conflicts.add(reason.about(orphans));
         }
     }
 
     private void leaveOut() {
-        Map<String, Set<String>> namesByReason = new TreeMap<>();
+        Map<Diagnostic, Set<String>> namesByReason = new TreeMap<>(Comparator.comparing(Diagnostic::text));
         for (InventoryFile file : files) {
             file.leftOut.forEach((name, reason) -> {
                 String key = names.mayBe(name).isEmpty() ? names.key(name, file.name, 1) : "";
@@ -161,8 +164,8 @@ public final class Merge {
                 if (mentions == null || !mentions.measuresProduct()) {
                     machines.remove(key);
                     leftOut.add(key);
-                    if (!reason.equals(InventoryFile.NOT_WINDOWS)) {
-                        unjudged.machine(name, reason);
+                    if (reason.code() != DiagnosticCode.NOT_WINDOWS) {
+                        unjudged.machine(name, reason.message());
                     }
                     namesByReason
                             .computeIfAbsent(reason, unused -> new TreeSet<>())
@@ -170,28 +173,32 @@ public final class Merge {
                 }
             });
         }
-        namesByReason.forEach((reason, left) -> conflicts.add("left out, " + reason + ": " + some(List.copyOf(left))));
+        namesByReason.forEach((reason, left) -> conflicts.add(reason.about(left)));
     }
 
     private void account(InventoryFile file) {
         unjudged.refused(file);
-        String became = file.name + ": "
-                + switch (file.kind) {
+        String summary =
+                switch (file.kind) {
                     case IMPORT -> file.tally.line(file.machines.size());
                     case TABLE -> file.tally.line("table", file.machines.size());
                     case FLEET_FILE -> file.tally.line("fleet file", file.machines.size());
                 };
-        inputs.add(became);
+        inputs.add(file.name + ": " + summary);
         if (file.tally.passesSomethingOver()) {
-            conflicts.add(became);
+            Set<String> rejected = file.tally.refusedOf.keySet();
+            DiagnosticCode code = rejected.isEmpty() ? DiagnosticCode.ROWS_SKIPPED : DiagnosticCode.ROWS_REJECTED;
+            List<String> named =
+                    rejected.stream().filter(name -> !name.isEmpty()).toList();
+            conflicts.add(Diagnostic.of(code, summary).about(named).in(file.name));
         }
     }
 
     private void requireMachines() {
         SizeLimit.ofThisHeap().require(machines.size());
         if (machines.isEmpty()) {
-            List<String> reasons = new ArrayList<>(conflicts.lines());
-            files.forEach(file -> reasons.addAll(file.notes.lines()));
+            List<String> reasons = new ArrayList<>(Diagnostic.messages(conflicts.toList()));
+            files.forEach(file -> reasons.addAll(Diagnostic.messages(file.notes.toList())));
             inputs.stream().filter(line -> !reasons.contains(line)).forEach(reasons::add);
             String whose = files.size() == 1 ? files.getFirst().name : "all that was given";
             throw new FleetInvalid("%s: names 0 machines whose updates can be judged; %s"
@@ -203,11 +210,6 @@ public final class Merge {
     private String displayName(String name) {
         Mentions mentions = names.mayBe(name).isEmpty() ? machines.get(names.key(name, "", 1)) : null;
         return mentions == null ? null : mentions.displayName(names);
-    }
-
-    static String some(List<String> all) {
-        String first = String.join(", ", all.subList(0, Math.min(NAMES_SHOWN_MAX, all.size())));
-        return all.size() <= NAMES_SHOWN_MAX ? first : first + " and " + (all.size() - NAMES_SHOWN_MAX) + " more";
     }
 
     private List<Machine> describe(ClusterMerge clusterMerge) {
@@ -244,7 +246,8 @@ public final class Merge {
         machines.keySet().removeAll(leftOut);
         unheard.remark().ifPresent(conflicts::add);
         if (!productAssumed.isEmpty()) {
-            conflicts.add("no file tells the product, " + Passing.PRODUCT + " is assumed: " + some(productAssumed));
+            conflicts.add(Diagnostic.of(DiagnosticCode.PRODUCT_ASSUMED, Passing.PRODUCT)
+                    .about(productAssumed));
         }
         return result;
     }

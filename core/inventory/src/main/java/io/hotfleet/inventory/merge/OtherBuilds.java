@@ -1,15 +1,15 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.diagnostic.DiagnosticGroups;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.windows.WindowsBuild;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /// Machines that are said to be of a product that their build is none of.
 final class OtherBuilds {
-    private final Map<String, List<String>> byReason = new TreeMap<>();
+    private final DiagnosticGroups excluded = new DiagnosticGroups();
 
     private final Unjudged unjudged;
 
@@ -25,16 +25,14 @@ final class OtherBuilds {
         if (WindowsBuild.fits(facts.product(), base)) {
             return false;
         }
-        String reason = "%s (build %s) is none of %s, as a file has it"
-                .formatted(WindowsBuild.name(base), facts.build(), facts.product());
-        byReason.computeIfAbsent(reason, unused -> new ArrayList<>()).add(machine);
-        unjudged.machine(machine, reason);
+        Diagnostic reason = Diagnostic.of(
+                DiagnosticCode.BUILD_OF_OTHER_PRODUCT, facts.build(), WindowsBuild.name(base), facts.product());
+        excluded.add(reason, machine);
+        unjudged.machine(machine, reason.message());
         return true;
     }
 
-    List<String> remarks() {
-        List<String> remarks = new ArrayList<>();
-        byReason.forEach((reason, machines) -> remarks.add("left out, " + reason + ": " + Merge.some(machines)));
-        return remarks;
+    List<Diagnostic> remarks() {
+        return excluded.toList();
     }
 }

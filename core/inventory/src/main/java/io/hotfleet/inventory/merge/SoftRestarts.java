@@ -1,6 +1,9 @@
 package io.hotfleet.inventory.merge;
 
 import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.Machine;
 import java.util.List;
 import java.util.Set;
@@ -24,21 +27,22 @@ final class SoftRestarts {
         this.conflicts = conflicts;
     }
 
-    boolean has(String cluster) {
+    boolean has(Cluster cluster) {
         if (assumed.softRestart() == null) {
-            conflicts.add(cluster + ": no file tells how long a soft restart takes (assumptions.softRestart), and"
-                    + " nobody publishes it: full restarts are assumed");
+            warn(DiagnosticCode.SOFT_RESTART_DURATION_MISSING, cluster);
             return false;
         }
         if (assumed.softRestart().longestSeconds() > assumed.restart().longestSeconds()) {
-            conflicts.add(cluster + ": softRestart may take longer than restart, by which windows are planned: full"
-                    + " restarts are assumed");
+            warn(DiagnosticCode.SOFT_RESTART_TOO_LONG, cluster);
             return false;
         }
-        if (undocumented.contains(cluster)) {
-            conflicts.add(cluster + ": soft restarts are documented for Azure Local alone; they are assumed because a"
-                    + " file says so");
+        if (undocumented.contains(cluster.name())) {
+            warn(DiagnosticCode.SOFT_RESTART_UNDOCUMENTED, cluster);
         }
         return true;
+    }
+
+    private void warn(DiagnosticCode code, Cluster cluster) {
+        conflicts.add(Diagnostic.of(code, cluster.name()).about(cluster.nodes()));
     }
 }

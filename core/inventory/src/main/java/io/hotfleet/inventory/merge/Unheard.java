@@ -1,5 +1,7 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -33,11 +35,9 @@ final class Unheard {
         return has;
     }
 
-    Optional<String> remark() {
+    Optional<Diagnostic> remark() {
         return found.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        "what could not be read may tell more of these machines, so what their fleet file leaves out"
-                                + " is unknown: " + Merge.some(found));
+                : Optional.of(Diagnostic.of(DiagnosticCode.DEFAULTS_NOT_APPLIED).about(found));
     }
 }

@@ -1,8 +1,21 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import java.util.List;
+
 /// A file that could not be read.
 ///
 /// @param file its name
-/// @param why as a person reads it
+/// @param error the message of the error that rejected it
 /// @param machine of which it was to tell, by its name; null where that may be any
-public record Unread(String file, String why, String machine) {}
+public record Unread(String file, String error, String machine) {
+    /// The error already names the file and the line, so the diagnostic has no location of its own.
+    Diagnostic diagnostic() {
+        return Diagnostic.of(DiagnosticCode.FILE_SKIPPED, error).about(machine == null ? List.of() : List.of(machine));
+    }
+
+    String why() {
+        return diagnostic().message();
+    }
+}

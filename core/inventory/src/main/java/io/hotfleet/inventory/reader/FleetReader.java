@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.reader;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.inventory.AzureFleet;
 import io.hotfleet.inventory.Evidence;
 import io.hotfleet.inventory.Fleet;
@@ -49,7 +50,7 @@ public final class FleetReader {
     /// The rows of an export, JSON or CSV, for who reads something else than a fleet in them.
     ///
     /// @param notes is told where the export is incomplete
-    public static void rows(Source source, Consumer<Row> rows, Consumer<String> notes) {
+    public static void rows(Source source, Consumer<Row> rows, Consumer<Diagnostic> notes) {
         try (TextFile file = TextFile.open(source)) {
             switch (FileKind.of(file)) {
                 case ROWS -> ImportedFile.rows(file, rows, notes);
@@ -75,7 +76,7 @@ public final class FleetReader {
                 files.add(one);
             } catch (FleetInvalid e) {
                 first = first == null ? e : first;
-                unread.add(new Unread(source.name(), leftOut(e), FileName.machine(source.name())));
+                unread.add(new Unread(source.name(), e.getMessage(), FileName.machine(source.name())));
             }
             if (first != null && (strict || unread.size() == sources.size())) {
                 throw first;
@@ -86,10 +87,6 @@ public final class FleetReader {
 
     private static void refuse(String why) {
         throw new FleetInvalid(why);
-    }
-
-    private static String leftOut(FleetInvalid failure) {
-        return failure.getMessage() + " (the file is left out; --strict stops here)";
     }
 
     private static InventoryFile read(Source source) {

@@ -1,6 +1,7 @@
 package io.hotfleet.inventory.reader;
 
-import io.hotfleet.inventory.fact.FactValues;
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Window;
@@ -11,6 +12,7 @@ import io.hotfleet.inventory.document.Row;
 import io.hotfleet.inventory.document.TextFile;
 import io.hotfleet.inventory.document.Value;
 import io.hotfleet.inventory.fact.FactSheet;
+import io.hotfleet.inventory.fact.FactValues;
 import io.hotfleet.inventory.fleetfile.WindowEntry;
 import io.hotfleet.inventory.imported.RowImport;
 import io.hotfleet.inventory.imported.RowKind;
@@ -126,8 +128,7 @@ public final class Table {
 
     /// A machine that is called as none may be leaves the others as they are.
     private boolean hasAName(List<String> columns, List<String> cells, InventoryFile inventory) {
-        int column = columns.indexOf("name");
-        String name = column < cells.size() ? cells.get(column) : "";
+        String name = nameCell(columns, cells);
         if (name.isEmpty()
                 || InventoryFile.NAME.matcher(name).matches()
                         && !InventoryFile.ADDRESS.matcher(name).matches()) {
@@ -138,6 +139,11 @@ public final class Table {
                 .tally()
                 .refused(name, cell.notAccepted(InventoryFile.NAME_ACCEPTED).getMessage());
         return false;
+    }
+
+    private static String nameCell(List<String> columns, List<String> cells) {
+        int column = columns.indexOf("name");
+        return column < cells.size() ? cells.get(column) : "";
     }
 
     private List<String> machineColumns() {
@@ -188,7 +194,15 @@ public final class Table {
                 case "window" -> window = window(cell);
                 default -> {
                     Fact fact = Fact.named(columns.get(i));
-                    facts.put(fact, FactValues.read(fact, typed(fact, fact == Fact.BUILD ? build(cell, inventory) : cell)));
+                    facts.put(
+                            fact,
+                            FactValues.read(
+                                    fact,
+                                    typed(
+                                            fact,
+                                            fact == Fact.BUILD
+                                                    ? build(cell, nameCell(columns, cells), inventory)
+                                                    : cell)));
                 }
             }
         }
@@ -200,13 +214,14 @@ public final class Table {
     }
 
     /// Spreadsheets take `26100.7840` for a number and drop its last zero: what is left would be that of a preview.
-    private static Value.Scalar build(Value.Scalar cell, InventoryFile inventory) {
+    private static Value.Scalar build(Value.Scalar cell, String machine, InventoryFile inventory) {
         String text = (String) cell.content();
         if (!SHORTENED.matcher(text).matches()) {
             return cell;
         }
-        inventory.note("line " + cell.place().line() + ": build " + text
-                + " may lack a last 0, which spreadsheets drop, so its revision is unknown");
+        inventory.note(Diagnostic.of(DiagnosticCode.BUILD_TRUNCATED, text)
+                .about(machine)
+                .at(inventory.name(), cell.place().line()));
         return new Value.Scalar(cell.place(), text.substring(0, text.indexOf('.')));
     }
 

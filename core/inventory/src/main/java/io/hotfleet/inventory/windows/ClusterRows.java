@@ -1,5 +1,7 @@
 package io.hotfleet.inventory.windows;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.inventory.Cluster.NodeState;
 import io.hotfleet.inventory.document.Row;
 import io.hotfleet.inventory.fact.FactSheet;
@@ -77,13 +79,13 @@ public final class ClusterRows {
         String quorum = String.valueOf(row.text("QuorumType")).toLowerCase(Locale.ROOT);
         if (row.value("QuorumResource") == null) {
             if (row.has("QuorumResource") && !ofKind(quorum).isEmpty()) {
-                inventory.note(cluster + ": QuorumType is " + row.text("QuorumType") + " and QuorumResource is empty");
+                inventory.note(Diagnostic.of(DiagnosticCode.WITNESS_MISSING, cluster, row.text("QuorumType")));
             }
             return row.has("QuorumResource") ? "none" : ofKind(quorum).isEmpty() ? null : ofKind(quorum);
         }
         String state = row.text("QuorumResource", "State");
         if (state != null && NOT_ONLINE.contains(state.toLowerCase(Locale.ROOT))) {
-            inventory.note(cluster + ": its witness is not online (State " + state + "), and counts as none");
+            inventory.note(Diagnostic.of(DiagnosticCode.WITNESS_OFFLINE, cluster, state));
             return "none";
         }
         String type = String.valueOf(row.textOrName("QuorumResource", "ResourceType"));
@@ -98,8 +100,8 @@ public final class ClusterRows {
             return ofKind(quorum);
         }
         if (!resource.contains("disk")) {
-            inventory.note(cluster + ": nothing tells what kind of witness \"" + row.textOrName("QuorumResource")
-                    + "\" is, a disk is assumed: each has one vote");
+            inventory.note(
+                    Diagnostic.of(DiagnosticCode.WITNESS_TYPE_ASSUMED, cluster, row.textOrName("QuorumResource")));
         }
         return "disk";
     }

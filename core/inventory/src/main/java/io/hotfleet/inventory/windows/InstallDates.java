@@ -1,5 +1,7 @@
 package io.hotfleet.inventory.windows;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -97,18 +99,15 @@ public final class InstallDates {
     }
 
     /// What a person should know of the file's dates.
-    public Optional<String> remark() {
+    public Optional<Diagnostic> remark() {
         if (dayAboveTwelveFirst && dayAboveTwelveSecond) {
-            return Optional.of(
-                    "some dates have the day first, others the month: dates of both forms decide nothing, the"
-                            + " order of releases does");
+            return Optional.of(Diagnostic.of(DiagnosticCode.DATE_ORDER_MIXED));
         }
         if (!isSettled() && unclear != null) {
-            return Optional.of("nothing tells whether " + unclear.split(" ")[0] + " has the day first or the month:"
-                    + " such dates decide nothing, the order of releases does");
+            return Optional.of(Diagnostic.of(DiagnosticCode.DATE_ORDER_AMBIGUOUS, unclear.split(" ")[0]));
         }
         return unreadable.isEmpty()
                 ? Optional.empty()
-                : Optional.of("dates such as \"" + unreadable.first() + "\" are not read: they decide nothing");
+                : Optional.of(Diagnostic.of(DiagnosticCode.DATE_UNREADABLE, unreadable.first()));
     }
 }

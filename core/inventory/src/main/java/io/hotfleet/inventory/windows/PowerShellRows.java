@@ -1,9 +1,11 @@
 package io.hotfleet.inventory.windows;
 
-import io.hotfleet.inventory.fact.FactValues;
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.document.Row;
 import io.hotfleet.inventory.fact.FactSheet;
+import io.hotfleet.inventory.fact.FactValues;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.windows.HostName;
 import java.util.EnumMap;
@@ -188,7 +190,11 @@ public final class PowerShellRows {
         switch (status) {
             case "connected" -> facts.put(Fact.ARC, "connected");
             case "disconnected", "expired" -> facts.put(Fact.ARC, onboarded ? "disconnected" : "none");
-            default -> inventory.note(machine + ": status is " + status + ", arc stays unknown");
+            default ->
+                inventory.note(
+                        Diagnostic.of(DiagnosticCode.STATUS_UNRECOGNISED, "status", status, Fact.ARC.json()),
+                        machine,
+                        row.place());
         }
         if (onboarded && row.text("subscriptionId") != null) {
             facts.put(Fact.SUBSCRIPTION, "active");

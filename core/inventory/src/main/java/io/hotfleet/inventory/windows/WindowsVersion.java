@@ -1,5 +1,7 @@
 package io.hotfleet.inventory.windows;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.windows.WindowsBuild;
 import java.util.EnumMap;
@@ -115,16 +117,18 @@ public record WindowsVersion(
     }
 
     /// Why the machine is none of the products; null if it is one or nothing is known.
-    public String unsupported() {
+    public Diagnostic unsupported() {
         if (AZURE_LOCAL.equals(edition())) {
-            return "an Azure Local host";
+            return Diagnostic.of(DiagnosticCode.AZURE_LOCAL_HOST);
         }
         Kind kind = kind();
         if (kind == null) {
-            return "it is a client by one field and a server by another (" + evidence() + ")";
+            return Diagnostic.of(DiagnosticCode.PRODUCT_CONTRADICTORY, evidence());
         }
         if (build == null) {
-            return HOTPATCHES_NOWHERE.matcher(lower(osName)).find() ? osName + " is no product that hotpatches" : null;
+            return HOTPATCHES_NOWHERE.matcher(lower(osName)).find()
+                    ? Diagnostic.of(DiagnosticCode.PRODUCT_UNSUPPORTED, osName)
+                    : null;
         }
         if (kind == Kind.EITHER || product() != null) {
             return null;
@@ -132,7 +136,7 @@ public record WindowsVersion(
         if (kind == Kind.SERVER && build == BUILD_2022) {
             return null;
         }
-        return shown(kind) + " is no product that hotpatches";
+        return Diagnostic.of(DiagnosticCode.PRODUCT_UNSUPPORTED, shown(kind));
     }
 
     private static final int BUILD_2022 = 20_348;

@@ -12,7 +12,7 @@ import java.util.List;
 /// The Java command line of a packaged service.
 ///
 /// A start takes a third of the time with a cache of what an earlier one has learnt. The JVM ignores a cache that
-// another
+/// another
 /// JVM made. It does not notice that the jars have changed, and would run the earlier classes, so a cache that is older
 /// than the jar is not used.
 public record ServiceJvm(String module, Path jar) {

@@ -1,0 +1,201 @@
+package io.hotfleet.domain.diagnostic;
+
+import static io.hotfleet.domain.diagnostic.Severity.ERROR;
+import static io.hotfleet.domain.diagnostic.Severity.INFO;
+import static io.hotfleet.domain.diagnostic.Severity.WARNING;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// The kinds of [Diagnostic], each with its severity and English template. docs/inputs.md lists them.
+///
+/// The names of the codes and of their placeholders appear in JSON output and must stay stable; the wording may change.
+/// `{machines}` stands for the first few machines concerned, and every other placeholder for an argument.
+public enum DiagnosticCode {
+    // Files and rows
+    FILE_SKIPPED(ERROR, "{reason} (the file is skipped; with --strict the command fails)"),
+    ROWS_REJECTED(ERROR, "{summary}"),
+    ROWS_SKIPPED(INFO, "{summary}"),
+    EXPORT_EMPTY(WARNING, "the export has no rows"),
+    EXPORT_INCOMPLETE(
+            WARNING,
+            "the export is incomplete (rows: {rows} of {total}); query again with --first 1000 and " + "--skip-token"),
+    EXPORT_HAS_NEXT_PAGE(
+            WARNING,
+            "the export is incomplete (rows: {rows} of {total}); fetch its nextLink and pass that file as " + "well"),
+    EXPORT_AT_PAGE_LIMIT(
+            WARNING,
+            "the export may be incomplete: it has exactly {rows} rows, which is a default limit of az graph "
+                    + "query and Search-AzGraph"),
+    KIND_COLUMN_MISSING(
+            WARNING, "the platform is unknown for rows without the column kind, which identifies Azure Local"),
+    DATE_ORDER_MIXED(
+            WARNING,
+            "some dates start with the day and others with the month; these dates are ignored, and the order "
+                    + "of releases is used"),
+    DATE_ORDER_AMBIGUOUS(
+            WARNING,
+            "{date} may start with the day or with the month; such dates are ignored, and the order of "
+                    + "releases is used"),
+    DATE_UNREADABLE(WARNING, "dates such as \"{date}\" cannot be read and are ignored"),
+    BUILD_TRUNCATED(
+            WARNING,
+            "{machines}: the revision is unknown because a spreadsheet may have dropped a trailing 0 from "
+                    + "build {build}"),
+    DIAGNOSTICS_OMITTED(
+            WARNING, "{count} more warnings are omitted; hotfleet explain shows all warnings for a machine"),
+
+    // Machine identity
+    NAME_AMBIGUOUS(
+            WARNING,
+            "{name} is truncated to 15 characters and matches several machines; facts that conflict with this"
+                    + " row are unknown for: {machines}"),
+    DUPLICATE_RESOURCES(
+            WARNING, "{machines}: {count} Azure resources describe this host: {resources}; the first one is used"),
+    DUPLICATE_RESOURCES_UNORDERED(
+            WARNING,
+            "{machines}: {count} Azure resources describe this host: {resources}; none is known to be the "
+                    + "newest, so the facts in which they differ are unknown"),
+    DUPLICATE_RESOURCES_HARDWARE(
+            WARNING,
+            "{machines}: {count} Azure resources describe this host: {resources}; their hardware ids differ, "
+                    + "so the facts in which they differ are unknown"),
+    HARDWARE_ID_SHARED(
+            WARNING,
+            "These machines have the same hardware id, so they are clones or one machine with several names; "
+                    + "each is counted separately: {machines}"),
+    HARDWARE_ID_PLACEHOLDER(
+            INFO,
+            "{machines}: SMBIOS id {id} is a placeholder that many machines share, so only the name "
+                    + "identifies the machine"),
+
+    // Excluded machines
+    NOT_WINDOWS(INFO, "Excluded because the operating system is not Windows: {machines}"),
+    AZURE_LOCAL_HOST(WARNING, "Excluded because Azure Local hosts are not supported: {machines}"),
+    PRODUCT_UNSUPPORTED(WARNING, "Excluded because {version} does not support hotpatching: {machines}"),
+    PRODUCT_CONTRADICTORY(
+            WARNING, "Excluded because some fields describe a client and others a server ({fields}): {machines}"),
+    BUILD_OF_OTHER_PRODUCT(
+            WARNING,
+            "Excluded because build {build} ({version}) does not belong to the specified product {product}: "
+                    + "{machines}"),
+    MACHINE_ROW_MISSING(WARNING, "Excluded because the exports have child resources but no machine row: {machines}"),
+
+    // Facts
+    FACT_OVERRIDDEN(WARNING, "{machines}: {fact} is {value} ({source}), not {otherValue} ({otherSource})"),
+    FACT_CONFLICT(
+            WARNING,
+            "{machines}: {fact} is unknown because exports report both {value} ({source}) and {otherValue} "
+                    + "({otherSource}); remove the outdated export"),
+    BUILD_OUTDATED(
+            WARNING,
+            "{machines}: {source} reports build {build}, but another file reports the newer build "
+                    + "{newerBuild}, which is used"),
+    STATUS_UNRECOGNISED(WARNING, "{machines}: {field} is {value}, so {fact} is unknown"),
+    DEFAULTS_NOT_APPLIED(
+            WARNING,
+            "Facts that the fleet file omits are unknown, because an unreadable file or row may describe "
+                    + "these machines: {machines}"),
+    PRODUCT_ASSUMED(WARNING, "No file specifies the product, so {product} is assumed: {machines}"),
+    EDITION_OF_OTHER_PRODUCT(
+            WARNING, "{product} has no edition {edition}, so the product or the edition is wrong: {machines}"),
+    SERVER_ON_ARM(WARNING, "The architecture is arm64, but Windows Server is released only for x64: {machines}"),
+    CLIENT_ON_WSUS(
+            WARNING,
+            "The update source is WSUS, but clients get hotpatches only from Windows Update; make sure that "
+                    + "the update policy takes quality updates from Windows Update: {machines}"),
+    ROLE_UNKNOWN(
+            WARNING,
+            "The role {role} is unknown, so no known issues are matched to it (they are matched to "
+                    + "{knownRoles}): {machines}"),
+    IMAGE_VERSION_DIFFERS(
+            INFO, "{machines}: the image is {image}, but the instance view reports {version}, which is used"),
+    SAFETY_CHECKS_BYPASSED(
+            WARNING,
+            "{machines}: enableHotpatching and bypassPlatformSafetyChecksOnUserSchedule are both true; Azure "
+                    + "rejected this combination in 2025-03 (HTTP 400), although an unconfirmed source from 2026-10 "
+                    + "says that it is allowed"),
+    UPGRADE_BEFORE_RELEASE(
+            WARNING,
+            "{machines}: the upgrade to {version} at {time} is before its release on {released}; it is "
+                    + "simulated anyway"),
+
+    // Clusters
+    NODE_COUNT_IGNORED(INFO, "{cluster}: the named nodes are used instead of the node count in {source}"),
+    WITNESS_OVERRIDDEN(WARNING, "{cluster}: witness is {witness} ({source}), not {otherWitness} (an earlier file)"),
+    WITNESS_NOT_SPECIFIED(WARNING, "{cluster}: no file specifies the witness, so the cluster is assumed to have none"),
+    WITNESS_MISSING(
+            WARNING,
+            "{cluster}: QuorumType is {quorumType}, but QuorumResource is empty, so the cluster is assumed to"
+                    + " have no witness"),
+    WITNESS_OFFLINE(WARNING, "{cluster}: the witness is not online (State {state}), so it is not counted"),
+    WITNESS_TYPE_ASSUMED(
+            INFO,
+            "{cluster}: the type of the witness \"{witness}\" is unknown, so a disk is assumed; every type "
+                    + "has one vote"),
+    CLUSTER_WITHOUT_VOTES(
+            WARNING,
+            "{cluster}: no node has a vote, which is impossible in a running cluster, so every node is "
+                    + "assumed to have one"),
+    CLUSTER_WITH_ONE_VOTE(
+            WARNING,
+            "{cluster}: only {machines} has a vote; restarting it would stop the cluster, so its restart is "
+                    + "held until another node has a vote"),
+    NODE_NOT_UP(
+            WARNING,
+            "{cluster}: node {machines} is {state}; no role can move to it, and no other node should restart "
+                    + "until it is up"),
+    NODE_NOT_UP_WITHOUT_VOTE(
+            WARNING,
+            "{cluster}: node {machines} is {state} and currently has no vote; no role can move to it, and no "
+                    + "other node should restart until it is up"),
+    NODE_WITHOUT_VOTE(INFO, "{cluster}: node {machines} has no vote (NodeWeight 0)"),
+    SOFT_RESTART_DURATION_MISSING(
+            WARNING,
+            "{cluster}: full restarts are assumed because assumptions.softRestart is not set, and Microsoft "
+                    + "publishes no duration"),
+    SOFT_RESTART_TOO_LONG(
+            WARNING,
+            "{cluster}: full restarts are assumed because softRestart may take longer than restart, which is "
+                    + "used to plan windows"),
+    SOFT_RESTART_UNDOCUMENTED(
+            WARNING,
+            "{cluster}: soft restarts are assumed as specified, although they are documented only for Azure "
+                    + "Local"),
+
+    // Assessment
+    KB_UNDECIDED(WARNING, "{product} {reason}: {machines}"),
+
+// Rehearsal
+;
+
+    static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-zA-Z]+)}");
+    static final String MACHINES = "machines";
+
+    private final Severity severity;
+    private final String template;
+
+    DiagnosticCode(Severity severity, String template) {
+        this.severity = severity;
+        this.template = template;
+    }
+
+    public Severity severity() {
+        return severity;
+    }
+
+    public String template() {
+        return template;
+    }
+
+    /// The placeholders other than `{machines}`, in the order of their first appearance.
+    public List<String> argumentNames() {
+        return PLACEHOLDER
+                .matcher(template)
+                .results()
+                .map(placeholder -> placeholder.group(1))
+                .filter(name -> !name.equals(MACHINES))
+                .distinct()
+                .toList();
+    }
+}
