@@ -1,6 +1,6 @@
 package io.hotfleet.licensing.pricing;
 
-import io.hotfleet.rest.ProblemException;
+import io.hotfleet.domain.InvalidInput;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;
@@ -14,10 +14,10 @@ record BillingPeriod(YearMonth from, YearMonth to) {
     static BillingPeriod of(YearMonth from, YearMonth to) {
         BillingPeriod period = new BillingPeriod(told("from", from), told("to", to));
         if (period.to.isBefore(period.from)) {
-            throw ProblemException.invalid("to", "has to be the month " + period.from + " or a later one.");
+            throw new InvalidInput("to", "has to be the month " + period.from + " or a later one.");
         }
         if (period.length() > MONTHS_MAX) {
-            throw ProblemException.invalid("to", "the period may have up to " + MONTHS_MAX + " months.");
+            throw new InvalidInput("to", "the period may have up to " + MONTHS_MAX + " months.");
         }
         return period;
     }
@@ -42,7 +42,7 @@ record BillingPeriod(YearMonth from, YearMonth to) {
 
     private static YearMonth told(String parameter, YearMonth month) {
         if (month == null) {
-            throw ProblemException.invalid(parameter, "is missing; a month such as 2025-01.");
+            throw new InvalidInput(parameter, "is missing; a month such as 2025-01.");
         }
         return month;
     }

@@ -3,7 +3,7 @@ package io.hotfleet.licensing.pricing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.hotfleet.rest.ProblemException;
+import io.hotfleet.domain.InvalidInput;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -36,6 +36,6 @@ class PricePlanTest {
     @ParameterizedTest
     @CsvSource({", 2025-12", "2025-12,", "2025-02, 2025-01", "2000-01, 2025-01"})
     void aPeriodThatIsNoneIsRefused(YearMonth from, YearMonth to) {
-        assertThatThrownBy(() -> BillingPeriod.of(from, to)).isInstanceOf(ProblemException.class);
+        assertThatThrownBy(() -> BillingPeriod.of(from, to)).isInstanceOf(InvalidInput.class);
     }
 }

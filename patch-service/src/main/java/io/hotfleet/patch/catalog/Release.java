@@ -18,26 +18,35 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 /// @param baseline the baseline KB whose lineage the release belongs to; null where the history does not tell
 @Schema(requiredProperties = {"product", "month", "kind", "kb", "restart", "track"})
 public record Release(
-        @Schema(pattern = ReleaseRows.PRODUCT_SPELLING) String product,
+        @Schema(pattern = Release.PRODUCT_SPELLING) String product,
         YearMonth month,
         LocalDate releaseDate,
         Kind kind,
-        @Schema(pattern = ReleaseRows.KB_SPELLING) String kb,
+        @Schema(pattern = Release.KB_SPELLING) String kb,
 
-        @Schema(minimum = "0", maximum = "" + RowFields.BUILD_MAX)
+        @Schema(minimum = "0", maximum = "" + Release.BUILD_MAX)
         Integer build,
 
-        @Schema(minimum = "0", maximum = "" + RowFields.BUILD_MAX)
+        @Schema(minimum = "0", maximum = "" + Release.BUILD_MAX)
         Integer revision,
 
         boolean planned,
         Restart restart,
         TrackEffect track,
-        @Schema(pattern = ReleaseRows.KB_SPELLING) String baseline,
-        @Schema(maxLength = ReleaseRows.WORD_CHARACTERS_MAX) String confidence,
-        @Schema(maxLength = ReleaseRows.TEXT_CHARACTERS_MAX) String source,
-        @Schema(maxLength = ReleaseRows.TEXT_CHARACTERS_MAX) String note,
+        @Schema(pattern = Release.KB_SPELLING) String baseline,
+        @Schema(maxLength = Release.WORD_CHARACTERS_MAX) String confidence,
+        @Schema(maxLength = Release.TEXT_CHARACTERS_MAX) String source,
+        @Schema(maxLength = Release.TEXT_CHARACTERS_MAX) String note,
         List<Channel> channels) {
+    /// Rows of a rehearsal's forecast; they overlay the catalogue and are never imported.
+    public static final String FORECAST_PREFIX = "FORECAST-";
+
+    public static final String PRODUCT_SPELLING = "(?=.{1,64}$)[a-z0-9]+(-[a-z0-9]+)*";
+    public static final String KB_SPELLING = "KB\\d{6,8}|" + FORECAST_PREFIX + "[A-Za-z0-9-]{1,80}";
+    public static final int BUILD_MAX = 99_999_999;
+    public static final int WORD_CHARACTERS_MAX = 40;
+    public static final int TEXT_CHARACTERS_MAX = 4_000;
+
     private static final String WSUS = "wsus";
     private static final LocalTime HOUR_OF_RELEASE = LocalTime.of(10, 0);
     private static final ZoneId ZONE_OF_RELEASE = ZoneId.of("America/Los_Angeles");

@@ -3,7 +3,6 @@ package io.hotfleet.patch.catalog;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.Batch;
-import io.hotfleet.rest.Problem.Fault;
 import io.hotfleet.rest.ProblemException;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.smallrye.mutiny.Uni;
@@ -19,7 +18,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -52,8 +50,7 @@ class ReleaseImportResource {
     public Uni<ReleaseImport.Counts> importAll(
             @NotNull List<JsonNode> body,
             @RestQuery @DefaultValue("false") @Schema(enumeration = {"true", "false"}) String replace) {
-        List<Release> rows = ReleaseRows.read(body, "");
-        refuseForecasts(rows);
+        List<Release> rows = ReleaseRows.published(body, "");
         return imports.run(rows, flag("replace", replace)).invoke(this::count);
     }
 
@@ -69,17 +66,6 @@ class ReleaseImportResource {
             @PathParam("kb") String kb,
             @HeaderParam(HttpHeaders.IF_MATCH) String ifMatch) {
         return imports.remove(product, kb, ifMatch);
-    }
-
-    /// A forecast belongs to one rehearsal; in the catalogue it would make its month known.
-    private static void refuseForecasts(List<Release> rows) {
-        List<Fault> faults = IntStream.range(0, rows.size())
-                .filter(i -> rows.get(i).kb().startsWith(ReleaseRows.FORECAST_PREFIX))
-                .mapToObj(i -> Fault.at("/" + i + "/kb", "is a forecast; only published releases are imported"))
-                .toList();
-        if (!faults.isEmpty()) {
-            throw ProblemException.invalid(faults);
-        }
     }
 
     private static boolean flag(String name, String text) {

@@ -1,12 +1,12 @@
 package io.hotfleet.patch.catalog;
 
+import java.util.stream.IntStream;
+import io.hotfleet.domain.InvalidInput.Violation;
+import io.hotfleet.domain.InvalidInput;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.patch.catalog.Release.Kind;
 import io.hotfleet.patch.catalog.Release.Restart;
 import io.hotfleet.patch.catalog.Release.TrackEffect;
-import io.hotfleet.rest.Batch;
-import io.hotfleet.rest.Problem.Fault;
-import io.hotfleet.rest.ProblemException;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,18 +19,11 @@ import java.util.regex.Pattern;
 /// Reads rows in the form of the release data, from an import or from a rehearsal's overlay, and refuses what
 /// contradicts itself. All faults are told at once, up to a limit.
 public final class ReleaseRows {
-    /// Rows of a rehearsal's forecast; they overlay the catalogue and are never imported.
-    static final String FORECAST_PREFIX = "FORECAST-";
-
     private static final int FAULTS_MAX = 100;
-    static final int WORD_CHARACTERS_MAX = 40;
-    static final int TEXT_CHARACTERS_MAX = 4_000;
     private static final YearMonth FIRST_MONTH = YearMonth.of(2015, 1);
     private static final YearMonth LAST_MONTH = YearMonth.of(2099, 12);
-    static final String PRODUCT_SPELLING = "(?=.{1,64}$)[a-z0-9]+(-[a-z0-9]+)*";
-    private static final Pattern PRODUCT = Pattern.compile(PRODUCT_SPELLING);
-    static final String KB_SPELLING = "KB\\d{6,8}|" + FORECAST_PREFIX + "[A-Za-z0-9-]{1,80}";
-    private static final Pattern KB = Pattern.compile(KB_SPELLING);
+    private static final Pattern PRODUCT = Pattern.compile(Release.PRODUCT_SPELLING);
+    private static final Pattern KB = Pattern.compile(Release.KB_SPELLING);
     private static final Set<String> FIELDS = Collections.unmodifiableSet(new LinkedHashSet<>(List.of(
             "product",
             "month",
@@ -48,28 +41,28 @@ public final class ReleaseRows {
             "note",
             "channels")));
 
-    private final List<Fault> faults = new ArrayList<>();
+    private final List<Violation> faults = new ArrayList<>();
 
     private ReleaseRows() {}
 
-    /// An overlay as a request's field holds it: an array, or nothing.
+    /// Rows for the catalogue itself. A forecast belongs to one rehearsal; in the catalogue it would make its month
+    /// known.
     ///
-    /// @throws ProblemException 400 with every field at fault, 413 with more rows than a batch may hold
-    public static List<Release> overlay(JsonNode rows, String pointer) {
-        if (rows == null || rows.isNull()) {
-            return List.of();
+    /// @throws InvalidInput with every field at fault
+    public static List<Release> published(Iterable<JsonNode> rows, String pointer) {
+        List<Release> releases = read(rows, pointer);
+        List<Violation> forecasts = IntStream.range(0, releases.size())
+                .filter(i -> releases.get(i).kb().startsWith(Release.FORECAST_PREFIX))
+                .mapToObj(i -> new Violation(pointer + "/" + i + "/kb", "is a forecast; only published releases are imported"))
+                .toList();
+        if (!forecasts.isEmpty()) {
+            throw new InvalidInput(forecasts);
         }
-        if (!rows.isArray()) {
-            throw ProblemException.invalid(pointer, "must be an array");
-        }
-        if (rows.size() > Batch.ITEMS_MAX) {
-            throw ProblemException.tooMany(Batch.ITEMS_MAX);
-        }
-        return read(rows, pointer);
+        return releases;
     }
 
     /// @param pointer where the rows are in the body, "" for the body itself
-    /// @throws ProblemException 400 with every field at fault
+    /// @throws InvalidInput with every field at fault
     public static List<Release> read(Iterable<JsonNode> rows, String pointer) {
         ReleaseRows reader = new ReleaseRows();
         List<Release> releases = new ArrayList<>();
@@ -83,12 +76,12 @@ public final class ReleaseRows {
             if (release.kb() != null
                     && release.product() != null
                     && !seen.add(List.of(release.product(), release.kb()))) {
-                reader.faults.add(Fault.at(at + "/kb", release.kb() + " appears twice"));
+                reader.faults.add(new Violation(at + "/kb", release.kb() + " appears twice"));
             }
             releases.add(release);
         }
         if (!reader.faults.isEmpty()) {
-            throw ProblemException.invalid(reader.faults);
+            throw new InvalidInput(reader.faults);
         }
         return releases;
     }
@@ -97,7 +90,7 @@ public final class ReleaseRows {
         int before = faults.size();
         RowFields fields = new RowFields(row, at, faults);
         if (!row.isObject()) {
-            faults.add(Fault.at(at, "must be an object"));
+            faults.add(new Violation(at, "must be an object"));
         }
         fields.onlyThese(FIELDS);
         Release release = bound(fields);
@@ -127,9 +120,9 @@ public final class ReleaseRows {
                 fields.oneOf("restart", Restart.class),
                 fields.oneOf("track", TrackEffect.class),
                 fields.matching("baseline", KB, "a KB number such as KB5066835"),
-                fields.text("confidence", WORD_CHARACTERS_MAX),
-                fields.text("source", TEXT_CHARACTERS_MAX),
-                fields.text("note", TEXT_CHARACTERS_MAX),
+                fields.text("confidence", Release.WORD_CHARACTERS_MAX),
+                fields.text("source", Release.TEXT_CHARACTERS_MAX),
+                fields.text("note", Release.TEXT_CHARACTERS_MAX),
                 fields.several("channels", Channel.class));
     }
 

@@ -1,7 +1,7 @@
 package io.hotfleet.patch.catalog;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.rest.Problem.Fault;
+import io.hotfleet.domain.InvalidInput.Violation;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -16,13 +16,12 @@ import java.util.stream.Collectors;
 /// The fields of one row as somebody sent them. What cannot be read becomes a fault and null.
 final class RowFields {
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}&&[^\\n\\t]]");
-    static final int BUILD_MAX = 99_999_999;
 
     private final JsonNode row;
     private final String pointer;
-    private final List<Fault> faults;
+    private final List<Violation> faults;
 
-    RowFields(JsonNode row, String pointer, List<Fault> faults) {
+    RowFields(JsonNode row, String pointer, List<Violation> faults) {
         this.row = row;
         this.pointer = pointer;
         this.faults = faults;
@@ -103,8 +102,8 @@ final class RowFields {
         if (!value.isIntegralNumber()
                 || !value.canConvertToInt()
                 || value.intValue() < 0
-                || value.intValue() > BUILD_MAX) {
-            fault(name, "must be a whole number from 0 to %,d".formatted(BUILD_MAX));
+                || value.intValue() > Release.BUILD_MAX) {
+            fault(name, "must be a whole number from 0 to %,d".formatted(Release.BUILD_MAX));
             return null;
         }
         return value.intValue();
@@ -125,8 +124,12 @@ final class RowFields {
         }
     }
 
+    String pointer(String name) {
+        return pointer + "/" + name;
+    }
+
     void fault(String name, String detail) {
-        faults.add(Fault.at(pointer + "/" + name, detail));
+        faults.add(new Violation(pointer(name), detail));
     }
 
     private <T> T parsed(String name, Function<String, T> parser, String expected) {
@@ -143,7 +146,7 @@ final class RowFields {
         return Arrays.stream(type.getEnumConstants()).map(Object::toString).collect(Collectors.joining(", "));
     }
 
-    private JsonNode value(String name) {
+    JsonNode value(String name) {
         JsonNode value = row.get(name);
         return value == null || value.isNull() ? null : value;
     }

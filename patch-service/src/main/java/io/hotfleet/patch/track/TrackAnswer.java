@@ -22,7 +22,7 @@ import java.util.Optional;
 /// @param backOnTrack month of the next baseline, for a machine off track; null where no hotpatch follows any
 /// @param wayBack how a machine that missed a baseline gets back before that; null where there is no way
 /// @param reason null where nothing is to be explained
-record TrackAnswer(
+public record TrackAnswer(
         String machine,
         String kb,
         boolean known,
@@ -36,30 +36,29 @@ record TrackAnswer(
     /// @param month of that baseline
     /// @param itself whether the machine does so by itself in the next hotpatch month
     /// @param restartsInstead restarts by cumulative updates before the next baseline
-    record WayBack(String kb, YearMonth month, boolean itself, int restartsInstead) {}
+    public record WayBack(String kb, YearMonth month, boolean itself, int restartsInstead) {}
 
-    static TrackAnswer of(TrackRequest.Machine asked, Instant at, MissedBaseline rule, Horizon horizon) {
-        return new Answering(asked, at, rule, horizon).answer();
+    public static TrackAnswer of(String machine, Told told, Instant at, MissedBaseline rule, Horizon horizon) {
+        return new Answering(machine, told, at, rule, horizon).answer();
     }
 
-    private record Answering(TrackRequest.Machine asked, Instant at, MissedBaseline rule, Horizon horizon) {
+    private record Answering(String machine, Told told, Instant at, MissedBaseline rule, Horizon horizon) {
         TrackAnswer answer() {
-            Told told = asked.told();
             Standing standing = Standing.of(told, at, horizon.catalogue());
             Release last = standing.last();
             boolean known = !told.tells() || last != null;
             String kb = last == null ? told.kb() : horizon.kb(last);
-            YearMonth end = Cadence.hotpatchesEnd(asked.product()).orElse(null);
+            YearMonth end = Cadence.hotpatchesEnd(told.product()).orElse(null);
             if (end != null && YearMonth.from(at.atZone(ZoneOffset.UTC)).isAfter(end)) {
-                String reason = "Hotpatches of %s have ended with %s.".formatted(asked.product(), end);
-                return new TrackAnswer(asked.machine(), kb, known, Track.Answer.OFF, false, null, null, null, reason);
+                String reason = "Hotpatches of %s have ended with %s.".formatted(told.product(), end);
+                return new TrackAnswer(machine, kb, known, Track.Answer.OFF, false, null, null, null, reason);
             }
             return switch (standing.track()) {
                 case OnTrack(String baseline) -> on(kb, known, last, baseline);
                 case OffTrack() -> off(kb, standing);
                 case Unknown() ->
                     new TrackAnswer(
-                            asked.machine(), kb, known, Track.Answer.UNKNOWN, false, null, null, null, unknown(told));
+                            machine, kb, known, Track.Answer.UNKNOWN, false, null, null, null, unknown());
             };
         }
 
@@ -68,57 +67,57 @@ record TrackAnswer(
             if (last == null) {
                 reason =
                         "No release of %s is known before then; the machine counts as on track until the next baseline."
-                                .formatted(asked.product());
+                                .formatted(told.product());
             } else if (horizon.isForecast(last)) {
                 reason = "The catalogue ends with %s; the machine counts as having the baseline that is planned for %s."
-                        .formatted(horizon.end(asked.product()), last.month());
+                        .formatted(horizon.end(told.product()), last.month());
             } else if (baseline == null) {
                 reason = "The baseline of %s is not known; the machine counts as on track until the next baseline."
                         .formatted(kb);
             }
             String shown = last != null && horizon.isForecast(last) ? null : baseline;
-            return new TrackAnswer(asked.machine(), kb, known, Track.Answer.ON, true, shown, null, null, reason);
+            return new TrackAnswer(machine, kb, known, Track.Answer.ON, true, shown, null, null, reason);
         }
 
         private TrackAnswer off(String kb, Standing standing) {
             Catalogue catalogue = horizon.catalogue();
-            YearMonth next = Cadence.nextBaseline(asked.product(), at, catalogue);
-            Optional<Release> missed = standing.missed(asked.product(), at, catalogue);
+            YearMonth next = Cadence.nextBaseline(told.product(), at, catalogue);
+            Optional<Release> missed = standing.missed(told.product(), at, catalogue);
             WayBack way = missed.filter(baseline -> !standing.contains(baseline, catalogue))
                     .map(baseline -> new WayBack(
                             horizon.kb(baseline),
                             baseline.month(),
                             rule == MissedBaseline.CATCH_UP,
-                            horizon.restarts(asked.product(), standing, at, next)))
+                            horizon.restarts(told.product(), standing, at, next)))
                     .orElse(null);
             return new TrackAnswer(
-                    asked.machine(), kb, true, Track.Answer.OFF, false, null, next, way, why(standing, missed));
+                    machine, kb, true, Track.Answer.OFF, false, null, next, way, why(standing, missed));
         }
 
         private String why(Standing standing, Optional<Release> missed) {
             Release last = standing.last();
-            String has = last == null ? "Build " + asked.build() : last.kb();
+            String has = last == null ? "Build " + told.build() : last.kb();
             boolean broken = last != null && last.track() == TrackEffect.BREAKS && last.baseline() != null;
             if (missed.isEmpty() || broken && standing.contains(missed.get(), horizon.catalogue())) {
                 return has + " breaks the track until the next baseline.";
             }
-            Optional<Release> published = standing.missed(asked.product(), at, horizon.published());
+            Optional<Release> published = standing.missed(told.product(), at, horizon.published());
             return published
                     .map(baseline -> "%s is older than the baseline %s of %s, which the machine has missed."
                             .formatted(has, baseline.kb(), baseline.month()))
                     .orElseGet(
                             () -> ("%s is older than the baseline that is planned for %s, which the machine has missed;"
                                             + " the catalogue ends with %s.")
-                                    .formatted(has, missed.get().month(), horizon.end(asked.product())));
+                                    .formatted(has, missed.get().month(), horizon.end(told.product())));
         }
 
-        private String unknown(Told told) {
+        private String unknown() {
             String what;
             if (Told.UNKNOWN.equals(told.kb())) {
                 what = "Nobody knows what is installed";
             } else if (told.tells()) {
                 what = "The catalogue knows no %s of %s"
-                        .formatted(String.join(" and no ", told.kbs()), asked.product());
+                        .formatted(String.join(" and no ", told.kbs()), told.product());
             } else {
                 what = "No KB is told, and whether the machine has taken hotpatches is not known";
             }

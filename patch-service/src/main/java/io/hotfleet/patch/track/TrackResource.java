@@ -4,7 +4,7 @@ import io.hotfleet.patch.catalog.Catalogue;
 import io.hotfleet.patch.catalog.Catalogues;
 import io.hotfleet.patch.catalog.Release;
 import io.hotfleet.patch.catalog.ReleaseNotFound;
-import io.hotfleet.patch.catalog.ReleaseRows;
+import io.hotfleet.patch.catalog.ReleaseOverlay;
 import io.hotfleet.patch.track.Standing.Told;
 import io.hotfleet.rest.Batch;
 import io.hotfleet.rest.Problem.Fault;
@@ -61,7 +61,7 @@ class TrackResource {
     @APIResponse(responseCode = "200", description = "Where they stand, in the order asked for")
     public Uni<Answers> track(@NotNull @Valid TrackRequest request) {
         check(request);
-        List<Release> overlay = ReleaseRows.overlay(request.releases(), "/releases");
+        List<Release> overlay = ReleaseOverlay.read(request.releases(), "/releases");
         metrics.counter("hotfleet.patch.track.machines")
                 .increment(request.machines().size());
         return catalogues
@@ -106,7 +106,7 @@ class TrackResource {
         return new Answers(
                 request.machines().stream()
                         .map(machine -> TrackAnswer.of(
-                                machine, request.at(), request.missedBaseline(machine.product()), horizon))
+                                machine.machine(), machine.told(), request.at(), request.missedBaseline(machine.product()), horizon))
                         .toList(),
                 ends);
     }

@@ -2,6 +2,7 @@ package io.hotfleet.patch.track;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.patch.track.Standing.Told;
 import io.hotfleet.patch.catalog.Catalogue;
 import io.hotfleet.patch.catalog.MissedBaseline;
 import io.hotfleet.patch.catalog.ShippedReleases;
@@ -28,7 +29,7 @@ class TrackAnswerTest {
     })
     void saysWhereAMachineStandsAndWhy(
             String product, String kb, Instant at, String track, YearMonth back, String reason) {
-        TrackAnswer answer = ask(at, new TrackRequest.Machine("m", product, kb, null, true, null));
+        TrackAnswer answer = ask(at, new Told(product, kb, null, true, null));
 
         assertThat(answer.track().name()).isEqualToIgnoringCase(track);
         assertThat(answer.onTrack()).isEqualTo(track.equals("on"));
@@ -54,7 +55,7 @@ class TrackAnswerTest {
     void baselinesThatAreOnlyPlannedCountBeyondTheCataloguesEnd(
             String product, String kb, String track, String reason) {
         TrackAnswer answer = ask(
-                Instant.parse("2027-01-31T00:00:00Z"), new TrackRequest.Machine("m", product, kb, null, true, null));
+                Instant.parse("2027-01-31T00:00:00Z"), new Told(product, kb, null, true, null));
 
         assertThat(answer.track().name()).isEqualToIgnoringCase(track);
         assertThat(answer.reason()).contains(reason);
@@ -66,7 +67,7 @@ class TrackAnswerTest {
         "KB5136489, 2027-01-12T17:59:00Z, 2027-01-12T18:00:00Z"
     })
     void aPlannedBaselineAppearsOnTheSecondTuesday(String kb, Instant before, Instant after) {
-        TrackRequest.Machine machine = new TrackRequest.Machine("m", "windows-server-2025", kb, null, true, null);
+        Told machine = new Told("windows-server-2025", kb, null, true, null);
 
         assertThat(ask(before, machine).wayBack()).isNull();
         assertThat(ask(after, machine).wayBack()).isEqualTo(new WayBack(null, YearMonth.of(2027, 1), false, 2));
@@ -82,7 +83,7 @@ class TrackAnswerTest {
     })
     void tellsTheWayBackFromAMissedBaseline(
             String product, String kb, Instant at, String baseline, boolean itself, int instead) {
-        WayBack way = ask(at, new TrackRequest.Machine("m", product, kb, null, true, null))
+        WayBack way = ask(at, new Told(product, kb, null, true, null))
                 .wayBack();
 
         if (baseline == null) {
@@ -102,7 +103,7 @@ class TrackAnswerTest {
         ", 2025-11-01T00:00:00Z, on"
     })
     void whatNobodyToldIsGuessedWhereItDoesNotHangOnWhatNobodyKnows(Boolean eligible, Instant at, String track) {
-        TrackAnswer answer = ask(at, new TrackRequest.Machine("m", "windows-server-2025", null, null, eligible, null));
+        TrackAnswer answer = ask(at, new Told("windows-server-2025", null, null, eligible, null));
 
         assertThat(answer.track().name()).isEqualToIgnoringCase(track);
     }
@@ -120,8 +121,8 @@ class TrackAnswerTest {
     })
     void aHistoryCountsInOrderOfInstallation(String kbs, String track, String decides) {
         List<String> installed = kbs.isEmpty() ? List.of() : List.of(kbs.split(" "));
-        TrackRequest.Machine machine =
-                new TrackRequest.Machine("m", "windows-server-2025", null, installed, true, null);
+        Told machine =
+                new Told("windows-server-2025", null, installed, true, null);
 
         TrackAnswer answer = ask(
                 Instant.parse(decidesAfterJanuary(decides) ? "2026-02-01T00:00:00Z" : "2025-12-31T00:00:00Z"), machine);
@@ -149,7 +150,7 @@ class TrackAnswerTest {
     })
     void aBuildThatIsNoReleaseTellsOfAMissedBaseline(
             String product, String build, Instant at, String track, String reason) {
-        TrackAnswer answer = ask(at, new TrackRequest.Machine("m", product, "unknown", null, true, build));
+        TrackAnswer answer = ask(at, new Told(product, "unknown", null, true, build));
 
         assertThat(answer.track().name()).isEqualToIgnoringCase(track);
         assertThat(answer.reason()).startsWith(reason);
@@ -162,21 +163,21 @@ class TrackAnswerTest {
     void aBuildTellsNothingBesideAKbThatIsKnown(String kb, String track) {
         TrackAnswer answer = ask(
                 Instant.parse("2025-11-30T00:00:00Z"),
-                new TrackRequest.Machine("m", "windows-server-2025", kb, null, true, "26100.1742"));
+                new Told("windows-server-2025", kb, null, true, "26100.1742"));
 
         assertThat(answer.track().name()).isEqualToIgnoringCase(track);
     }
 
-    private static TrackAnswer ask(Instant at, TrackRequest.Machine machine) {
+    private static TrackAnswer ask(Instant at, Told machine) {
         String product = machine.product();
-        return TrackAnswer.of(machine, at, MissedBaseline.of(product), Horizon.of(CATALOGUE, List.of(product), at));
+        return TrackAnswer.of("m", machine, at, MissedBaseline.of(product), Horizon.of(CATALOGUE, List.of(product), at));
     }
 
     @ParameterizedTest
     @CsvSource({"2027-10-31T00:00:00Z, true", "2027-11-01T00:00:00Z, false", "2028-02-20T00:00:00Z, false"})
     void noTrackOutlastsItsProductsHotpatches(Instant at, boolean on) {
         TrackAnswer answer =
-                ask(at, new TrackRequest.Machine("m", "windows-server-2022-azure-edition", null, null, true, null));
+                ask(at, new Told("windows-server-2022-azure-edition", null, null, true, null));
 
         assertThat(answer.onTrack()).isEqualTo(on);
         assertThat(answer.backOnTrack()).isNull();

@@ -2,7 +2,7 @@ package io.hotfleet.patch.fleet.registry;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.patch.catalog.Release;
-import io.hotfleet.patch.catalog.ReleaseRows;
+import io.hotfleet.patch.catalog.ReleaseOverlay;
 import io.hotfleet.patch.policy.Assumptions;
 import io.hotfleet.patch.policy.FailureGate;
 import io.hotfleet.patch.policy.FleetDefinition;
@@ -61,7 +61,7 @@ record FleetBody(
             check(faults, assumptions);
         }
         faults.throwIfAny();
-        List<Release> rows = ReleaseRows.overlay(releases, "/releases");
+        List<Release> rows = ReleaseOverlay.read(releases, "/releases");
         return new FleetDefinition(
                 strategy, from, to, seed, policy, assumptions, rows, clock, heartbeatSeconds, rebootTimeoutSeconds);
     }
