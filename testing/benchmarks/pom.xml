@@ -57,7 +57,7 @@
     <resources>
       <resource>
         <!-- the one copy of the release data -->
-        <directory>../../patch-service/src/main/resources</directory>
+        <directory>../../core/domain/src/main/resources</directory>
         <includes>
           <include>releases.json</include>
         </includes>

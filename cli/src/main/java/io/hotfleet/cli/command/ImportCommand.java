@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "Files: what Microsoft publishes (the pages \"Windows Server release information\" and \"Windows 11 release",
             "information\", and the support article of an update for its channels, saved as HTML; MSRC's security",
             "updates of a month, CVRF or CSAF as JSON), or a JSON array (or",
-            ".ndjson) in the form of patch-service/src/main/resources/releases.json.",
+            ".ndjson) in the form of core/domain/src/main/resources/releases.json.",
             "What is missing is added. What two sources agree on becomes primary. What a publication has otherwise is told",
             "and left as it is.",
             "Known rows with the same content change nothing. For one rehearsal alone: rehearse --releases FILE."

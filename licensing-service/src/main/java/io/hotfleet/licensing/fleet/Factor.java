@@ -1,6 +1,6 @@
 package io.hotfleet.licensing.fleet;
 
-import io.hotfleet.postgres.FleetClock;
+import io.hotfleet.domain.time.FleetClock;
 import jakarta.validation.Constraint;
 import jakarta.validation.Payload;
 import jakarta.validation.ReportAsSingleViolation;

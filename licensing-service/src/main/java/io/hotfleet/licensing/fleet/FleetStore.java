@@ -1,6 +1,6 @@
 package io.hotfleet.licensing.fleet;
 
-import io.hotfleet.postgres.FleetClock;
+import io.hotfleet.domain.time.FleetClock;
 import io.hotfleet.postgres.Sql;
 import io.hotfleet.rest.FleetId;
 import io.smallrye.mutiny.Uni;

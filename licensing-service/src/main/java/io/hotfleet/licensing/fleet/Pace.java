@@ -1,7 +1,7 @@
 package io.hotfleet.licensing.fleet;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import io.hotfleet.postgres.FleetClock;
+import io.hotfleet.domain.time.FleetClock;
 import java.time.Instant;
 
 /// What a live fleet's clock shows as the fleet is set up (null: what the wall clock shows), and the fleet seconds

@@ -1,6 +1,6 @@
 package io.hotfleet.licensing.fleet;
 
-import io.hotfleet.postgres.FleetClock;
+import io.hotfleet.domain.time.FleetClock;
 import io.hotfleet.rest.FleetId;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;

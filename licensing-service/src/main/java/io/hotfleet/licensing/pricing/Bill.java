@@ -1,6 +1,10 @@
 package io.hotfleet.licensing.pricing;
 
 import io.hotfleet.domain.eligibility.Timeline;
+import io.hotfleet.domain.pricing.BillingPeriod;
+import io.hotfleet.domain.pricing.Meter;
+import io.hotfleet.domain.pricing.PricePlan;
+import io.hotfleet.domain.pricing.Rational;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.YearMonth;

@@ -1,6 +1,7 @@
 package io.hotfleet.licensing.pricing;
 
 import io.hotfleet.domain.eligibility.Timeline;
+import io.hotfleet.domain.pricing.BillingPeriod;
 import io.hotfleet.licensing.fleet.FleetStore;
 import io.hotfleet.licensing.machine.ClusterCount;
 import io.hotfleet.licensing.machine.MachineStore;

@@ -1,5 +1,6 @@
 package io.hotfleet.licensing.pricing;
 
+import io.hotfleet.domain.pricing.PricePlan;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;

@@ -2,6 +2,7 @@ package io.hotfleet.licensing.pricing;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hotfleet.domain.pricing.PricePlan;
 import io.hotfleet.rest.ProblemException;
 import io.quarkus.runtime.annotations.RegisterResources;
 import jakarta.enterprise.context.ApplicationScoped;

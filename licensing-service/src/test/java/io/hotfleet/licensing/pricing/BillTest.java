@@ -13,6 +13,7 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.Timeline;
+import io.hotfleet.domain.pricing.BillingPeriod;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.Map;

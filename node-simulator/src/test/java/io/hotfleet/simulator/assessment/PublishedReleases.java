@@ -10,7 +10,7 @@ import java.util.List;
 
 /// The releases that Microsoft published, as patch-service has them.
 public final class PublishedReleases {
-    private static final Path FILE = Path.of("..", "patch-service", "src", "main", "resources", "releases.json");
+    private static final Path FILE = Path.of("..", "core", "domain", "src", "main", "resources", "releases.json");
 
     private PublishedReleases() {}
 

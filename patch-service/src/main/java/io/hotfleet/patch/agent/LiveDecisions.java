@@ -1,5 +1,6 @@
 package io.hotfleet.patch.agent;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.planner.Command;
@@ -18,7 +19,6 @@ import io.hotfleet.patch.planner.store.HoldTables;
 import io.hotfleet.patch.planner.store.OpenCommands;
 import io.hotfleet.patch.planner.store.StateWriter;
 import io.hotfleet.patch.planner.store.WithdrawnCommands;
-import io.hotfleet.postgres.Minutes;
 import io.hotfleet.postgres.Transaction;
 import io.quarkus.logging.Log;
 import java.time.Duration;

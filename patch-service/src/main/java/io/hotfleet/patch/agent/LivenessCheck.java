@@ -1,5 +1,6 @@
 package io.hotfleet.patch.agent;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.Heartbeats;
 import io.hotfleet.patch.fleet.Heartbeats.Change;
 import io.hotfleet.patch.fleet.LiveFleet;
@@ -10,7 +11,6 @@ import io.hotfleet.patch.planner.NodeReport;
 import io.hotfleet.patch.planner.Unit;
 import io.hotfleet.patch.planner.UnitSnapshot;
 import io.hotfleet.patch.planner.WaitCode;
-import io.hotfleet.postgres.Minutes;
 import io.hotfleet.postgres.Transaction;
 import java.time.Instant;
 import java.util.Collection;

@@ -1,5 +1,6 @@
 package io.hotfleet.patch.agent;
 
+import io.hotfleet.domain.time.FleetClock;
 import io.hotfleet.patch.agent.ReportBuffer.Call;
 import io.hotfleet.patch.fleet.DepartedMachines;
 import io.hotfleet.patch.fleet.FleetNotFound;
@@ -12,7 +13,6 @@ import io.hotfleet.patch.planner.Member;
 import io.hotfleet.patch.planner.Node;
 import io.hotfleet.patch.planner.NodeReport;
 import io.hotfleet.patch.planner.store.StateTables;
-import io.hotfleet.postgres.FleetClock;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.FleetId;
 import io.vertx.core.Future;

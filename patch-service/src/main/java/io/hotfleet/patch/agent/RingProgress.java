@@ -1,5 +1,6 @@
 package io.hotfleet.patch.agent;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.Topology;
 import io.hotfleet.patch.planner.RingGate;
@@ -9,7 +10,6 @@ import io.hotfleet.patch.planner.store.StateWriter.Columns;
 import io.hotfleet.patch.policy.FleetPlan;
 import io.hotfleet.patch.policy.Offer;
 import io.hotfleet.patch.policy.Policy.Ring;
-import io.hotfleet.postgres.Minutes;
 import io.hotfleet.postgres.Transaction;
 import io.vertx.sqlclient.Row;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.hotfleet.patch.agent;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.agent.Sync.Result;
 import io.hotfleet.patch.agent.changes.CommandView;
 import io.hotfleet.patch.fleet.FleetRow;
@@ -14,7 +15,6 @@ import io.hotfleet.patch.planner.Member;
 import io.hotfleet.patch.planner.NodeReport;
 import io.hotfleet.patch.planner.store.StateTables;
 import io.hotfleet.postgres.Database;
-import io.hotfleet.postgres.Minutes;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;

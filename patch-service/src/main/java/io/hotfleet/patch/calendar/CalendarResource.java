@@ -1,6 +1,8 @@
 package io.hotfleet.patch.calendar;
 
-import io.hotfleet.patch.catalog.Catalogue;
+import io.hotfleet.domain.calendar.ProductCalendar;
+import io.hotfleet.domain.calendar.Slots;
+import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.patch.catalog.Catalogues;
 import io.hotfleet.rest.Parameters;
 import io.hotfleet.rest.ProblemException;

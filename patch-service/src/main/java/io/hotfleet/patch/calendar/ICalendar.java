@@ -1,9 +1,11 @@
 package io.hotfleet.patch.calendar;
 
-import io.hotfleet.patch.calendar.CalendarMonth.State;
-import io.hotfleet.patch.catalog.Release;
-import io.hotfleet.patch.catalog.Release.Kind;
-import io.hotfleet.patch.catalog.Release.Restart;
+import io.hotfleet.domain.calendar.CalendarMonth;
+import io.hotfleet.domain.calendar.CalendarMonth.State;
+import io.hotfleet.domain.calendar.ProductCalendar;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.Release.Kind;
+import io.hotfleet.domain.catalog.Release.Restart;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;

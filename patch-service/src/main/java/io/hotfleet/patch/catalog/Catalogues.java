@@ -1,8 +1,11 @@
 package io.hotfleet.patch.catalog;
 
-import io.hotfleet.patch.catalog.Release.Kind;
-import io.hotfleet.patch.catalog.Release.Restart;
-import io.hotfleet.patch.catalog.Release.TrackEffect;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Channel;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.Release.Kind;
+import io.hotfleet.domain.catalog.Release.Restart;
+import io.hotfleet.domain.catalog.Release.TrackEffect;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.sqlclient.Pool;
 import io.vertx.mutiny.sqlclient.Row;

@@ -1,5 +1,6 @@
 package io.hotfleet.patch.catalog;
 
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.rest.Problem.Fault;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,9 @@
 package io.hotfleet.patch.catalog;
 
-import io.hotfleet.patch.catalog.Release.Kind;
-import io.hotfleet.patch.catalog.Release.TrackEffect;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.Release.Kind;
+import io.hotfleet.domain.catalog.Release.TrackEffect;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;
 import io.hotfleet.rest.ProblemException;

@@ -2,6 +2,8 @@ package io.hotfleet.patch.catalog;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.inventory.vendor.ReleaseRows;
 import io.hotfleet.postgres.EntityTransaction;
 import io.hotfleet.rest.Problem.Fault;
 import io.hotfleet.rest.ProblemException;

@@ -1,6 +1,8 @@
 package io.hotfleet.patch.catalog;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.inventory.vendor.ReleaseRows;
 import io.hotfleet.rest.Batch;
 import io.hotfleet.rest.ProblemException;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.hotfleet.patch.catalog;
 
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.postgres.EntityTransaction;
 import io.hotfleet.rest.Versioned;
 import io.quarkus.hibernate.reactive.panache.Panache;

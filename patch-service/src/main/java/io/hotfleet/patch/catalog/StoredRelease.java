@@ -1,5 +1,7 @@
 package io.hotfleet.patch.catalog;
 
+import io.hotfleet.domain.catalog.Channel;
+import io.hotfleet.domain.catalog.Release;
 import jakarta.persistence.AttributeConverter;
 import jakarta.persistence.Column;
 import jakarta.persistence.Convert;

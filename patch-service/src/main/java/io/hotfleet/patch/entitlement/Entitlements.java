@@ -1,6 +1,6 @@
 package io.hotfleet.patch.entitlement;
 
-import io.hotfleet.postgres.Minutes;
+import io.hotfleet.domain.time.Minutes;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.hotfleet.patch.fleet;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.hotfleet.patch.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.patch.catalog.Catalogues;
-import io.hotfleet.patch.catalog.Release;
 import io.hotfleet.patch.entitlement.EntitlementTables;
 import io.hotfleet.patch.entitlement.Entitlements;
 import io.hotfleet.patch.packaging.PackageDigests;

@@ -1,9 +1,9 @@
 package io.hotfleet.patch.fleet;
 
+import io.hotfleet.domain.time.FleetClock;
 import io.hotfleet.patch.fleet.HeartbeatResource.Beat;
 import io.hotfleet.patch.fleet.LiveFleetResource.ClockView;
 import io.hotfleet.postgres.Database;
-import io.hotfleet.postgres.FleetClock;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Problem.Fault;

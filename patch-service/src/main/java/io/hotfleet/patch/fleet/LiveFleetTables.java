@@ -1,6 +1,6 @@
 package io.hotfleet.patch.fleet;
 
-import io.hotfleet.postgres.FleetClock;
+import io.hotfleet.domain.time.FleetClock;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;

@@ -1,6 +1,6 @@
 package io.hotfleet.patch.fleet;
 
-import io.hotfleet.patch.catalog.UpdateSource;
+import io.hotfleet.domain.catalog.UpdateSource;
 import io.hotfleet.patch.planner.Member;
 import io.hotfleet.patch.planner.Unit;
 import io.hotfleet.patch.policy.Assumptions;

@@ -1,6 +1,7 @@
 package io.hotfleet.patch.fleet;
 
-import io.hotfleet.patch.catalog.UpdateSource;
+import io.hotfleet.domain.catalog.UpdateSource;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.Topology.Kind;
 import io.hotfleet.patch.fleet.Topology.Machines;
 import io.hotfleet.patch.fleet.Topology.Place;
@@ -9,7 +10,6 @@ import io.hotfleet.patch.planner.Member;
 import io.hotfleet.patch.policy.MaintenanceWindow;
 import io.hotfleet.patch.policy.Policy;
 import io.hotfleet.patch.policy.RingAssignment;
-import io.hotfleet.postgres.Minutes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

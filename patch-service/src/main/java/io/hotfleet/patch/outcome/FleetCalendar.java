@@ -1,15 +1,15 @@
 package io.hotfleet.patch.outcome;
 
-import io.hotfleet.patch.calendar.CalendarMonth;
+import io.hotfleet.domain.calendar.CalendarMonth;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.calendar.ICalendar.Appointment;
-import io.hotfleet.patch.catalog.Release;
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.planner.Member;
 import io.hotfleet.patch.planner.Unit;
 import io.hotfleet.patch.policy.FleetDefinition;
 import io.hotfleet.patch.policy.MaintenanceWindow;
 import io.hotfleet.patch.policy.Policy;
-import io.hotfleet.postgres.Minutes;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import java.nio.charset.StandardCharsets;

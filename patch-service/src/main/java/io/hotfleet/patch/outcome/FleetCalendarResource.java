@@ -1,11 +1,11 @@
 package io.hotfleet.patch.outcome;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.calendar.ICalendar;
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.planner.Member;
 import io.hotfleet.patch.planner.Unit;
-import io.hotfleet.postgres.Minutes;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;

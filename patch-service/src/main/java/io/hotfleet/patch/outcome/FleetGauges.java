@@ -2,11 +2,11 @@ package io.hotfleet.patch.outcome;
 
 import static java.util.Map.entry;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.fleet.renewal.RenewalStatus;
 import io.hotfleet.patch.policy.FleetPlan;
 import io.hotfleet.patch.policy.Offer;
-import io.hotfleet.postgres.Minutes;
 import io.hotfleet.postgres.Sql;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;

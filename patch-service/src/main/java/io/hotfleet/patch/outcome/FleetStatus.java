@@ -1,10 +1,10 @@
 package io.hotfleet.patch.outcome;
 
-import io.hotfleet.patch.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.track.Horizon;
+import io.hotfleet.domain.track.Track;
 import io.hotfleet.patch.planner.store.NodeTallies.Group;
 import io.hotfleet.patch.planner.store.NodeTallies.Sums;
-import io.hotfleet.patch.track.Horizon;
-import io.hotfleet.patch.track.Track;
 import io.hotfleet.rest.FleetId;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.hotfleet.patch.outcome;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.hotfleet.patch.catalog.Release.Kind;
+import io.hotfleet.domain.catalog.Release.Kind;
 import io.hotfleet.patch.policy.Strategy;
 import io.hotfleet.rest.FleetId;
 import java.math.BigDecimal;

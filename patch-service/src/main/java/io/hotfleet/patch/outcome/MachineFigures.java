@@ -1,5 +1,6 @@
 package io.hotfleet.patch.outcome;
 
+import io.hotfleet.domain.track.Track;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.outcome.FleetSummary.Spread;
@@ -9,7 +10,6 @@ import io.hotfleet.patch.planner.RingGate;
 import io.hotfleet.patch.planner.SelectedUpdate;
 import io.hotfleet.patch.planner.UpdateSelector;
 import io.hotfleet.patch.policy.Offer.Dated;
-import io.hotfleet.patch.track.Track;
 import io.hotfleet.patch.track.TrackColumns;
 import io.hotfleet.postgres.Transaction;
 import io.vertx.sqlclient.Row;

@@ -1,11 +1,11 @@
 package io.hotfleet.patch.outcome;
 
-import io.hotfleet.patch.catalog.Catalogue;
-import io.hotfleet.patch.catalog.RegularOffer;
-import io.hotfleet.patch.catalog.Release;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.RegularOffer;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.track.Track;
 import io.hotfleet.patch.planner.Member;
 import io.hotfleet.patch.policy.FleetPlan;
-import io.hotfleet.patch.track.Track;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,11 +1,11 @@
 package io.hotfleet.patch.outcome;
 
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.domain.track.Track;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.planner.Member;
-import io.hotfleet.patch.track.Track;
 import io.hotfleet.patch.track.TrackColumns;
-import io.hotfleet.postgres.Minutes;
 import io.hotfleet.postgres.Transaction;
 import io.vertx.sqlclient.Row;
 import java.time.YearMonth;

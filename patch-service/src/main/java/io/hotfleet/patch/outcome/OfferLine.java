@@ -1,7 +1,7 @@
 package io.hotfleet.patch.outcome;
 
-import io.hotfleet.patch.catalog.Release;
-import io.hotfleet.patch.catalog.Release.Kind;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.Release.Kind;
 import io.hotfleet.patch.policy.FleetDefinition;
 import io.hotfleet.patch.policy.Offer;
 import io.hotfleet.patch.policy.Offer.Dated;

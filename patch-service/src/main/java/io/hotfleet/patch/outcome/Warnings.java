@@ -1,8 +1,8 @@
 package io.hotfleet.patch.outcome;
 
-import io.hotfleet.patch.catalog.KnownIssue;
-import io.hotfleet.patch.catalog.RegularOffer;
-import io.hotfleet.patch.catalog.Release.Kind;
+import io.hotfleet.domain.catalog.KnownIssue;
+import io.hotfleet.domain.catalog.RegularOffer;
+import io.hotfleet.domain.catalog.Release.Kind;
 import io.hotfleet.patch.fleet.Topology;
 import io.hotfleet.patch.outcome.FleetSummary.Cluster;
 import io.hotfleet.patch.outcome.FleetSummary.Warning;

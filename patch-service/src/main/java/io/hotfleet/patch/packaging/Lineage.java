@@ -1,8 +1,8 @@
 package io.hotfleet.patch.packaging;
 
-import io.hotfleet.patch.catalog.Catalogue;
-import io.hotfleet.patch.catalog.Release;
-import io.hotfleet.patch.catalog.Release.TrackEffect;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.Release.TrackEffect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

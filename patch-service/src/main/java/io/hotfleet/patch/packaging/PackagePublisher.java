@@ -1,8 +1,8 @@
 package io.hotfleet.patch.packaging;
 
+import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.hotpatch.manifest.SyntheticManifests;
 import io.hotfleet.hotpatch.signature.Trust;
-import io.hotfleet.patch.catalog.Catalogue;
 import io.hotfleet.postgres.EntityTransaction;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;

@@ -1,13 +1,13 @@
 package io.hotfleet.patch.packaging;
 
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.hotpatch.manifest.Manifest;
 import io.hotfleet.hotpatch.signature.Certificates;
 import io.hotfleet.hotpatch.signature.SignatureFault;
 import io.hotfleet.hotpatch.signature.SignatureInvalid;
 import io.hotfleet.hotpatch.signature.Trust;
-import io.hotfleet.patch.catalog.Catalogue;
 import io.hotfleet.patch.catalog.Catalogues;
-import io.hotfleet.patch.catalog.Release;
 import io.hotfleet.patch.catalog.ReleaseNotFound;
 import io.hotfleet.postgres.EntityTransaction;
 import io.hotfleet.rest.Page;

@@ -1,12 +1,12 @@
 package io.hotfleet.patch.planner;
 
-import io.hotfleet.patch.catalog.Release;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.domain.track.Track;
 import io.hotfleet.patch.entitlement.Entitlement;
 import io.hotfleet.patch.entitlement.Gate;
 import io.hotfleet.patch.policy.FleetDefinition;
 import io.hotfleet.patch.policy.Offer;
-import io.hotfleet.patch.track.Track;
-import io.hotfleet.postgres.Minutes;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -1,7 +1,7 @@
 package io.hotfleet.patch.planner;
 
-import io.hotfleet.patch.catalog.UpdateSource;
-import io.hotfleet.postgres.Minutes;
+import io.hotfleet.domain.catalog.UpdateSource;
+import io.hotfleet.domain.time.Minutes;
 import java.util.Set;
 
 /// A machine as its fleet's files describe it; no report changes it.

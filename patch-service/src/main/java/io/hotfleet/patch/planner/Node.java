@@ -1,6 +1,6 @@
 package io.hotfleet.patch.planner;
 
-import io.hotfleet.patch.track.Track;
+import io.hotfleet.domain.track.Track;
 import io.hotfleet.patch.track.TrackColumns;
 
 /// What is known of one machine from its reports.

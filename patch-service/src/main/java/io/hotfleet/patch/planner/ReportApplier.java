@@ -1,7 +1,9 @@
 package io.hotfleet.patch.planner;
 
-import io.hotfleet.patch.catalog.Release;
-import io.hotfleet.patch.catalog.Release.TrackEffect;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.Release.TrackEffect;
+import io.hotfleet.domain.track.Standing;
+import io.hotfleet.domain.track.Track;
 import io.hotfleet.patch.planner.Command.Action;
 import io.hotfleet.patch.planner.Command.Contents;
 import io.hotfleet.patch.planner.Node.Failure;
@@ -9,8 +11,6 @@ import io.hotfleet.patch.planner.Node.Fix;
 import io.hotfleet.patch.policy.FleetPlan;
 import io.hotfleet.patch.policy.Offer.Dated;
 import io.hotfleet.patch.policy.Policy;
-import io.hotfleet.patch.track.Standing;
-import io.hotfleet.patch.track.Track;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.hotfleet.patch.planner;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.policy.FleetDefinition;
 import io.hotfleet.patch.policy.Offer;
 import io.hotfleet.patch.policy.Policy;
-import io.hotfleet.postgres.Minutes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.hotfleet.patch.planner;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.policy.FleetPlan;
 import io.hotfleet.patch.policy.Offer;
-import io.hotfleet.postgres.Minutes;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

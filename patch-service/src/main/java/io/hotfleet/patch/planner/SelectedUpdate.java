@@ -1,6 +1,6 @@
 package io.hotfleet.patch.planner;
 
-import io.hotfleet.patch.catalog.Release.TrackEffect;
+import io.hotfleet.domain.catalog.Release.TrackEffect;
 import io.hotfleet.patch.planner.Command.Contents;
 import io.hotfleet.patch.policy.Offer;
 import io.hotfleet.patch.policy.Offer.Dated;

@@ -1,5 +1,6 @@
 package io.hotfleet.patch.planner;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.planner.Command.Action;
 import io.hotfleet.patch.planner.Command.Contents;
 import io.hotfleet.patch.planner.Decision.Act;
@@ -11,7 +12,6 @@ import io.hotfleet.patch.policy.Assumptions;
 import io.hotfleet.patch.policy.FleetPlan;
 import io.hotfleet.patch.policy.MaintenanceWindow;
 import io.hotfleet.patch.policy.Policy;
-import io.hotfleet.postgres.Minutes;
 import java.util.Optional;
 
 /// Decides what a unit does at a minute: fixes before releases, one node after the other, inside the window, and no

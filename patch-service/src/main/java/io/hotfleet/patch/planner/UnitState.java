@@ -1,6 +1,6 @@
 package io.hotfleet.patch.planner;
 
-import io.hotfleet.postgres.Minutes;
+import io.hotfleet.domain.time.Minutes;
 
 /// Where a unit stands in its own time.
 ///

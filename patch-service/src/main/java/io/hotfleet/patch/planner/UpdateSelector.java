@@ -1,9 +1,17 @@
 package io.hotfleet.patch.planner;
 
-import io.hotfleet.patch.catalog.KnownIssue;
-import io.hotfleet.patch.catalog.Release;
-import io.hotfleet.patch.catalog.Release.Kind;
-import io.hotfleet.patch.catalog.UpdateSource;
+import io.hotfleet.domain.catalog.KnownIssue;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.Release.Kind;
+import io.hotfleet.domain.catalog.UpdateSource;
+import io.hotfleet.domain.track.MonthlyUpdate;
+import io.hotfleet.domain.track.MonthlyUpdate.Baseline;
+import io.hotfleet.domain.track.MonthlyUpdate.CatchUp;
+import io.hotfleet.domain.track.MonthlyUpdate.Cumulative;
+import io.hotfleet.domain.track.MonthlyUpdate.Hotpatch;
+import io.hotfleet.domain.track.MonthlyUpdate.Nothing;
+import io.hotfleet.domain.track.Standing;
+import io.hotfleet.domain.track.Track;
 import io.hotfleet.patch.entitlement.Entitlements;
 import io.hotfleet.patch.entitlement.Gate;
 import io.hotfleet.patch.planner.Reason.Barred;
@@ -13,14 +21,6 @@ import io.hotfleet.patch.policy.Offer;
 import io.hotfleet.patch.policy.Offer.Dated;
 import io.hotfleet.patch.policy.Offer.OutOfBand;
 import io.hotfleet.patch.policy.Offer.Regular;
-import io.hotfleet.patch.track.MonthlyUpdate;
-import io.hotfleet.patch.track.MonthlyUpdate.Baseline;
-import io.hotfleet.patch.track.MonthlyUpdate.CatchUp;
-import io.hotfleet.patch.track.MonthlyUpdate.Cumulative;
-import io.hotfleet.patch.track.MonthlyUpdate.Hotpatch;
-import io.hotfleet.patch.track.MonthlyUpdate.Nothing;
-import io.hotfleet.patch.track.Standing;
-import io.hotfleet.patch.track.Track;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.hotfleet.patch.policy;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.hotfleet.patch.catalog.Release;
+import io.hotfleet.domain.catalog.Release;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.List;

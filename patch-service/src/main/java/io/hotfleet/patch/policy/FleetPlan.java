@@ -1,12 +1,12 @@
 package io.hotfleet.patch.policy;
 
-import io.hotfleet.patch.catalog.Catalogue;
-import io.hotfleet.patch.catalog.RegularOffer;
-import io.hotfleet.patch.catalog.Release;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.RegularOffer;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.policy.Offer.Dated;
 import io.hotfleet.patch.policy.Offer.OutOfBand;
 import io.hotfleet.patch.policy.Offer.Regular;
-import io.hotfleet.postgres.Minutes;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Comparator;

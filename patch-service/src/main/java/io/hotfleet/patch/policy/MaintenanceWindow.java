@@ -1,6 +1,6 @@
 package io.hotfleet.patch.policy;
 
-import io.hotfleet.postgres.Minutes;
+import io.hotfleet.domain.time.Minutes;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.LocalTime;

@@ -1,7 +1,7 @@
 package io.hotfleet.patch.policy;
 
-import io.hotfleet.patch.catalog.RegularOffer;
-import io.hotfleet.patch.catalog.Release;
+import io.hotfleet.domain.catalog.RegularOffer;
+import io.hotfleet.domain.catalog.Release;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,7 +2,7 @@ package io.hotfleet.patch.policy;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.hotfleet.patch.catalog.MissedBaseline;
+import io.hotfleet.domain.catalog.MissedBaseline;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 

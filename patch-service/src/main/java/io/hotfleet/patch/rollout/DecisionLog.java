@@ -1,6 +1,6 @@
 package io.hotfleet.patch.rollout;
 
-import io.hotfleet.postgres.Minutes;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.postgres.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;

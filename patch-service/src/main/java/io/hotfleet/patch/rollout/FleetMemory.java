@@ -1,7 +1,7 @@
 package io.hotfleet.patch.rollout;
 
-import io.hotfleet.patch.catalog.Catalogue;
-import io.hotfleet.patch.catalog.KnownIssue;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.KnownIssue;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.Topology;

@@ -1,6 +1,6 @@
 package io.hotfleet.patch.rollout;
 
-import io.hotfleet.patch.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.policy.Offer;
 import java.util.Collection;

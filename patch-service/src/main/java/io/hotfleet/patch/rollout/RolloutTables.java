@@ -1,7 +1,7 @@
 package io.hotfleet.patch.rollout;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.rollout.RolloutState.Name;
-import io.hotfleet.postgres.Minutes;
 import io.hotfleet.postgres.Transaction;
 import io.vertx.sqlclient.Row;
 import java.time.YearMonth;

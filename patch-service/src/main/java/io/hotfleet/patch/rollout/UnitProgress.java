@@ -1,6 +1,6 @@
 package io.hotfleet.patch.rollout;
 
-import io.hotfleet.patch.catalog.Release;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.patch.planner.Command;
 import io.hotfleet.patch.planner.Decision;
 import io.hotfleet.patch.planner.Member;

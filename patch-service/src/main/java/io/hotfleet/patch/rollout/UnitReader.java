@@ -1,5 +1,6 @@
 package io.hotfleet.patch.rollout;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.agent.LiveUnits;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.Heartbeats;
@@ -24,7 +25,6 @@ import io.hotfleet.patch.planner.store.Incidents;
 import io.hotfleet.patch.planner.store.StateTables;
 import io.hotfleet.patch.policy.FleetPlan;
 import io.hotfleet.patch.policy.Offer;
-import io.hotfleet.postgres.Minutes;
 import io.hotfleet.postgres.Transaction;
 import java.time.Instant;
 import java.util.List;

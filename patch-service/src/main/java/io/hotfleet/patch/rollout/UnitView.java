@@ -1,5 +1,6 @@
 package io.hotfleet.patch.rollout;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.planner.Command;
 import io.hotfleet.patch.planner.Member;
 import io.hotfleet.patch.planner.Obstacle;
@@ -8,7 +9,6 @@ import io.hotfleet.patch.planner.UnitSnapshot;
 import io.hotfleet.patch.planner.WaitCode;
 import io.hotfleet.patch.planner.store.Incidents;
 import io.hotfleet.patch.policy.MaintenanceWindow;
-import io.hotfleet.postgres.Minutes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,8 +1,9 @@
 package io.hotfleet.patch.slot;
 
-import io.hotfleet.patch.calendar.Cadence;
-import io.hotfleet.patch.catalog.KnownIssue;
-import io.hotfleet.patch.catalog.Release;
+import io.hotfleet.domain.calendar.Cadence;
+import io.hotfleet.domain.catalog.KnownIssue;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.planner.Command;
 import io.hotfleet.patch.planner.LiveSelector;
@@ -20,7 +21,6 @@ import io.hotfleet.patch.planner.UpdateSelector;
 import io.hotfleet.patch.policy.MaintenanceWindow;
 import io.hotfleet.patch.policy.Offer;
 import io.hotfleet.patch.policy.Policy;
-import io.hotfleet.postgres.Minutes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

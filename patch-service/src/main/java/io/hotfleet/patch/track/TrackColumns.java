@@ -1,8 +1,9 @@
 package io.hotfleet.patch.track;
 
-import io.hotfleet.patch.track.Track.OffTrack;
-import io.hotfleet.patch.track.Track.OnTrack;
-import io.hotfleet.patch.track.Track.Unknown;
+import io.hotfleet.domain.track.Track;
+import io.hotfleet.domain.track.Track.OffTrack;
+import io.hotfleet.domain.track.Track.OnTrack;
+import io.hotfleet.domain.track.Track.Unknown;
 
 /// A track as tables hold it.
 ///

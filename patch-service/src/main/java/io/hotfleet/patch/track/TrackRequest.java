@@ -1,9 +1,9 @@
 package io.hotfleet.patch.track;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.patch.catalog.MissedBaseline;
-import io.hotfleet.patch.catalog.Release;
-import io.hotfleet.patch.track.Standing.Told;
+import io.hotfleet.domain.catalog.MissedBaseline;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.track.Standing.Told;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;

@@ -1,11 +1,15 @@
 package io.hotfleet.patch.track;
 
-import io.hotfleet.patch.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.track.Horizon;
+import io.hotfleet.domain.track.Standing.Told;
+import io.hotfleet.domain.track.TrackAnswer;
+import io.hotfleet.domain.track.WhatIf;
+import io.hotfleet.domain.track.WhatIfView;
 import io.hotfleet.patch.catalog.Catalogues;
-import io.hotfleet.patch.catalog.Release;
 import io.hotfleet.patch.catalog.ReleaseNotFound;
 import io.hotfleet.patch.catalog.ReleaseOverlay;
-import io.hotfleet.patch.track.Standing.Told;
 import io.hotfleet.rest.Batch;
 import io.hotfleet.rest.Problem.Fault;
 import io.hotfleet.rest.ProblemException;

@@ -15,7 +15,10 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 
+import io.hotfleet.inventory.vendor.VendorFiles;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.rest.Batch;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
@@ -49,7 +52,7 @@ class ReleaseResourceTest {
     void theFirstStartSeedsTheShippedReleases() {
         Catalogue catalogue = catalogues.current().await().indefinitely();
 
-        assertThat(catalogue.rows()).containsAll(ShippedReleases.all());
+        assertThat(catalogue.rows()).containsAll(VendorFiles.shipped().catalogue().rows());
     }
 
     @Test
@@ -68,7 +71,7 @@ class ReleaseResourceTest {
 
         assertThat(seen)
                 .doesNotHaveDuplicates()
-                .hasSameElementsAs(ShippedReleases.catalogue().releases("windows-11-24h2").stream()
+                .hasSameElementsAs(VendorFiles.shipped().catalogue().releases("windows-11-24h2").stream()
                         .map(Release::kb)
                         .toList());
     }
@@ -237,7 +240,7 @@ class ReleaseResourceTest {
 
     @Test
     void takingAReplacementBackRestoresTheShippedRow() {
-        Release shipped = ShippedReleases.find("windows-server-2025", "KB5046696");
+        Release shipped = VendorFiles.shipped().catalogue().find("windows-server-2025", "KB5046696").orElseThrow();
         String other = """
                 [{"product": "windows-server-2025", "month": "2024-11", "releaseDate": "2024-11-13", "kind": "HOTPATCH",
                   "kb": "KB5046696", "planned": true, "restart": "NEVER", "track": "KEEPS", "baseline": null}]""";

@@ -2,7 +2,7 @@ package io.hotfleet.patch.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.patch.catalog.UpdateSource;
+import io.hotfleet.domain.catalog.UpdateSource;
 import io.hotfleet.patch.planner.Member;
 import io.hotfleet.patch.planner.Unit;
 import io.hotfleet.patch.policy.Policy;

@@ -3,11 +3,11 @@ package io.hotfleet.patch.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.patch.catalog.Catalogue;
-import io.hotfleet.patch.catalog.Release;
-import io.hotfleet.patch.catalog.Release.Kind;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.Release.Kind;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.testing.Api;
-import io.hotfleet.postgres.Minutes;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.HashMap;

@@ -3,14 +3,14 @@ package io.hotfleet.patch.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.patch.catalog.Catalogue;
-import io.hotfleet.patch.catalog.Release;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.Fleets;
 import io.hotfleet.patch.outcome.SlowSummary.Event;
 import io.hotfleet.patch.testing.Api;
 import io.hotfleet.postgres.Database;
-import io.hotfleet.postgres.Minutes;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.FleetId;
 import io.quarkus.test.junit.QuarkusTest;

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.startsWith;
 
+import io.hotfleet.inventory.vendor.VendorFiles;
+import io.hotfleet.domain.catalog.Release.TrackEffect;
 import io.hotfleet.hotpatch.manifest.Contents;
 import io.hotfleet.hotpatch.manifest.Manifest;
 import io.hotfleet.hotpatch.manifest.Manifest.Image;
@@ -16,8 +18,6 @@ import io.hotfleet.hotpatch.signature.Identity;
 import io.hotfleet.hotpatch.signature.Issuer;
 import io.hotfleet.hotpatch.signature.Issuer.Validity;
 import io.hotfleet.hotpatch.signature.SignatureInvalid;
-import io.hotfleet.patch.catalog.Release.TrackEffect;
-import io.hotfleet.patch.catalog.ShippedReleases;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import jakarta.inject.Inject;
@@ -45,7 +45,7 @@ class PackageResourceTest {
 
     @Test
     void everyDatedHotpatchOfTheCatalogueHasAPackage() {
-        Set<String> hotpatches = ShippedReleases.all().stream()
+        Set<String> hotpatches = VendorFiles.shipped().catalogue().rows().stream()
                 .filter(row -> row.track() == TrackEffect.KEEPS && row.releaseDate() != null)
                 .map(row -> row.product() + ' ' + row.kb())
                 .collect(Collectors.toSet());

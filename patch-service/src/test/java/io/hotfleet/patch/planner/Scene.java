@@ -1,10 +1,12 @@
 package io.hotfleet.patch.planner;
 
-import io.hotfleet.patch.catalog.Catalogue;
-import io.hotfleet.patch.catalog.Channel;
-import io.hotfleet.patch.catalog.MissedBaseline;
-import io.hotfleet.patch.catalog.ShippedReleases;
-import io.hotfleet.patch.catalog.UpdateSource;
+import io.hotfleet.inventory.vendor.VendorFiles;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Channel;
+import io.hotfleet.domain.catalog.MissedBaseline;
+import io.hotfleet.domain.catalog.UpdateSource;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.domain.track.Track;
 import io.hotfleet.patch.entitlement.Entitlement;
 import io.hotfleet.patch.entitlement.Entitlements;
 import io.hotfleet.patch.entitlement.Gate;
@@ -19,8 +21,6 @@ import io.hotfleet.patch.policy.Policy.IfRestartNeeded;
 import io.hotfleet.patch.policy.Policy.KnownIssues;
 import io.hotfleet.patch.policy.Policy.OutOfBand;
 import io.hotfleet.patch.policy.Strategy;
-import io.hotfleet.patch.track.Track;
-import io.hotfleet.postgres.Minutes;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ import java.util.Set;
 final class Scene {
     static final String SERVER = "windows-server-2025";
 
-    private static final Catalogue CATALOGUE = ShippedReleases.catalogue();
+    private static final Catalogue CATALOGUE = VendorFiles.shipped().catalogue();
 
     private Strategy strategy = Strategy.HOTPATCH;
     private OutOfBand outOfBand = OutOfBand.NONE;
@@ -93,7 +93,7 @@ final class Scene {
 
     /// A release that comes through these channels alone.
     Scene only(String release, Channel... channels) {
-        catalogue = CATALOGUE.overlaid(List.of(ShippedReleases.through(channels, product, release)));
+        catalogue = CATALOGUE.overlaid(List.of(CATALOGUE.find(product, release).orElseThrow().withChannels(List.of(channels))));
         return this;
     }
 

@@ -3,13 +3,13 @@ package io.hotfleet.patch.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.planner.Decision.Act;
 import io.hotfleet.patch.planner.Decision.Hold;
 import io.hotfleet.patch.planner.Decision.Rest;
 import io.hotfleet.patch.planner.Decision.Wait;
 import io.hotfleet.patch.planner.Node.Failure;
 import io.hotfleet.patch.planner.Node.Fix;
-import io.hotfleet.postgres.Minutes;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;

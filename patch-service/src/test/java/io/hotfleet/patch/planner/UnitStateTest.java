@@ -2,9 +2,9 @@ package io.hotfleet.patch.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.planner.Command.Action;
 import io.hotfleet.patch.planner.Command.Contents;
-import io.hotfleet.postgres.Minutes;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

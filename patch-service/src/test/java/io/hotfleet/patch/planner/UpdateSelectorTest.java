@@ -3,9 +3,9 @@ package io.hotfleet.patch.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
-import io.hotfleet.patch.catalog.Channel;
-import io.hotfleet.patch.catalog.MissedBaseline;
-import io.hotfleet.patch.catalog.UpdateSource;
+import io.hotfleet.domain.catalog.Channel;
+import io.hotfleet.domain.catalog.MissedBaseline;
+import io.hotfleet.domain.catalog.UpdateSource;
 import io.hotfleet.patch.policy.Policy.OutOfBand;
 import io.hotfleet.patch.policy.Strategy;
 import java.util.Optional;

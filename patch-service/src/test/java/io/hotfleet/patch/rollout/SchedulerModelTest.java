@@ -3,12 +3,12 @@ package io.hotfleet.patch.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.Listening;
 import io.hotfleet.patch.rollout.ModelNode.Agent;
 import io.hotfleet.patch.rollout.ModelNode.Verdict;
 import io.hotfleet.patch.testing.Api;
 import io.hotfleet.postgres.Database;
-import io.hotfleet.postgres.Minutes;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Duration;

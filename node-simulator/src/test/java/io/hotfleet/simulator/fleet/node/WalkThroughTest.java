@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 class WalkThroughTest {
     private static final Path DOCUMENT = Path.of("../docs/node.md");
-    private static final Path CATALOGUE = Path.of("../patch-service/src/main/resources/releases.json");
+    private static final Path CATALOGUE = Path.of("../core/domain/src/main/resources/releases.json");
 
     @Inject
     @RestClient

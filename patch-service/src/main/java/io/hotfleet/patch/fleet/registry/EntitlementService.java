@@ -1,5 +1,6 @@
 package io.hotfleet.patch.fleet.registry;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.entitlement.Claims;
 import io.hotfleet.patch.entitlement.Claims.Item;
 import io.hotfleet.patch.entitlement.Entitlement;
@@ -13,7 +14,6 @@ import io.hotfleet.patch.fleet.LiveFleet;
 import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.fleet.registry.MachineIndex.Place;
 import io.hotfleet.postgres.Database;
-import io.hotfleet.postgres.Minutes;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.Batch;
 import io.hotfleet.rest.FleetId;

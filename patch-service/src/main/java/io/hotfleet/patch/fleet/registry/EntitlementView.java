@@ -1,9 +1,9 @@
 package io.hotfleet.patch.fleet.registry;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.entitlement.Entitlement;
 import io.hotfleet.patch.entitlement.Gate;
-import io.hotfleet.postgres.Minutes;
 import java.time.Instant;
 import java.util.List;
 

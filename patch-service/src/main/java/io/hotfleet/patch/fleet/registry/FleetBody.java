@@ -1,7 +1,8 @@
 package io.hotfleet.patch.fleet.registry;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.patch.catalog.Release;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.time.FleetClock;
 import io.hotfleet.patch.catalog.ReleaseOverlay;
 import io.hotfleet.patch.policy.Assumptions;
 import io.hotfleet.patch.policy.FailureGate;
@@ -10,7 +11,6 @@ import io.hotfleet.patch.policy.FleetDefinition.Pace;
 import io.hotfleet.patch.policy.Policy;
 import io.hotfleet.patch.policy.Policy.Ring;
 import io.hotfleet.patch.policy.Strategy;
-import io.hotfleet.postgres.FleetClock;
 import io.hotfleet.rest.Faults;
 import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;

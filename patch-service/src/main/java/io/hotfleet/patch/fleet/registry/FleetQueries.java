@@ -1,6 +1,9 @@
 package io.hotfleet.patch.fleet.registry;
 
-import io.hotfleet.patch.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.domain.track.Horizon;
+import io.hotfleet.domain.track.Track;
 import io.hotfleet.patch.entitlement.Gate;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.Fleets;
@@ -8,11 +11,8 @@ import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.planner.store.StateTables;
 import io.hotfleet.patch.policy.Strategy;
-import io.hotfleet.patch.track.Horizon;
-import io.hotfleet.patch.track.Track;
 import io.hotfleet.patch.track.TrackColumns;
 import io.hotfleet.postgres.Database;
-import io.hotfleet.postgres.Minutes;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;

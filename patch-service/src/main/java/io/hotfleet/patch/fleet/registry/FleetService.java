@@ -2,6 +2,8 @@ package io.hotfleet.patch.fleet.registry;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hotfleet.domain.time.FleetClock;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.Fleets;
 import io.hotfleet.patch.fleet.Heartbeats;
@@ -14,8 +16,6 @@ import io.hotfleet.patch.planner.store.OpenCommands;
 import io.hotfleet.patch.policy.FleetDefinition;
 import io.hotfleet.patch.policy.FleetPlan;
 import io.hotfleet.postgres.Database;
-import io.hotfleet.postgres.FleetClock;
-import io.hotfleet.postgres.Minutes;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.postgres.audit.AuditedItem;
 import io.hotfleet.rest.FleetId;

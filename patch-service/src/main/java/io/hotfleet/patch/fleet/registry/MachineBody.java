@@ -1,7 +1,7 @@
 package io.hotfleet.patch.fleet.registry;
 
-import io.hotfleet.patch.catalog.UpdateSource;
-import io.hotfleet.patch.track.Standing.Told;
+import io.hotfleet.domain.catalog.UpdateSource;
+import io.hotfleet.domain.track.Standing.Told;
 import io.hotfleet.postgres.audit.AuditedItem;
 import io.hotfleet.rest.BodyRules;
 import io.hotfleet.rest.Faults;

@@ -1,17 +1,17 @@
 package io.hotfleet.patch.fleet.registry;
 
-import io.hotfleet.patch.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.domain.track.Horizon;
+import io.hotfleet.domain.track.Standing;
+import io.hotfleet.domain.track.Standing.Told;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.membership.ClusterMembership;
 import io.hotfleet.patch.planner.Node;
 import io.hotfleet.patch.planner.Quorum;
 import io.hotfleet.patch.planner.store.NodeTallies;
 import io.hotfleet.patch.policy.FleetPlan;
-import io.hotfleet.patch.track.Horizon;
-import io.hotfleet.patch.track.Standing;
-import io.hotfleet.patch.track.Standing.Told;
 import io.hotfleet.patch.track.TrackColumns;
-import io.hotfleet.postgres.Minutes;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;

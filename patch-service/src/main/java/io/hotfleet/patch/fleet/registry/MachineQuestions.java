@@ -1,18 +1,18 @@
 package io.hotfleet.patch.fleet.registry;
 
-import io.hotfleet.patch.catalog.Catalogue;
-import io.hotfleet.patch.catalog.Release;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.domain.track.Standing;
+import io.hotfleet.domain.track.WhatIf;
+import io.hotfleet.domain.track.WhatIfView;
 import io.hotfleet.patch.catalog.ReleaseNotFound;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.Fleets;
 import io.hotfleet.patch.policy.FleetPlan;
 import io.hotfleet.patch.policy.Offer.Dated;
-import io.hotfleet.patch.track.Standing;
 import io.hotfleet.patch.track.TrackColumns;
-import io.hotfleet.patch.track.WhatIf;
-import io.hotfleet.patch.track.WhatIfView;
 import io.hotfleet.postgres.Database;
-import io.hotfleet.postgres.Minutes;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;

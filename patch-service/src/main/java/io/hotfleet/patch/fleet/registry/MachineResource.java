@@ -1,7 +1,7 @@
 package io.hotfleet.patch.fleet.registry;
 
+import io.hotfleet.domain.track.WhatIfView;
 import io.hotfleet.patch.fleet.membership.MembershipService;
-import io.hotfleet.patch.track.WhatIfView;
 import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;

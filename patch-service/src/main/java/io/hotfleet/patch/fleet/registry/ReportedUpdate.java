@@ -1,10 +1,10 @@
 package io.hotfleet.patch.fleet.registry;
 
-import io.hotfleet.patch.catalog.Release;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.domain.track.Track;
 import io.hotfleet.patch.planner.NodeReport.Outcome;
-import io.hotfleet.patch.track.Track;
 import io.hotfleet.patch.track.TrackColumns;
-import io.hotfleet.postgres.Minutes;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;

@@ -1,7 +1,7 @@
 package io.hotfleet.patch.fleet.renewal;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.entitlement.LicensingApi.Revision;
-import io.hotfleet.postgres.Minutes;
 import java.time.Instant;
 
 /// The latest complete fetch of a fleet's entitlements.

@@ -1,5 +1,6 @@
 package io.hotfleet.patch.fleet.renewal;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.entitlement.Claims;
 import io.hotfleet.patch.entitlement.EntitlementVerifier;
 import io.hotfleet.patch.entitlement.LicensingApi;
@@ -14,7 +15,6 @@ import io.hotfleet.patch.fleet.renewal.RenewalTables.Renewal;
 import io.hotfleet.patch.leadership.TermEnded;
 import io.hotfleet.patch.leadership.Terms;
 import io.hotfleet.postgres.Database;
-import io.hotfleet.postgres.Minutes;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.Batch;
 import io.hotfleet.rest.client.CallRefused;

@@ -1,8 +1,8 @@
 package io.hotfleet.patch.fleet.renewal;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.fleet.renewal.RenewalTables.Renewal;
-import io.hotfleet.postgres.Minutes;
 import io.vertx.sqlclient.Row;
 import java.time.Instant;
 import java.util.List;

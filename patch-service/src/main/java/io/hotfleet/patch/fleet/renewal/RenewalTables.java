@@ -1,7 +1,7 @@
 package io.hotfleet.patch.fleet.renewal;
 
+import io.hotfleet.domain.time.FleetClock;
 import io.hotfleet.patch.fleet.LiveFleetTables;
-import io.hotfleet.postgres.FleetClock;
 import io.hotfleet.postgres.Sql;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.FleetId;

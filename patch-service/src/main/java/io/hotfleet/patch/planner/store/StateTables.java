@@ -1,5 +1,7 @@
 package io.hotfleet.patch.planner.store;
 
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.domain.track.Track;
 import io.hotfleet.patch.planner.ClusterState;
 import io.hotfleet.patch.planner.ClusterState.Restart;
 import io.hotfleet.patch.planner.Command;
@@ -12,9 +14,7 @@ import io.hotfleet.patch.planner.Node.Memory;
 import io.hotfleet.patch.planner.Quorum;
 import io.hotfleet.patch.planner.Reason;
 import io.hotfleet.patch.planner.UnitState;
-import io.hotfleet.patch.track.Track;
 import io.hotfleet.patch.track.TrackColumns;
-import io.hotfleet.postgres.Minutes;
 import io.hotfleet.postgres.Transaction;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.Row;

@@ -1,5 +1,6 @@
 package io.hotfleet.patch.planner.store;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.planner.ClusterState;
 import io.hotfleet.patch.planner.Command;
 import io.hotfleet.patch.planner.Command.Action;
@@ -8,7 +9,6 @@ import io.hotfleet.patch.planner.Node;
 import io.hotfleet.patch.planner.Obstacle;
 import io.hotfleet.patch.planner.UnitSnapshot;
 import io.hotfleet.patch.planner.UnitState;
-import io.hotfleet.postgres.Minutes;
 import io.hotfleet.postgres.Transaction;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.hotfleet.patch.slot.maintenance;
 
+import io.hotfleet.domain.time.FleetClock;
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.planner.Member;
@@ -7,7 +8,6 @@ import io.hotfleet.patch.policy.MaintenanceWindow;
 import io.hotfleet.patch.slot.SlotRefused;
 import io.hotfleet.patch.slot.SlotRequest;
 import io.hotfleet.patch.slot.maintenance.MaintenanceRun.RunState;
-import io.hotfleet.postgres.FleetClock;
 import io.hotfleet.windows.HostName;
 import java.time.Instant;
 import java.util.List;

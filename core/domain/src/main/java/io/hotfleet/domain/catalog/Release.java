@@ -1,0 +1,128 @@
+package io.hotfleet.domain.catalog;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+/// One published update of one product, as the vendor's release history lists it.
+///
+/// @param releaseDate null where no source gives it: such a release is listed and never offered
+/// @param channels how machines get it; null where nobody told: then every machine does
+/// @param baseline the baseline KB whose lineage the release belongs to; null where the history does not tell
+@Schema(requiredProperties = {"product", "month", "kind", "kb", "restart", "track"})
+public record Release(
+        @Schema(pattern = Release.PRODUCT_SPELLING) String product,
+        YearMonth month,
+        LocalDate releaseDate,
+        Kind kind,
+        @Schema(pattern = Release.KB_SPELLING) String kb,
+
+        @Schema(minimum = "0", maximum = "" + Release.BUILD_MAX)
+        Integer build,
+
+        @Schema(minimum = "0", maximum = "" + Release.BUILD_MAX)
+        Integer revision,
+
+        boolean planned,
+        Restart restart,
+        TrackEffect track,
+        @Schema(pattern = Release.KB_SPELLING) String baseline,
+        @Schema(maxLength = Release.WORD_CHARACTERS_MAX) String confidence,
+        @Schema(maxLength = Release.TEXT_CHARACTERS_MAX) String source,
+        @Schema(maxLength = Release.TEXT_CHARACTERS_MAX) String note,
+        List<Channel> channels) {
+    /// Rows of a rehearsal's forecast; they overlay the catalogue and are never imported.
+    public static final String FORECAST_PREFIX = "FORECAST-";
+
+    public static final String PRODUCT_SPELLING = "(?=.{1,64}$)[a-z0-9]+(-[a-z0-9]+)*";
+    public static final String KB_SPELLING = "KB\\d{6,8}|" + FORECAST_PREFIX + "[A-Za-z0-9-]{1,80}";
+    public static final int BUILD_MAX = 99_999_999;
+    public static final int WORD_CHARACTERS_MAX = 40;
+    public static final int TEXT_CHARACTERS_MAX = 4_000;
+
+    private static final String WSUS = "wsus";
+    private static final LocalTime HOUR_OF_RELEASE = LocalTime.of(10, 0);
+    private static final ZoneId ZONE_OF_RELEASE = ZoneId.of("America/Los_Angeles");
+
+    public enum Kind {
+        BASELINE,
+        HOTPATCH,
+        CUMULATIVE,
+        OUT_OF_BAND
+    }
+
+    public enum Restart {
+        ALWAYS,
+        NEVER,
+        WSUS_ROLE_ONLY
+    }
+
+    public enum TrackEffect {
+        SETS,
+        KEEPS,
+        BREAKS
+    }
+
+    /// When machines can first see it: 10:00 in Redmond on its date. Only for releases with a date.
+    public Instant appears() {
+        return appears(releaseDate);
+    }
+
+    /// When machines can first see a release of this date.
+    public static Instant appears(LocalDate date) {
+        return date.atTime(HOUR_OF_RELEASE).atZone(ZONE_OF_RELEASE).toInstant();
+    }
+
+    /// Whether a machine with these roles restarts for it.
+    public boolean restarts(Set<String> roles) {
+        return switch (restart) {
+            case ALWAYS -> true;
+            case NEVER -> false;
+            case WSUS_ROLE_ONLY -> roles.contains(WSUS);
+        };
+    }
+
+    public Release {
+        channels = Channel.inOrder(channels);
+    }
+
+    /// Where it is to be had, in words; empty where nobody told, or everywhere.
+    public Optional<String> onlyFrom() {
+        return Optional.ofNullable(channels)
+                .filter(told -> !told.containsAll(List.of(Channel.WINDOWS_UPDATE, Channel.WSUS)))
+                .map(Channel::words);
+    }
+
+    /// Whether a machine finds it where it looks for updates. What goes to hotpatch devices alone is for its gates to
+    /// decide.
+    ///
+    /// @param source null where nobody knows: then it has to be wherever a machine may look
+    public boolean isFoundBy(UpdateSource source) {
+        if (channels == null || channels.contains(Channel.HOTPATCH_DEVICES)) {
+            return true;
+        }
+        return source == null
+                ? channels.containsAll(List.of(Channel.WINDOWS_UPDATE, Channel.WSUS))
+                : channels.contains(source.channel());
+    }
+
+    /// Whether it holds all of an older release. One that restarts carries all that appeared before it, a hotpatch the
+    /// earlier hotpatches of its own baseline; without a build number it patches a component and stands alone.
+    public boolean carries(Release older) {
+        if (releaseDate == null || older.releaseDate == null || !appears().isAfter(older.appears())) {
+            return false;
+        }
+        return track != TrackEffect.KEEPS
+                || older.track == TrackEffect.KEEPS
+                        && build != null
+                        && older.build != null
+                        && Objects.equals(baseline, older.baseline);
+    }
+}

@@ -1,0 +1,44 @@
+package io.hotfleet.domain.catalog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class KnownIssueTest {
+    private static final Catalogue CATALOGUE = ShippedReleases.catalogue();
+
+    @Test
+    void namesReleasesThatTheCatalogueHolds() {
+        assertThat(KnownIssue.all()).isNotEmpty().allSatisfy(issue -> {
+            assertThat(CATALOGUE.find(issue.product(), issue.kb())).isPresent();
+            assertThat(issue.fixedBy()).isNotEmpty().allMatch(kb -> kb.matches("KB[0-9]{7}"));
+        });
+    }
+
+    @Test
+    void concernsMachinesByTheirRoles() {
+        KnownIssue issue =
+                KnownIssue.of("windows-server-2025", "KB5082063").findFirst().orElseThrow();
+
+        assertThat(issue.concerns(Set.of("domain-controller", "wsus"))).isTrue();
+        assertThat(issue.concerns(Set.of("wsus"))).isFalse();
+    }
+
+    @Test
+    void tellsWhereACureIsToBeHadThatIsNotEverywhere() {
+        KnownIssue issue =
+                KnownIssue.of("windows-server-2025", "KB5122871").findFirst().orElseThrow();
+
+        assertThat(issue.sentence(CATALOGUE))
+                .endsWith("KB5129235 (from WSUS and the Microsoft Update Catalog alone) fixes it.");
+    }
+
+    @Test
+    void anIssueWithoutRolesConcernsTheWholeProduct() {
+        KnownIssue issue =
+                KnownIssue.of("windows-11-24h2", "KB5068966").findFirst().orElseThrow();
+
+        assertThat(issue.concerns(Set.of())).isTrue();
+    }
+}
