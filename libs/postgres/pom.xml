@@ -26,6 +26,10 @@
     </dependency>
     <dependency>
       <groupId>io.hotfleet</groupId>
+      <artifactId>inventory</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotfleet</groupId>
       <artifactId>rest-conventions</artifactId>
     </dependency>
     <dependency>

@@ -18,6 +18,8 @@ begin
         select s.id::text, to_json(s) from (
             select id, label, expires_at, revoked_at, uses_max from onboarding_token
             where fleet = $2 and (id::text = lower($3[1]) or $3 = '{}' and created_at >= $4)) s;
+    when 'price-plan', 'image' then return query
+        select e.key, e.content::json from imported_entry e where e.section = case $1 when 'image' then 'images' else 'pricePlans' end;
     end case;
 end $$;
 

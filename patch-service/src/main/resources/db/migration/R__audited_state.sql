@@ -49,6 +49,8 @@ begin
     when 'package' then return query
         select s.sha256, to_json(s) from (
             select sha256, product, kb, signer, replaced from package where lower(product || '/' || kb) = lower($3[1])) s;
+    when 'known-issue' then return query
+        select e.key, e.content::json from imported_entry e;
     end case;
 end $$;
 

@@ -37,6 +37,7 @@ class DistributionTest {
             "catalogue_version",
             "fleet",
             "flyway_schema_history",
+            "imported_entry",
             "leadership",
             "listener",
             "live_fleet",

@@ -55,6 +55,11 @@ public record Operations(List<Operation> rows) {
             GET    /api/v1/fleets/{fleet}/onboarding-tokens/{id} operator
             DELETE /api/v1/fleets/{fleet}/onboarding-tokens/{id} operator
             GET    /api/v1/price-plans viewer
+            PUT    /api/v1/price-plans admin all-fleets
+            DELETE /api/v1/price-plans/{plan} admin all-fleets
+            GET    /api/v1/images viewer
+            PUT    /api/v1/images admin all-fleets
+            DELETE /api/v1/images/{publisher}/{offer}/{sku} admin all-fleets
             """;
 
     private static final String PATCH = """
@@ -123,6 +128,8 @@ public record Operations(List<Operation> rows) {
             PUT    /api/v1/fleets/{fleet}/attachments/{attachment} operator
             DELETE /api/v1/fleets/{fleet}/attachments/{attachment} operator
             GET    /api/v1/known-issues viewer
+            PUT    /api/v1/known-issues admin all-fleets
+            DELETE /api/v1/known-issues/{product}/{kb} admin all-fleets
             GET    /api/v1/leader viewer
             GET    /api/v1/packages viewer,node
             GET    /api/v1/packages/trust viewer,node

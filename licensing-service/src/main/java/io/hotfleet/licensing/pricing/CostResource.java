@@ -2,9 +2,12 @@ package io.hotfleet.licensing.pricing;
 
 import io.hotfleet.domain.eligibility.Timeline;
 import io.hotfleet.domain.pricing.BillingPeriod;
+import io.hotfleet.domain.pricing.PricePlans;
+import io.hotfleet.inventory.vendor.Section;
 import io.hotfleet.licensing.fleet.FleetStore;
 import io.hotfleet.licensing.machine.ClusterCount;
 import io.hotfleet.licensing.machine.MachineStore;
+import io.hotfleet.postgres.vendor.ImportedVendorData;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;
@@ -27,12 +30,12 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 class CostResource {
     private final FleetStore fleets;
     private final MachineStore machines;
-    private final PricePlans plans;
+    private final ImportedVendorData imported;
 
-    CostResource(FleetStore fleets, MachineStore machines, PricePlans plans) {
+    CostResource(FleetStore fleets, MachineStore machines, ImportedVendorData imported) {
         this.fleets = fleets;
         this.machines = machines;
-        this.plans = plans;
+        this.imported = imported;
     }
 
     /// What is asked for, alike in all three calls.
@@ -55,7 +58,11 @@ class CostResource {
                     + " `updateManager`, in no other figure: what Azure Update Manager charges for servers connected over Arc,"
                     + " where it assesses or patches them.")
     public Uni<Costs> costs(@PathParam("fleet") FleetId fleet, @BeanParam Question question) {
-        Bill bill = bill(question);
+        return plans().chain(plans -> costs(fleet, question, plans));
+    }
+
+    private Uni<Costs> costs(FleetId fleet, Question question, PricePlans plans) {
+        Bill bill = bill(question, plans);
         Bill updateManager = new Bill(plans.require(PricePlans.UPDATE_MANAGER), bill.period());
         return machines.snapshot(client -> fleets.require(client, fleet).flatMap(_ -> machines.counts(client, fleet)))
                 .invoke(counts -> counts.forEach(bill::add))
@@ -69,12 +76,11 @@ class CostResource {
     public Uni<Page<MachineCosts>> byMachine(
             @PathParam("fleet") FleetId fleet, @BeanParam Question question, @BeanParam PageRequest requested) {
         PageRequest paging = requested.largestByDefault();
-        Bill empty = bill(question);
-        return machines.snapshot(
+        return plans().map(plans -> bill(question, plans)).chain(empty -> machines.snapshot(
                         client -> fleets.require(client, fleet).flatMap(_ -> machines.page(client, fleet, paging)))
                 .map(found ->
                         Page.of(found, paging.limit(), machine -> machine.id().value()))
-                .map(page -> page.map(machine -> MachineCosts.of(machine, empty.anew())));
+                .map(page -> page.map(machine -> MachineCosts.of(machine, empty.anew()))));
     }
 
     @GET
@@ -83,14 +89,17 @@ class CostResource {
     public Uni<Page<ClusterCosts>> byCluster(
             @PathParam("fleet") FleetId fleet, @BeanParam Question question, @BeanParam PageRequest requested) {
         PageRequest paging = requested.largestByDefault();
-        Bill empty = bill(question);
-        return machines.snapshot(
+        return plans().map(plans -> bill(question, plans)).chain(empty -> machines.snapshot(
                         client -> fleets.require(client, fleet).flatMap(_ -> machines.clusters(client, fleet, paging)))
                 .map(found -> Page.of(found, paging.limit(), ClusterCount::cluster))
-                .map(page -> page.map(cluster -> costs(cluster, empty.anew())));
+                .map(page -> page.map(cluster -> costs(cluster, empty.anew()))));
     }
 
-    private Bill bill(Question question) {
+    private Uni<PricePlans> plans() {
+        return imported.current(Section.PRICE_PLANS).map(PricePlans::new);
+    }
+
+    private static Bill bill(Question question, PricePlans plans) {
         return new Bill(plans.require(question.plan), BillingPeriod.of(question.from, question.to));
     }
 

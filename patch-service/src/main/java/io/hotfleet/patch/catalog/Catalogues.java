@@ -6,6 +6,8 @@ import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.Release.Kind;
 import io.hotfleet.domain.catalog.Release.Restart;
 import io.hotfleet.domain.catalog.Release.TrackEffect;
+import io.hotfleet.inventory.vendor.Section;
+import io.hotfleet.postgres.vendor.ImportedVendorData;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.sqlclient.Pool;
 import io.vertx.mutiny.sqlclient.Row;
@@ -22,11 +24,13 @@ import java.util.List;
 @ApplicationScoped
 public class Catalogues {
     private final Pool pool;
+    private final ImportedVendorData imported;
     private volatile Snapshot snapshot = new Snapshot(0, Catalogue.of(List.of()));
 
     private record Snapshot(long version, Catalogue catalogue) {}
 
-    Catalogues(Pool pool) {
+    Catalogues(Pool pool, ImportedVendorData imported) {
+        this.imported = imported;
         this.pool = pool;
     }
 
@@ -52,7 +56,10 @@ public class Catalogues {
         Snapshot held = snapshot;
         return held.version() == version
                 ? Uni.createFrom().item(held.catalogue())
-                : ask("select * from release").map(rows -> keep(new Snapshot(version, Catalogue.of(releases(rows)))));
+                : ask("select * from release")
+                        .map(rows -> Catalogue.of(releases(rows)))
+                        .chain(read -> imported.current(Section.KNOWN_ISSUES).map(read::withKnownIssues))
+                        .map(read -> keep(new Snapshot(version, read)));
     }
 
     /// The pool is asked for a connection first: a statement that it is given itself, and that has none, leaves a timer

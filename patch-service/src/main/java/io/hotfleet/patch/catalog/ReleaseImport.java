@@ -1,10 +1,10 @@
 package io.hotfleet.patch.catalog;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotfleet.domain.catalog.Release;
-import io.hotfleet.inventory.vendor.ReleaseRows;
+import io.hotfleet.inventory.vendor.Section;
+import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.postgres.EntityTransaction;
+import io.hotfleet.postgres.vendor.ImportedVendorData;
 import io.hotfleet.rest.Problem.Fault;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
@@ -24,20 +24,21 @@ import java.util.stream.Collectors;
 class ReleaseImport {
     private final ReleaseRepository store;
     private final ReleaseConfig config;
-    private final ObjectMapper json;
+    private final ImportedVendorData imported;
 
     /// How many rows came, and what became of them.
     record Counts(int received, int created, int unchanged, int replaced) {}
 
-    ReleaseImport(ReleaseRepository store, ReleaseConfig config, ObjectMapper json) {
+    ReleaseImport(ReleaseRepository store, ReleaseConfig config, ImportedVendorData imported) {
         this.store = store;
         this.config = config;
-        this.json = json;
+        this.imported = imported;
     }
 
     Uni<Counts> run(List<Release> rows, boolean replace) {
-        return EntityTransaction.detached(Panache.withTransaction(
-                () -> store.raiseVersion().chain(_ -> store.listAll()).chain(known -> apply(rows, known, replace))));
+        return EntityTransaction.detached(Panache.withTransaction(() ->
+                        store.raiseVersion().chain(_ -> store.listAll()).chain(known -> apply(rows, known, replace)))
+                .call(imported::refreshCopy));
     }
 
     /// Takes an import back. A shipped row that it had replaced returns; a shipped row itself stays.
@@ -45,12 +46,13 @@ class ReleaseImport {
     /// @param ifMatch the version that somebody wants to take back; null for any
     Uni<Void> remove(String product, String kb, String ifMatch) {
         return EntityTransaction.detached(Panache.withTransaction(() -> store.raiseVersion()
-                .chain(_ -> store.findById(new StoredRelease.Key(product, kb)))
-                .onItem()
-                .ifNull()
-                .failWith(() -> new ReleaseNotFound(product, kb))
-                .invoke(stored -> Versioned.require(ifMatch, stored.version))
-                .chain(this::takeBack)));
+                        .chain(_ -> store.findById(new StoredRelease.Key(product, kb)))
+                        .onItem()
+                        .ifNull()
+                        .failWith(() -> new ReleaseNotFound(product, kb))
+                        .invoke(stored -> Versioned.require(ifMatch, stored.version))
+                        .chain(this::takeBack))
+                .call(imported::refreshCopy));
     }
 
     private Uni<Counts> apply(List<Release> rows, List<StoredRelease> stored, boolean replace) {
@@ -62,7 +64,7 @@ class ReleaseImport {
         int replaced = 0;
         for (int i = 0; i < rows.size(); i++) {
             StoredRelease old = known.get(StoredRelease.Key.of(rows.get(i)));
-            Release row = old == null ? rows.get(i) : old.completed(rows.get(i));
+            Release row = old == null ? rows.get(i) : rows.get(i).replacing(old.release());
             if (old == null) {
                 created.add(StoredRelease.of(row, true));
             } else if (!old.release().equals(row)) {
@@ -116,13 +118,9 @@ class ReleaseImport {
                 : ReleaseUse.requireUnused(List.of(stored.key)).chain(() -> store.delete(stored));
     }
 
-    private Optional<Release> shipped(StoredRelease.Key key) {
-        try {
-            return ReleaseRows.read(json.readTree(ShippedFile.text()), "").stream()
-                    .filter(release -> StoredRelease.Key.of(release).equals(key))
-                    .findFirst();
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
-        }
+    private static Optional<Release> shipped(StoredRelease.Key key) {
+        return VendorFiles.shippedDocument().rows(Section.RELEASES).stream()
+                .filter(release -> StoredRelease.Key.of(release).equals(key))
+                .findFirst();
     }
 }

@@ -87,7 +87,7 @@ class ReleaseResource {
         return catalogues
                 .current()
                 .invoke(catalogue -> ReleaseFilter.requireProduct(catalogue, product))
-                .map(_ -> new KnownIssues(KnownIssue.all()
+                .map(catalogue -> new KnownIssues(catalogue.knownIssues().stream()
                         .filter(issue -> product == null || issue.product().equals(product))
                         .toList()));
     }

@@ -1,5 +1,6 @@
 package io.hotfleet.patch.catalog;
 
+import io.hotfleet.inventory.vendor.VendorFiles;
 import io.quarkus.flyway.FlywayConfigurationCustomizer;
 import jakarta.enterprise.context.ApplicationScoped;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
@@ -9,6 +10,6 @@ import org.flywaydb.core.api.configuration.FluentConfiguration;
 class SeedAtStart implements FlywayConfigurationCustomizer {
     @Override
     public void customize(FluentConfiguration flyway) {
-        flyway.javaMigrations(new SeedMigration(ShippedFile.text()));
+        flyway.javaMigrations(new SeedMigration(VendorFiles.shippedText("releases.json")));
     }
 }

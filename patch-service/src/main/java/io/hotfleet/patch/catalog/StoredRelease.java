@@ -105,13 +105,6 @@ class StoredRelease {
                 Channel.parse(channels));
     }
 
-    /// What an import makes of it: a row that tells no channels leaves those that are known.
-    Release completed(Release row) {
-        StoredRelease told = of(row, true);
-        told.channels = told.channels == null ? channels : told.channels;
-        return told.release();
-    }
-
     static final class MonthAsText implements AttributeConverter<YearMonth, String> {
         @Override
         public String convertToDatabaseColumn(YearMonth month) {

@@ -188,8 +188,9 @@ public class Fleets {
         boolean same = before != null && before.edits() == edits;
         FleetDefinition definition = same ? before.plan().definition() : read(told.getString(1), FleetDefinition.class);
         if (!definition.live()) {
+            Catalogue stored = Catalogue.of(List.of(read(told.getString(2), Release[].class)));
             return new Edition(
-                    new FleetPlan(definition, Catalogue.of(List.of(read(told.getString(2), Release[].class)))), edits);
+                    new FleetPlan(definition, stored.withKnownIssues(catalogue().knownIssues())), edits);
         }
         Catalogue now = catalogue();
         return same && before.plan().published() == now

@@ -35,7 +35,7 @@ final class Warnings {
             warnings.add(
                     "UNKNOWN_KB", "%d machine(s) have a KB that the catalogue does not know.".formatted(unknownKbs));
         }
-        KnownIssue.all().forEach(warnings::issue);
+        plan.catalogue().knownIssues().forEach(warnings::issue);
         topology.products().forEach(warnings::outOfReach);
         warnings.windows();
         clusters.forEach(warnings::overruns);

@@ -1,6 +1,5 @@
 package io.hotfleet.patch.planner;
 
-import io.hotfleet.domain.catalog.KnownIssue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.Release.Kind;
 import io.hotfleet.domain.catalog.UpdateSource;
@@ -182,7 +181,8 @@ public record UpdateSelector(FleetPlan plan, Entitlements entitlements, RingGate
     private boolean held(Dated row, Query query) {
         Member member = query.member();
         return plan.definition().policy().holdsKnownIssues()
-                && KnownIssue.of(member.product(), row.release().kb())
+                && plan.catalogue()
+                        .knownIssues(member.product(), row.release().kb())
                         .anyMatch(issue -> issue.concerns(member.roles()));
     }
 

@@ -1,7 +1,6 @@
 package io.hotfleet.patch.rollout;
 
 import io.hotfleet.domain.catalog.Catalogue;
-import io.hotfleet.domain.catalog.KnownIssue;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.Topology;
@@ -48,7 +47,7 @@ final class FleetMemory {
             String fingerprint = "%d %08x %s"
                     .formatted(
                             RULES,
-                            KnownIssue.all().toList().toString().hashCode(),
+                            known.plan().catalogue().knownIssues().toString().hashCode(),
                             known.plan().catalogue().sha256(now.products()));
             if (transaction.rows(DECIDED_WITH, fleet, fingerprint).rowCount() > 0) {
                 new HoldTables(transaction, fleet).wakeAll(minute);

@@ -1,7 +1,6 @@
 package io.hotfleet.patch.slot;
 
 import io.hotfleet.domain.calendar.Cadence;
-import io.hotfleet.domain.catalog.KnownIssue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.KnownFleet;
@@ -206,7 +205,9 @@ record SlotRules(
     /// Why our own rollout would pass the month over, where the policy is the cause.
     private Optional<String> withheld(Offer offer, Member member) {
         return offer.rows().stream()
-                .flatMap(row -> KnownIssue.of(member.product(), row.release().kb()))
+                .flatMap(row -> known.plan()
+                        .catalogue()
+                        .knownIssues(member.product(), row.release().kb()))
                 .filter(issue -> policy().holdsKnownIssues() && issue.concerns(member.roles()))
                 .findFirst()
                 .map(issue -> "the policy holds known issues: %s: %s".formatted(issue.kb(), issue.symptom()))

@@ -110,7 +110,11 @@ class TrackResource {
         return new Answers(
                 request.machines().stream()
                         .map(machine -> TrackAnswer.of(
-                                machine.machine(), machine.told(), request.at(), request.missedBaseline(machine.product()), horizon))
+                                machine.machine(),
+                                machine.told(),
+                                request.at(),
+                                request.missedBaseline(machine.product()),
+                                horizon))
                         .toList(),
                 ends);
     }

@@ -15,10 +15,11 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 
-import io.hotfleet.inventory.vendor.VendorFiles;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.inventory.vendor.VendorFiles;
+import io.hotfleet.postgres.vendor.ImportedVendorData;
 import io.hotfleet.rest.Batch;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
@@ -48,11 +49,15 @@ class ReleaseResourceTest {
     @Inject
     Pool pool;
 
+    @Inject
+    ImportedVendorData imported;
+
     @Test
     void theFirstStartSeedsTheShippedReleases() {
         Catalogue catalogue = catalogues.current().await().indefinitely();
 
-        assertThat(catalogue.rows()).containsAll(VendorFiles.shipped().catalogue().rows());
+        assertThat(catalogue.rows())
+                .containsAll(VendorFiles.shipped().catalogue().rows());
     }
 
     @Test
@@ -193,7 +198,7 @@ class ReleaseResourceTest {
 
     @Test
     void anotherReplicaSeesAnImportAtItsNextQuestion() {
-        Catalogues replica = new Catalogues(pool);
+        Catalogues replica = new Catalogues(pool, imported);
         Catalogue before = replica.current().await().indefinitely();
 
         post("[" + ROW.formatted("test-replica", "KB9000001", "KB9000001", "") + "]")
@@ -206,7 +211,7 @@ class ReleaseResourceTest {
 
     @Test
     void anUnchangedCatalogueIsNotReadAgain() {
-        Catalogues replica = new Catalogues(pool);
+        Catalogues replica = new Catalogues(pool, imported);
 
         Catalogue first = replica.current().await().indefinitely();
 
@@ -240,7 +245,10 @@ class ReleaseResourceTest {
 
     @Test
     void takingAReplacementBackRestoresTheShippedRow() {
-        Release shipped = VendorFiles.shipped().catalogue().find("windows-server-2025", "KB5046696").orElseThrow();
+        Release shipped = VendorFiles.shipped()
+                .catalogue()
+                .find("windows-server-2025", "KB5046696")
+                .orElseThrow();
         String other = """
                 [{"product": "windows-server-2025", "month": "2024-11", "releaseDate": "2024-11-13", "kind": "HOTPATCH",
                   "kb": "KB5046696", "planned": true, "restart": "NEVER", "track": "KEEPS", "baseline": null}]""";

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.startsWith;
 
-import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.domain.catalog.Release.TrackEffect;
 import io.hotfleet.hotpatch.manifest.Contents;
 import io.hotfleet.hotpatch.manifest.Manifest;
@@ -18,6 +17,7 @@ import io.hotfleet.hotpatch.signature.Identity;
 import io.hotfleet.hotpatch.signature.Issuer;
 import io.hotfleet.hotpatch.signature.Issuer.Validity;
 import io.hotfleet.hotpatch.signature.SignatureInvalid;
+import io.hotfleet.inventory.vendor.VendorFiles;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import jakarta.inject.Inject;

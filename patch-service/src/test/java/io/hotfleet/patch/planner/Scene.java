@@ -1,12 +1,12 @@
 package io.hotfleet.patch.planner;
 
-import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Channel;
 import io.hotfleet.domain.catalog.MissedBaseline;
 import io.hotfleet.domain.catalog.UpdateSource;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.track.Track;
+import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.patch.entitlement.Entitlement;
 import io.hotfleet.patch.entitlement.Entitlements;
 import io.hotfleet.patch.entitlement.Gate;
@@ -93,7 +93,8 @@ final class Scene {
 
     /// A release that comes through these channels alone.
     Scene only(String release, Channel... channels) {
-        catalogue = CATALOGUE.overlaid(List.of(CATALOGUE.find(product, release).orElseThrow().withChannels(List.of(channels))));
+        catalogue = CATALOGUE.overlaid(
+                List.of(CATALOGUE.find(product, release).orElseThrow().withChannels(List.of(channels))));
         return this;
     }
 

@@ -1,17 +1,17 @@
 package io.hotfleet.domain.calendar;
 
+import io.hotfleet.domain.Product;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.Release.Kind;
 import io.hotfleet.domain.catalog.Release.Restart;
 import io.hotfleet.domain.catalog.Release.TrackEffect;
 import io.hotfleet.domain.catalog.SharedHistory;
-import java.time.DayOfWeek;
+import io.hotfleet.domain.time.PatchTuesday;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
-import java.time.temporal.TemporalAdjusters;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,9 +19,8 @@ import java.util.stream.Stream;
 /// What the vendor plans: a baseline in the first month of each quarter, hotpatches in the others, on second Tuesdays.
 public final class Cadence {
     private static final int MONTHS_OF_A_QUARTER = 3;
-    private static final int SECOND = 2;
     private static final Map<String, YearMonth> HOTPATCHES_END =
-            Map.of("windows-server-2022-azure-edition", YearMonth.of(2027, 10));
+            Map.of(Product.SERVER_2022_AZURE_EDITION.id(), YearMonth.of(2027, 10));
 
     private Cadence() {}
 
@@ -43,7 +42,7 @@ public final class Cadence {
     }
 
     public static LocalDate patchTuesday(YearMonth month) {
-        return month.atDay(1).with(TemporalAdjusters.dayOfWeekInMonth(SECOND, DayOfWeek.TUESDAY));
+        return PatchTuesday.of(month);
     }
 
     /// The month of the first baseline that appears after then: a known one, or else the next planned one of a month

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// All releases known at one moment. Immutable; a key is (product, KB).
+/// All releases and their known issues at one moment. Immutable; a key is (product, KB).
 ///
 /// `windows-server-2022` has no release history of its own: it sees the baselines and cumulative updates
 /// of the Azure Edition, under the rows' own product name, and nothing else of it.
@@ -25,9 +25,11 @@ public final class Catalogue {
             Comparator.comparing(Release::product).thenComparing(Release::month).thenComparing(Release::kb);
 
     private final Map<String, Map<String, Release>> rows;
+    private final List<KnownIssue> knownIssues;
     private final TreeMap<String, ReleaseHistory> histories = new TreeMap<>();
 
-    private Catalogue(Map<String, Map<String, Release>> rows) {
+    private Catalogue(Map<String, Map<String, Release>> rows, List<KnownIssue> knownIssues) {
+        this.knownIssues = knownIssues;
         this.rows = rows;
         rows.forEach((product, own) -> histories.put(product, new ReleaseHistory(own.values())));
         if (rows.containsKey(SharedHistory.SERVING)) {
@@ -35,8 +37,9 @@ public final class Catalogue {
         }
     }
 
+    /// A catalogue without known issues.
     public static Catalogue of(Collection<Release> releases) {
-        return new Catalogue(Map.of()).overlaid(releases);
+        return new Catalogue(Map.of(), List.of()).overlaid(releases);
     }
 
     /// The same catalogue with further rows; a row replaces the one of the same product and KB.
@@ -50,7 +53,22 @@ public final class Catalogue {
             merged.computeIfAbsent(release.product(), unused -> new LinkedHashMap<>())
                     .put(release.kb(), release);
         }
-        return new Catalogue(merged);
+        return new Catalogue(merged, knownIssues);
+    }
+
+    /// The same releases with these known issues in place of the present ones.
+    public Catalogue withKnownIssues(List<KnownIssue> issues) {
+        return new Catalogue(rows, List.copyOf(issues));
+    }
+
+    public List<KnownIssue> knownIssues() {
+        return knownIssues;
+    }
+
+    /// The known issues of one release of a product.
+    public Stream<KnownIssue> knownIssues(String product, String kb) {
+        return knownIssues.stream()
+                .filter(issue -> issue.kb().equals(kb) && issue.product().equals(product));
     }
 
     /// Every row once, under its own product, in order of product, month and KB.

@@ -1,6 +1,7 @@
 package io.hotfleet.domain.catalog;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.hotfleet.domain.Product;
 
 /// What a machine takes in a hotpatch month whose baseline it has missed.
 public enum MissedBaseline {
@@ -11,10 +12,8 @@ public enum MissedBaseline {
     @JsonProperty("cumulative")
     CUMULATIVE;
 
-    private static final String CLIENTS = "windows-11-";
-
     /// As the vendor has it: clients catch up (Intune's text of May 2026), servers do not (Arc's text of October 2025).
     public static MissedBaseline of(String product) {
-        return product.startsWith(CLIENTS) ? CATCH_UP : CUMULATIVE;
+        return Product.isClient(product) ? CATCH_UP : CUMULATIVE;
     }
 }

@@ -1,10 +1,10 @@
 package io.hotfleet.domain.catalog;
 
+import io.hotfleet.domain.Kb;
+import io.hotfleet.domain.time.PatchTuesday;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.LocalTime;
 import java.time.YearMonth;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,14 +42,15 @@ public record Release(
     public static final String FORECAST_PREFIX = "FORECAST-";
 
     public static final String PRODUCT_SPELLING = "(?=.{1,64}$)[a-z0-9]+(-[a-z0-9]+)*";
-    public static final String KB_SPELLING = "KB\\d{6,8}|" + FORECAST_PREFIX + "[A-Za-z0-9-]{1,80}";
+    public static final String KB_SYNTAX = Kb.SYNTAX + "|" + FORECAST_PREFIX + "[A-Za-z0-9-]{1,80}";
     public static final int BUILD_MAX = 99_999_999;
     public static final int WORD_CHARACTERS_MAX = 40;
     public static final int TEXT_CHARACTERS_MAX = 4_000;
 
+    /// The published API documents promise this subset of [#KB_SYNTAX], and a changed pattern counts as incompatible.
+    private static final String KB_SPELLING = "KB\\d{6,8}|" + FORECAST_PREFIX + "[A-Za-z0-9-]{1,80}";
+
     private static final String WSUS = "wsus";
-    private static final LocalTime HOUR_OF_RELEASE = LocalTime.of(10, 0);
-    private static final ZoneId ZONE_OF_RELEASE = ZoneId.of("America/Los_Angeles");
 
     public enum Kind {
         BASELINE,
@@ -77,7 +78,7 @@ public record Release(
 
     /// When machines can first see a release of this date.
     public static Instant appears(LocalDate date) {
-        return date.atTime(HOUR_OF_RELEASE).atZone(ZONE_OF_RELEASE).toInstant();
+        return PatchTuesday.releaseInstant(date);
     }
 
     /// Whether a machine with these roles restarts for it.
@@ -91,6 +92,35 @@ public record Release(
 
     public Release {
         channels = Channel.inOrder(channels);
+    }
+
+    public Release withChannels(List<Channel> others) {
+        return new Release(
+                product,
+                month,
+                releaseDate,
+                kind,
+                kb,
+                build,
+                revision,
+                planned,
+                restart,
+                track,
+                baseline,
+                confidence,
+                source,
+                note,
+                others);
+    }
+
+    /// This row as an import stores it over a known one: without channels of its own, it keeps those that are known.
+    public Release replacing(Release known) {
+        return channels == null ? withChannels(known.channels) : this;
+    }
+
+    /// Whether it is applied to running code, in a regular month or out of band.
+    public boolean patchesInMemory() {
+        return track == TrackEffect.KEEPS;
     }
 
     /// Where it is to be had, in words; empty where nobody told, or everywhere.
@@ -116,7 +146,7 @@ public record Release(
     /// Whether it holds all of an older release. One that restarts carries all that appeared before it, a hotpatch the
     /// earlier hotpatches of its own baseline; without a build number it patches a component and stands alone.
     public boolean carries(Release older) {
-        if (releaseDate == null || older.releaseDate == null || !appears().isAfter(older.appears())) {
+        if (releaseDate == null || older.releaseDate == null || !releaseDate.isAfter(older.releaseDate)) {
             return false;
         }
         return track != TrackEffect.KEEPS

@@ -32,7 +32,8 @@ final class ReleaseHistory {
     ReleaseHistory(Collection<Release> releases) {
         all = releases.stream().sorted(IN_TIME).toList();
         byKb = Collections.unmodifiableMap(all.stream()
-                .collect(Collectors.toMap(Release::kb, release -> release, (unused, later) -> later, LinkedHashMap::new)));
+                .collect(Collectors.toMap(
+                        Release::kb, release -> release, (unused, later) -> later, LinkedHashMap::new)));
         baselines = dated(Kind.BASELINE);
         outOfBand = dated(Kind.OUT_OF_BAND);
         all.stream()

@@ -1,5 +1,6 @@
 package io.hotfleet.domain.catalog;
 
+import io.hotfleet.domain.Product;
 import io.hotfleet.domain.catalog.Release.Kind;
 import java.util.EnumSet;
 import java.util.List;
@@ -9,8 +10,8 @@ import java.util.stream.Stream;
 
 /// The one product without a release history of its own, and the one whose history it uses.
 public final class SharedHistory {
-    static final String SERVED = "windows-server-2022";
-    static final String SERVING = "windows-server-2022-azure-edition";
+    static final String SERVED = Product.SERVER_2022.id();
+    static final String SERVING = Product.SERVER_2022_AZURE_EDITION.id();
 
     private static final Set<Kind> SHARED = EnumSet.of(Kind.BASELINE, Kind.CUMULATIVE);
 

@@ -162,7 +162,7 @@ public record Standing(Release last, Track track) {
                 && last != null
                 && last.releaseDate() != null
                 && installed.releaseDate() != null
-                && last.appears().isAfter(installed.appears());
+                && last.releaseDate().isAfter(installed.releaseDate());
         return new Standing(older ? last : installed, track.after(installed));
     }
 

@@ -148,7 +148,7 @@ public sealed interface Track permits Track.OnTrack, Track.OffTrack, Track.Unkno
     /// An anchor without a date is older than anything that has one.
     static boolean isAfter(Release baseline, Release anchor) {
         return !baseline.kb().equals(anchor.kb())
-                && (anchor.releaseDate() == null || baseline.appears().isAfter(anchor.appears()));
+                && (anchor.releaseDate() == null || baseline.releaseDate().isAfter(anchor.releaseDate()));
     }
 
     /// True when the track stands on a baseline that is newer than all that have appeared.

@@ -57,8 +57,7 @@ public record TrackAnswer(
                 case OnTrack(String baseline) -> on(kb, known, last, baseline);
                 case OffTrack() -> off(kb, standing);
                 case Unknown() ->
-                    new TrackAnswer(
-                            machine, kb, known, Track.Answer.UNKNOWN, false, null, null, null, unknown());
+                    new TrackAnswer(machine, kb, known, Track.Answer.UNKNOWN, false, null, null, null, unknown());
             };
         }
 
@@ -90,8 +89,7 @@ public record TrackAnswer(
                             rule == MissedBaseline.CATCH_UP,
                             horizon.restarts(told.product(), standing, at, next)))
                     .orElse(null);
-            return new TrackAnswer(
-                    machine, kb, true, Track.Answer.OFF, false, null, next, way, why(standing, missed));
+            return new TrackAnswer(machine, kb, true, Track.Answer.OFF, false, null, next, way, why(standing, missed));
         }
 
         private String why(Standing standing, Optional<Release> missed) {
@@ -116,8 +114,7 @@ public record TrackAnswer(
             if (Told.UNKNOWN.equals(told.kb())) {
                 what = "Nobody knows what is installed";
             } else if (told.tells()) {
-                what = "The catalogue knows no %s of %s"
-                        .formatted(String.join(" and no ", told.kbs()), told.product());
+                what = "The catalogue knows no %s of %s".formatted(String.join(" and no ", told.kbs()), told.product());
             } else {
                 what = "No KB is told, and whether the machine has taken hotpatches is not known";
             }

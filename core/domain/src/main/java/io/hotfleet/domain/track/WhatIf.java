@@ -2,7 +2,6 @@ package io.hotfleet.domain.track;
 
 import io.hotfleet.domain.calendar.Cadence;
 import io.hotfleet.domain.catalog.Catalogue;
-import io.hotfleet.domain.catalog.KnownIssue;
 import io.hotfleet.domain.catalog.MissedBaseline;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.Release.Kind;
@@ -99,7 +98,8 @@ public final class WhatIf {
     List<String> remarks() {
         Stream<String> channels =
                 release.onlyFrom().map(places -> "It is to be had from " + places + " alone.").stream();
-        Stream<String> issues = KnownIssue.of(release.product(), release.kb())
+        Stream<String> issues = catalogue
+                .knownIssues(release.product(), release.kb())
                 .map(issue -> "Known issue of " + issue.sentence(catalogue));
         return Stream.concat(channels, issues).toList();
     }

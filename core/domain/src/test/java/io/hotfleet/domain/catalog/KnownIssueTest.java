@@ -10,7 +10,7 @@ class KnownIssueTest {
 
     @Test
     void namesReleasesThatTheCatalogueHolds() {
-        assertThat(KnownIssue.all()).isNotEmpty().allSatisfy(issue -> {
+        assertThat(CATALOGUE.knownIssues()).isNotEmpty().allSatisfy(issue -> {
             assertThat(CATALOGUE.find(issue.product(), issue.kb())).isPresent();
             assertThat(issue.fixedBy()).isNotEmpty().allMatch(kb -> kb.matches("KB[0-9]{7}"));
         });
@@ -18,8 +18,10 @@ class KnownIssueTest {
 
     @Test
     void concernsMachinesByTheirRoles() {
-        KnownIssue issue =
-                KnownIssue.of("windows-server-2025", "KB5082063").findFirst().orElseThrow();
+        KnownIssue issue = CATALOGUE
+                .knownIssues("windows-server-2025", "KB5082063")
+                .findFirst()
+                .orElseThrow();
 
         assertThat(issue.concerns(Set.of("domain-controller", "wsus"))).isTrue();
         assertThat(issue.concerns(Set.of("wsus"))).isFalse();
@@ -27,8 +29,10 @@ class KnownIssueTest {
 
     @Test
     void tellsWhereACureIsToBeHadThatIsNotEverywhere() {
-        KnownIssue issue =
-                KnownIssue.of("windows-server-2025", "KB5122871").findFirst().orElseThrow();
+        KnownIssue issue = CATALOGUE
+                .knownIssues("windows-server-2025", "KB5122871")
+                .findFirst()
+                .orElseThrow();
 
         assertThat(issue.sentence(CATALOGUE))
                 .endsWith("KB5129235 (from WSUS and the Microsoft Update Catalog alone) fixes it.");
@@ -36,8 +40,10 @@ class KnownIssueTest {
 
     @Test
     void anIssueWithoutRolesConcernsTheWholeProduct() {
-        KnownIssue issue =
-                KnownIssue.of("windows-11-24h2", "KB5068966").findFirst().orElseThrow();
+        KnownIssue issue = CATALOGUE
+                .knownIssues("windows-11-24h2", "KB5068966")
+                .findFirst()
+                .orElseThrow();
 
         assertThat(issue.concerns(Set.of())).isTrue();
     }

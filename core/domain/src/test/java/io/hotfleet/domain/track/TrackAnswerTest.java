@@ -54,8 +54,7 @@ class TrackAnswerTest {
     })
     void baselinesThatAreOnlyPlannedCountBeyondTheCataloguesEnd(
             String product, String kb, String track, String reason) {
-        TrackAnswer answer = ask(
-                Instant.parse("2027-01-31T00:00:00Z"), new Told(product, kb, null, true, null));
+        TrackAnswer answer = ask(Instant.parse("2027-01-31T00:00:00Z"), new Told(product, kb, null, true, null));
 
         assertThat(answer.track().name()).isEqualToIgnoringCase(track);
         assertThat(answer.reason()).contains(reason);
@@ -83,8 +82,7 @@ class TrackAnswerTest {
     })
     void tellsTheWayBackFromAMissedBaseline(
             String product, String kb, Instant at, String baseline, boolean itself, int instead) {
-        WayBack way = ask(at, new Told(product, kb, null, true, null))
-                .wayBack();
+        WayBack way = ask(at, new Told(product, kb, null, true, null)).wayBack();
 
         if (baseline == null) {
             assertThat(way).isNull();
@@ -121,8 +119,7 @@ class TrackAnswerTest {
     })
     void aHistoryCountsInOrderOfInstallation(String kbs, String track, String decides) {
         List<String> installed = kbs.isEmpty() ? List.of() : List.of(kbs.split(" "));
-        Told machine =
-                new Told("windows-server-2025", null, installed, true, null);
+        Told machine = new Told("windows-server-2025", null, installed, true, null);
 
         TrackAnswer answer = ask(
                 Instant.parse(decidesAfterJanuary(decides) ? "2026-02-01T00:00:00Z" : "2025-12-31T00:00:00Z"), machine);
@@ -162,22 +159,21 @@ class TrackAnswerTest {
     @CsvSource({"KB5068966, on", "KB5070881, off"})
     void aBuildTellsNothingBesideAKbThatIsKnown(String kb, String track) {
         TrackAnswer answer = ask(
-                Instant.parse("2025-11-30T00:00:00Z"),
-                new Told("windows-server-2025", kb, null, true, "26100.1742"));
+                Instant.parse("2025-11-30T00:00:00Z"), new Told("windows-server-2025", kb, null, true, "26100.1742"));
 
         assertThat(answer.track().name()).isEqualToIgnoringCase(track);
     }
 
     private static TrackAnswer ask(Instant at, Told machine) {
         String product = machine.product();
-        return TrackAnswer.of("m", machine, at, MissedBaseline.of(product), Horizon.of(CATALOGUE, List.of(product), at));
+        return TrackAnswer.of(
+                "m", machine, at, MissedBaseline.of(product), Horizon.of(CATALOGUE, List.of(product), at));
     }
 
     @ParameterizedTest
     @CsvSource({"2027-10-31T00:00:00Z, true", "2027-11-01T00:00:00Z, false", "2028-02-20T00:00:00Z, false"})
     void noTrackOutlastsItsProductsHotpatches(Instant at, boolean on) {
-        TrackAnswer answer =
-                ask(at, new Told("windows-server-2022-azure-edition", null, null, true, null));
+        TrackAnswer answer = ask(at, new Told("windows-server-2022-azure-edition", null, null, true, null));
 
         assertThat(answer.onTrack()).isEqualTo(on);
         assertThat(answer.backOnTrack()).isNull();
