@@ -2,6 +2,8 @@ package io.hotfleet.console.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.eligibility.Gate;
+import io.hotfleet.domain.eligibility.Remedy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +37,17 @@ class TextsTest {
 
         assertThat(found(USED)).isEqualTo(single);
         assertThat(found(CHOSEN)).isEqualTo(groups);
+    }
+
+    @Test
+    void everyGateAndRemedyHasAText() throws IOException {
+        assertThat(names("texts.properties"))
+                .containsAll(
+                        Stream.of(Gate.values()).map(gate -> "gate." + gate).toList())
+                .containsAll(Stream.of(Remedy.values())
+                        .filter(remedy -> !remedy.isOfTheTrack())
+                        .map(remedy -> "remedy." + remedy)
+                        .toList());
     }
 
     private static Set<String> names(String file) throws IOException {

@@ -72,7 +72,7 @@ class AzureCasesTest {
                         "azure datacenter-azure-edition listed uefi-secure-boot automatic-by-platform true",
                         "azure datacenter-azure-edition listed uefi-secure-boot automatic-by-platform true");
         assertThat(fleet.conflicts())
-                .anyMatch(line -> line.contains("AZ-WEB02: its image is 2022-datacenter-azure-edition-hotpatch"));
+                .anyMatch(line -> line.contains("AZ-WEB02: the image is 2022-datacenter-azure-edition-hotpatch"));
         assertThat(Sources.cases("c15b-azure-vms-mixed.json").machines())
                 .extracting(machine -> machine.name() + " " + machine.facts().platform())
                 .containsExactly("AZ-WEB01 azure", "FRA-APP01 on-premises");
@@ -100,7 +100,7 @@ class AzureCasesTest {
         assertThat(facts.extension()).isEqualTo("healthy");
         assertThat(fleet.conflicts())
                 .anyMatch(line -> line.contains("bypassPlatformSafetyChecksOnUserSchedule are both true"))
-                .anyMatch(line -> line.equals("left out, not Windows: L"));
+                .anyMatch(line -> line.equals("Excluded because the operating system is not Windows: L"));
     }
 
     /// As `az vm list` and `Get-AzVM` write them.
@@ -179,7 +179,7 @@ class AzureCasesTest {
             })
     void anAnswerThatGoesOnIsIncomplete(String envelope) {
         assertThat(Sources.cases("c32-rest-list.json").conflicts())
-                .anyMatch(line -> line.contains("incomplete, 1 row of more: the answer has a nextLink"));
+                .anyMatch(line -> line.contains("(rows: 1 of an unknown total); fetch its nextLink"));
         String row = "{'id': '/x/Microsoft.HybridCompute/machines/A', 'name': 'A'}";
         assertThat(read("g.json", envelope.formatted(row)).conflicts()).anyMatch(line -> line.contains("incomplete"));
     }

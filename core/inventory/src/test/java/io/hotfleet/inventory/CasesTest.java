@@ -60,7 +60,7 @@ class CasesTest {
                         new Cluster.NodeState("DWN-N1", "up", true, true),
                         new Cluster.NodeState("DWN-N2", "down", true, false));
         assertThat(fleet.conflicts())
-                .anyMatch(line -> line.startsWith("DWN-CL: node DWN-N2 is down and has no vote at present"));
+                .anyMatch(line -> line.startsWith("DWN-CL: node DWN-N2 is down and currently has no vote"));
     }
 
     @Test

@@ -35,7 +35,7 @@ class DefaultPolicyTest {
         return fleet.events().stream()
                 .map(MachineEvent.Change.class::cast)
                 .map(change -> change.at() + " " + change.machine() + " "
-                        + change.facts().values())
+                        + change.facts().json())
                 .toList();
     }
 
@@ -79,7 +79,7 @@ class DefaultPolicyTest {
         assertThat(changes(year))
                 .containsExactly(
                         "2026-03-01T00:00:00Z pc-1 {policy=off}",
-                        "2026-04-01T00:00:00Z pc-2 {policy=off, vbs=off}",
+                        "2026-04-01T00:00:00Z pc-2 {vbs=off, policy=off}",
                         "2026-05-12T00:00:00Z pc-2 {policy=allow}");
     }
 }

@@ -17,10 +17,10 @@ class DoubtfulFactsTest {
 
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = '|', textBlock = """
-            windows-11-24h2;datacenter;x64;windows-update | windows-11-24h2 has no edition datacenter, so one of the two is wrong: a
-            windows-server-2025;pro;x64;windows-update    | windows-server-2025 has no edition pro, so one of the two is wrong: a
-            windows-server-2022;standard;arm64;wsus       | Windows Server was released for x64 alone, and a file tells arm64: a
-            windows-11-24h2;pro;arm64;wsus                | never from WSUS
+            windows-11-24h2;datacenter;x64;windows-update | windows-11-24h2 has no edition datacenter, so the product or the edition is wrong: a
+            windows-server-2025;pro;x64;windows-update    | windows-server-2025 has no edition pro, so the product or the edition is wrong: a
+            windows-server-2022;standard;arm64;wsus       | Windows Server is released only for x64: a
+            windows-11-24h2;pro;arm64;wsus                | hotpatches only from Windows Update
             """)
     void whatCannotBeTrueTogetherIsSaid(String cells, String line) {
         assertThat(table("product;edition;architecture;updateSource", cells).conflicts())
@@ -62,7 +62,7 @@ class DoubtfulFactsTest {
         assertThat(described.conflicts())
                 .singleElement()
                 .asString()
-                .startsWith("nobody knows the role wsuss")
+                .startsWith("The role wsuss is unknown")
                 .endsWith(": a, b");
     }
 }

@@ -129,7 +129,8 @@ class GraphImportTest {
                 """;
 
         assertThat(read("g.json", json).conflicts())
-                .contains("g.json: incomplete, 1 row of 250: query again with --first 1000 and --skip-token");
+                .contains(
+                        "g.json: the export is incomplete (rows: 1 of 250); query again with --first 1000 and --skip-token");
     }
 
     @ParameterizedTest

@@ -30,7 +30,7 @@ class IdentityCasesTest {
         assertThat(only(fleet).arc()).isEqualTo("connected");
         assertThat(only(fleet).installed().build()).isEqualTo("26100.6899");
         assertThat(fleet.conflicts())
-                .anyMatch(line -> line.startsWith("LON-FS01: 2 Azure resources tell of this host, LON-FS01 (connected")
+                .anyMatch(line -> line.startsWith("LON-FS01: 2 Azure resources describe this host: LON-FS01 (connected")
                         && line.contains("LON-FS01-old (not connected since 2025-02-01"));
     }
 
@@ -86,8 +86,8 @@ class IdentityCasesTest {
 
         assertThat(fleet.machines()).hasSize(4);
         assertThat(fleet.conflicts())
-                .anyMatch(line -> line.startsWith("A, B: these names tell one hardware id"))
-                .anyMatch(line -> line.contains("C: SMBIOS id 03000200-") && line.contains("identifies nothing"))
+                .anyMatch(line -> line.endsWith("each is counted separately: A, B"))
+                .anyMatch(line -> line.contains("C: SMBIOS id 03000200-") && line.contains("is a placeholder"))
                 .anyMatch(line -> line.contains("D: SMBIOS id FFFFFFFF-"));
     }
 
@@ -113,7 +113,8 @@ class IdentityCasesTest {
                 .extracting(machine -> machine.facts().hotPatchTable())
                 .containsExactly(null, null);
         assertThat(fleet.conflicts())
-                .anyMatch(line -> line.contains("PRODSQL-WEU-NOD is cut off after 15 characters and may be any of"));
+                .anyMatch(line ->
+                        line.contains("PRODSQL-WEU-NOD is truncated to 15 characters and matches several machines"));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -140,7 +141,7 @@ class IdentityCasesTest {
             // somebody looked at one of the two, so that nothing passes by being left out
             assertThat(facts.licence()).isEqualTo(told ? "enabled" : null);
         }
-        assertThat(fleet.conflicts()).anyMatch(line -> line.contains("what it tells is unknown of each"));
+        assertThat(fleet.conflicts()).anyMatch(line -> line.contains("facts that conflict with this row are unknown"));
     }
 
     @Test

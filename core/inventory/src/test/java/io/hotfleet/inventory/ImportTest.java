@@ -68,7 +68,8 @@ class ImportTest {
 
         assertThat(fleet.machines().getFirst().facts())
                 .isEqualTo(new Facts(Map.of(Fact.PRODUCT, "windows-server-2025", Fact.ARC, "none", Fact.ROLES, "")));
-        assertThat(fleet.conflicts()).containsExactly("no file tells the product, windows-server-2025 is assumed: a");
+        assertThat(fleet.conflicts())
+                .containsExactly("No file specifies the product, so windows-server-2025 is assumed: a");
     }
 
     static Stream<Arguments> versions() {
@@ -117,7 +118,7 @@ class ImportTest {
 
         assertThat(fleet.machines()).extracting(Machine::name).containsExactly("NEW");
         assertThat(fleet.conflicts())
-                .containsExactly("left out, Windows Server 2019 build 17763 is no product that hotpatches: OLD");
+                .containsExactly("Excluded because Windows Server 2019 build 17763 does not support hotpatching: OLD");
     }
 
     static Stream<Arguments> dates() {

@@ -3,6 +3,8 @@ package io.hotfleet.inventory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.reader.FleetReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -22,8 +25,10 @@ class InventoryExampleTest {
         Fleet written = FleetReader.read(List.of(Sources.example("inventory.yaml")));
         assertThat(imported)
                 .usingRecursiveComparison()
-                .ignoringFields("conflicts", "inputs", "clusters.states")
-                .ignoringFieldsMatchingRegexes("machines.facts.(kb|installed|architecture|build)")
+                .ignoringFields("diagnostics", "inputs", "clusters.states")
+                .withEqualsForType(
+                        (Facts one, Facts other) -> withoutMeasurements(one).equals(withoutMeasurements(other)),
+                        Facts.class)
                 .isEqualTo(written);
     }
 
@@ -33,11 +38,11 @@ class InventoryExampleTest {
 
         assertThat(imported.conflicts())
                 .containsExactly(
-                        "left out, not Windows: LNX-01.contoso.example",
-                        "computerinfo.json: nothing tells whether 12/10/2024 has the day first or"
-                                + " the month: such dates decide nothing, the order of releases does",
-                        "graph.json: WEB-04.contoso.example: hotpatchEnablementStatus is"
-                                + " PendingEvaluation, optIn stays unknown");
+                        "Excluded because the operating system is not Windows: LNX-01.contoso.example",
+                        "computerinfo.json: 12/10/2024 may start with the day or with the month; such dates are ignored,"
+                                + " and the order of releases is used",
+                        "graph.json:351: WEB-04.contoso.example: hotpatchEnablementStatus is PendingEvaluation,"
+                                + " so optIn is unknown");
     }
 
     @Test
@@ -58,5 +63,11 @@ class InventoryExampleTest {
         try (Stream<Path> files = Files.list(Sources.EXAMPLES.resolve("inventory"))) {
             return files.sorted().map(Source::of).toList();
         }
+    }
+
+    private static Facts withoutMeasurements(Facts facts) {
+        return facts.withKb(null)
+                .withInstalled(null)
+                .with(Map.of(Fact.ARCHITECTURE, Facts.UNKNOWN, Fact.BUILD, Facts.UNKNOWN));
     }
 }

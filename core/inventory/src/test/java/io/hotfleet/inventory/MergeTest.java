@@ -113,8 +113,7 @@ class MergeTest {
                 .containsExactly(new Cluster(
                         "c", "disk", List.of(new Cluster.ClusteredRole("generic", 2)), window, List.of("N1", "N2")));
         assertThat(fleet.machines()).extracting(Machine::window).containsOnly(window);
-        assertThat(fleet.conflicts())
-                .contains("c: the nodes that a file names are used, not the number that f.yaml tells");
+        assertThat(fleet.conflicts()).contains("c: the named nodes are used instead of the node count in f.yaml");
     }
 
     @Test
@@ -124,7 +123,7 @@ class MergeTest {
 
         Fleet fleet = merge(Sources.text("x.yaml", first), Sources.text("y.yaml", second));
 
-        assertThat(fleet.conflicts()).hasSize(1_001).last().isEqualTo("and 100 more lines like these");
+        assertThat(fleet.conflicts()).hasSize(1_001).last().asString().startsWith("100 more warnings are omitted");
     }
 
     @Test

@@ -34,7 +34,7 @@ class VersionCasesTest {
         assertThat(fleet.machines()).extracting(Machine::name).doesNotContain("PIX-LT01");
         assertThat(fleet.conflicts())
                 .anyMatch(line -> line.startsWith(
-                        "left out, Windows 11 26H1 build 28000 is no product that hotpatches: PIX-LT01"));
+                        "Excluded because Windows 11 26H1 build 28000 does not support hotpatching: PIX-LT01"));
     }
 
     @Test
@@ -43,12 +43,12 @@ class VersionCasesTest {
         assertThat(table.machines()).extracting(Machine::name).containsExactly("b");
         assertThat(table.conflicts())
                 .contains(
-                        "left out, Windows 11 26H1 (build 28000.1575) is none of windows-11-24h2, as a file has it: a");
+                        "Excluded because build 28000.1575 (Windows 11 26H1) does not belong to the specified product windows-11-24h2: a");
 
         assertThatThrownBy(() -> Sources.read(
                         "defaults: {product: windows-11-24h2}\nservers: [{name: a, build: \"28000.1575\"}]"))
                 .hasMessageContaining("names 0 machines")
-                .hasMessageContaining("Windows 11 26H1 (build 28000.1575)");
+                .hasMessageContaining("build 28000.1575 (Windows 11 26H1)");
     }
 
     @Test
@@ -121,7 +121,7 @@ class VersionCasesTest {
                 .toList();
         assertThat(machines).isEqualTo(found == null ? List.of() : List.of(found));
         assertThat(fleet.conflicts()).noneMatch(line -> line.contains("is assumed"));
-        assertThat(found != null || fleet.conflicts().toString().contains("is no product that hotpatches: V"))
+        assertThat(found != null || fleet.conflicts().toString().contains("does not support hotpatching: V"))
                 .isTrue();
     }
 
@@ -170,7 +170,7 @@ class VersionCasesTest {
     void aNameWithoutABuildSaysEnough(String name) {
         assertThatThrownBy(() -> read("g.json", """
                         [{'id': '/x/Microsoft.HybridCompute/machines/A', 'name': 'A', 'properties': {'osSku': '%s'}}]""".formatted(name)))
-                .hasMessageContaining("left out, " + name + " is no product that hotpatches: A");
+                .hasMessageContaining("Excluded because " + name + " does not support hotpatching: A");
     }
 
     @Test
@@ -179,7 +179,7 @@ class VersionCasesTest {
                         "x.json",
                         "{'ComputerName': 'A', 'EditionID': 'ServerDatacenter', 'InstallationType': 'Client', 'CurrentBuild':"
                                 + " '26100'}"))
-                .hasMessageContaining("it is a client by one field and a server by another"
+                .hasMessageContaining("some fields describe a client and others a server"
                         + " (InstallationType Client, EditionID ServerDatacenter): A");
     }
 }

@@ -2,6 +2,7 @@ package io.hotfleet.report;
 
 import static io.hotfleet.report.Language.tr;
 
+import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.report.Report.Eligibility;
 import io.hotfleet.report.Report.MachineLine;
 import io.hotfleet.report.Report.WorkItem;
@@ -17,67 +18,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 
 /// What is known of the fleet itself: gates, work list, machines, warnings, assumptions.
 final class FleetSections {
-    static final String WAIT_FOR_BASELINE = "WAIT_FOR_BASELINE";
+    static final String WAIT_FOR_BASELINE = Remedy.WAIT_FOR_BASELINE.name();
 
     static final int MACHINES_MAX = 200;
     private static final int INPUTS_MAX = 50;
     private static final int NAMES_MAX = 10;
-    /// What no command does: another edition, image or place, or other firmware.
-    private static final Set<String> BY_HAND = Set.of(
-            "USE_AN_ELIGIBLE_EDITION",
-            "USE_A_RELEASED_BUILD",
-            "USE_A_BUILD_THAT_HOTPATCHES",
-            "INSTALL_A_NEWER_BUILD",
-            "USE_A_CORE_OR_HOTPATCH_IMAGE",
-            "USE_A_SUPPORTED_PLATFORM",
-            "REDEPLOY_FROM_A_LISTED_IMAGE",
-            "CONVERT_TO_UEFI");
-    private static final Map<String, String> REMEDIES = Map.ofEntries(
-            Map.entry("ENABLE_VBS", "Switch on VBS"),
-            Map.entry("ENABLE_SECURE_BOOT", "Switch on Secure Boot"),
-            Map.entry("SET_TABLE_SIZE", "Switch on the hotpatch table"),
-            Map.entry("DISABLE_CHPE", "Switch off CHPE"),
-            Map.entry("CONNECT_ARC", "Connect the Azure Arc agent"),
-            Map.entry("ATTACH_SUBSCRIPTION", "Attach a subscription"),
-            Map.entry("ENABLE_LICENCE", "Enable the hotpatch licence"),
-            Map.entry("OPT_IN", "Opt in to hotpatches"),
-            Map.entry("SET_PATCH_MODE", "Set the patch mode"),
-            Map.entry("REPAIR_EXTENSION", "Repair the extension"),
-            Map.entry("CHANGE_UPDATE_SOURCE", "Change the update source"),
-            Map.entry("ALLOW_HOTPATCH_POLICY", "Allow hotpatches by policy"),
-            Map.entry("USE_AN_ELIGIBLE_EDITION", "Use an edition that hotpatches"),
-            Map.entry("USE_A_RELEASED_BUILD", "Use a released build"),
-            Map.entry("USE_A_BUILD_THAT_HOTPATCHES", "Use a build that hotpatches"),
-            Map.entry("INSTALL_A_NEWER_BUILD", "Install a newer build"),
-            Map.entry("USE_A_CORE_OR_HOTPATCH_IMAGE", "Use a Core image"),
-            Map.entry("USE_A_SUPPORTED_PLATFORM", "Use another platform"),
-            Map.entry("REDEPLOY_FROM_A_LISTED_IMAGE", "Redeploy from a listed image"),
-            Map.entry("CONVERT_TO_UEFI", "Convert to UEFI"),
-            Map.entry("FIND_OUT_EDITION", "Find out the edition"),
-            Map.entry("FIND_OUT_BUILD", "Find out the build"),
-            Map.entry("FIND_OUT_INSTALL_OPTION", "Find out Core or Desktop"),
-            Map.entry("FIND_OUT_PLATFORM", "Find out the platform"),
-            Map.entry("FIND_OUT_IMAGE", "Find out the image"),
-            Map.entry("FIND_OUT_FIRMWARE", "Find out the firmware"),
-            Map.entry("FIND_OUT_VBS", "Find out whether VBS runs"),
-            Map.entry("FIND_OUT_TABLE_SIZE", "Find out the hotpatch table"),
-            Map.entry("FIND_OUT_ARC", "Find out about Azure Arc"),
-            Map.entry("FIND_OUT_SUBSCRIPTION", "Find out the subscription"),
-            Map.entry("FIND_OUT_LICENCE", "Find out the licence"),
-            Map.entry("FIND_OUT_OPT_IN", "Find out the opt-in"),
-            Map.entry("FIND_OUT_PATCH_MODE", "Find out the patch mode"),
-            Map.entry("FIND_OUT_EXTENSION", "Find out the extension"),
-            Map.entry("FIND_OUT_UPDATE_SOURCE", "Find out the update source"),
-            Map.entry("FIND_OUT_POLICY", "Find out the update policy"),
-            Map.entry("FIND_OUT_CHPE", "Find out about CHPE"),
-            Map.entry("FIND_OUT_KB", "Find out which update is installed"),
-            Map.entry("CATCH_UP", "Wait for the next hotpatch month"),
-            Map.entry("INSTALL_BASELINE", "Install the missed baseline"),
-            Map.entry(WAIT_FOR_BASELINE, "Wait for the next baseline"));
 
     private FleetSections() {}
 
@@ -135,7 +83,7 @@ final class FleetSections {
                 ? tr("yes")
                 : item.remedy().equals(WAIT_FOR_BASELINE)
                         ? tr("with each update")
-                        : BY_HAND.contains(item.remedy()) ? tr("by hand") : tr("no");
+                        : Remedy.named(item.remedy()).filter(Remedy::isByHand).isPresent() ? tr("by hand") : tr("no");
     }
 
     /// Machines that need attention first.
@@ -200,7 +148,7 @@ final class FleetSections {
 
     /// The code itself where it is not known here, so that a remedy of a newer service is still shown.
     static String remedy(String code) {
-        return tr(REMEDIES.getOrDefault(code, code));
+        return tr(Remedy.named(code).map(Remedy::description).orElse(code));
     }
 
     private static String names(WorkItem item) {

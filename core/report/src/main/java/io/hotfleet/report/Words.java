@@ -2,6 +2,7 @@ package io.hotfleet.report;
 
 import static io.hotfleet.report.Language.tr;
 
+import io.hotfleet.domain.eligibility.Gate;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.YearMonth;
@@ -18,25 +19,7 @@ final class Words {
 
     private static final Map<String, String> STRATEGIES =
             Map.of(HOTPATCH, "Hotpatch", AFTER_FIXES, "After fixes", CUMULATIVE, "Cumulative");
-    private static final Map<String, String> GATES = Map.ofEntries(
-            Map.entry("EDITION", "the edition is not one that takes hotpatches"),
-            Map.entry("BUILD", "the build is too old, a preview, or none that hotpatches"),
-            Map.entry("INSTALL_OPTION", "the installation option is not supported"),
-            Map.entry("PLATFORM", "the platform is not one for this edition"),
-            Map.entry("IMAGE", "the Azure image is not on the list"),
-            Map.entry("FIRMWARE", "no UEFI firmware with Secure Boot"),
-            Map.entry("VBS_NOT_RUNNING", "virtualization-based security is not running"),
-            Map.entry("TABLE_SIZE", "the hotpatch table is switched off (HotPatchTableSize)"),
-            Map.entry("ARC", "the Azure Arc agent is not connected"),
-            Map.entry("SUBSCRIPTION", "no active Azure subscription"),
-            Map.entry("LICENCE", "the hotpatch licence is not enabled"),
-            Map.entry("OPT_IN", "the machine has not opted in to hotpatches"),
-            Map.entry("PATCH_MODE", "the patch mode is not AutomaticByPlatform"),
-            Map.entry("EXTENSION", "the hotpatch extension is missing or not healthy"),
-            Map.entry("BASELINE", "the machine is off the hotpatch track"),
-            Map.entry("UPDATE_SOURCE", "WSUS, which may not offer hotpatches, is the update source"),
-            Map.entry("POLICY", "the update policy does not allow hotpatches"),
-            Map.entry("CHPE", "CHPE is switched on (Arm64)"));
+
     static final Map<String, String> CHANNELS = Map.of(
             "WINDOWS_UPDATE", "Windows Update",
             "WSUS", "WSUS",
@@ -52,7 +35,7 @@ final class Words {
     }
 
     static String gate(String gate) {
-        return tr(GATES.getOrDefault(gate, ""));
+        return tr(Gate.named(gate).map(Gate::failure).orElse(""));
     }
 
     static String count(long number) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.hotfleet.domain.eligibility.Gate;
+import io.hotfleet.domain.eligibility.Remedy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,8 @@ class LanguageTest {
     void everyTextHasATranslationWithAsManyValues() throws IOException {
         JsonNode german = new JsonMapper().readTree(Files.readString(Path.of("src/main/resources/report/de.json")));
         List<String> texts = new ArrayList<>();
+        Stream.of(Gate.values()).forEach(gate -> texts.addAll(List.of(gate.failure(), gate.question())));
+        Stream.of(Remedy.values()).forEach(remedy -> texts.add(remedy.description()));
         try (Stream<Path> files = Files.list(Path.of("src/main/java/io/hotfleet/report"))) {
             for (Path file : files.toList()) {
                 String joined = Files.readString(file).replaceAll("\"\\s+\\+ \"", "");

@@ -2,9 +2,12 @@ package io.hotfleet.licensing.eligibility;
 
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Gate;
+import io.hotfleet.domain.eligibility.Remedy;
 import io.quarkus.smallrye.openapi.OpenApiFilter;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.OASFactory;
 import org.eclipse.microprofile.openapi.OASFilter;
 import org.eclipse.microprofile.openapi.models.OpenAPI;
@@ -21,6 +24,15 @@ public final class FactsSchema implements OASFilter {
             facts.addProperty(fact.json(), of(fact));
         }
         api.getComponents().addSchema("Facts", facts);
+        // This service does not know the track, so it neither reports nor accepts its gate and remedies.
+        api.getComponents().addSchema("Gate", names(Gate.DECIDED_BY_FACTS.stream()));
+        api.getComponents()
+                .addSchema("Remedy", names(Stream.of(Remedy.values()).filter(remedy -> !remedy.isOfTheTrack())));
+    }
+
+    private static Schema names(Stream<? extends Enum<?>> constants) {
+        return of(SchemaType.STRING)
+                .enumeration(constants.<Object>map(Enum::name).toList());
     }
 
     private static Schema of(Fact fact) {

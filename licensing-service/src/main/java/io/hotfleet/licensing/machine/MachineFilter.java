@@ -7,6 +7,7 @@ import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.domain.eligibility.Status;
 import io.hotfleet.domain.eligibility.Verdict;
+import io.hotfleet.rest.ProblemException;
 import jakarta.ws.rs.QueryParam;
 import java.time.Instant;
 import java.util.List;
@@ -48,6 +49,11 @@ final class MachineFilter {
     }
 
     Listing listing(Instant present) {
+        if (gate == Gate.BASELINE || remedy != null && remedy.isOfTheTrack()) {
+            throw ProblemException.invalid(
+                    gate == Gate.BASELINE ? "gate" : "remedy",
+                    "refers to the hotpatch track, which only patch-service knows; filter its machines by track.");
+        }
         return new Listing(
                 cluster,
                 prefix == null ? "" : prefix,

@@ -2,31 +2,42 @@ package io.hotfleet.domain.eligibility;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /// The conditions for hotpatching, in the order in which reports list them.
 ///
 /// Each reads one fact; which of them a machine meets, and in which order, is its [Route]'s to say.
 public enum Gate {
-    EDITION(Fact.EDITION),
-    BUILD(Fact.OS_BUILD),
-    INSTALL_OPTION(Fact.INSTALL_OPTION),
-    PLATFORM(Fact.PLATFORM),
-    IMAGE(Fact.IMAGE),
-    FIRMWARE(Fact.FIRMWARE),
-    VBS_NOT_RUNNING(Fact.VBS),
-    TABLE_SIZE(Fact.HOT_PATCH_TABLE),
-    ARC(Fact.ARC),
-    SUBSCRIPTION(Fact.SUBSCRIPTION),
-    LICENCE(Fact.LICENCE),
-    OPT_IN(Fact.OPT_IN),
-    PATCH_MODE(Fact.PATCH_MODE),
-    EXTENSION(Fact.EXTENSION),
-    POLICY(Fact.POLICY),
-    CHPE(Fact.CHPE),
+    EDITION(Fact.EDITION, "the edition is not one that takes hotpatches", "the edition"),
+    BUILD(Fact.OS_BUILD, "the build is too old, a preview, or none that hotpatches", "the build"),
+    INSTALL_OPTION(Fact.INSTALL_OPTION, "the installation option is not supported", "whether it is Core or Desktop"),
+    PLATFORM(Fact.PLATFORM, "the platform is not one for this edition", "the platform"),
+    IMAGE(Fact.IMAGE, "the Azure image is not on the list", "the image"),
+    FIRMWARE(Fact.FIRMWARE, "no UEFI firmware with Secure Boot", "the firmware"),
+    VBS_NOT_RUNNING(
+            Fact.VBS,
+            "virtualization-based security is not running",
+            "whether virtualization-based security is running"),
+    TABLE_SIZE(
+            Fact.HOT_PATCH_TABLE,
+            "the hotpatch table is switched off (HotPatchTableSize)",
+            "whether the hotpatch table is switched on"),
+    ARC(Fact.ARC, "the Azure Arc agent is not connected", "whether the Azure Arc agent is connected"),
+    SUBSCRIPTION(Fact.SUBSCRIPTION, "no active Azure subscription", "whether the subscription is active"),
+    LICENCE(Fact.LICENCE, "the hotpatch licence is not enabled", "whether the hotpatch licence is enabled"),
+    OPT_IN(Fact.OPT_IN, "the machine has not opted in to hotpatches", "whether it has opted in"),
+    PATCH_MODE(Fact.PATCH_MODE, "the patch mode is not AutomaticByPlatform", "the patch mode"),
+    EXTENSION(
+            Fact.EXTENSION,
+            "the hotpatch extension is missing or not healthy",
+            "whether the hotpatch extension is healthy"),
+    POLICY(Fact.POLICY, "the update policy does not allow hotpatches", "whether the update policy allows hotpatches"),
+    CHPE(Fact.CHPE, "CHPE is switched on (Arm64)", "whether CHPE is switched on (Arm64)"),
     /// Whether the installed release is on the hotpatch track. That depends on the catalogue, so this gate is on no
     /// route, and [Eligibility#decide] never reports it.
-    BASELINE(Fact.KB),
-    UPDATE_SOURCE(Fact.UPDATE_SOURCE);
+    BASELINE(Fact.KB, "the machine is off the hotpatch track", "whether the installed update is on the hotpatch track"),
+    UPDATE_SOURCE(
+            Fact.UPDATE_SOURCE, "WSUS, which may not offer hotpatches, is the update source", "the update source");
 
     /// The gates that [Eligibility#decide] can report.
     public static final List<Gate> DECIDED_BY_FACTS =
@@ -35,9 +46,28 @@ public enum Gate {
     private static final String AZURE_EDITION = "datacenter-azure-edition";
 
     private final Fact fact;
+    private final String failure;
+    private final String question;
 
-    Gate(Fact fact) {
+    Gate(Fact fact, String failure, String question) {
         this.fact = fact;
+        this.failure = failure;
+        this.question = question;
+    }
+
+    /// Empty for the name of a gate that a later version added.
+    public static Optional<Gate> named(String name) {
+        return Arrays.stream(values()).filter(gate -> gate.name().equals(name)).findFirst();
+    }
+
+    /// What is wrong if the gate fails, as an English clause. Reports translate it.
+    public String failure() {
+        return failure;
+    }
+
+    /// What must be found out if the gate is unknown, as an English phrase. Reports translate it.
+    public String question() {
+        return question;
     }
 
     public Fact fact() {
