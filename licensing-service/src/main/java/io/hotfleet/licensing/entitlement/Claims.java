@@ -1,12 +1,9 @@
 package io.hotfleet.licensing.entitlement;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.hotfleet.domain.eligibility.Eligibility;
-import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Clearance;
 import io.hotfleet.domain.eligibility.Gate;
-import io.hotfleet.domain.eligibility.Status;
 import io.hotfleet.domain.eligibility.Timeline;
-import io.hotfleet.domain.eligibility.Verdict;
 import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.licensing.machine.Machine;
 import io.hotfleet.rest.FleetId;
@@ -29,35 +26,17 @@ record Claims(String iss, FleetId fleet, Instant issuedAt, Instant validUntil, L
             List<Gate> gates,
             Instant from,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unknown) {
-        static Entry of(MachineId machine, Standing standing) {
-            return new Entry(
-                    machine,
-                    standing.result().gates().isEmpty(),
-                    standing.result().gates(),
-                    standing.from(),
-                    standing.result().unknown());
-        }
-    }
-
-    private record Standing(Result result, Instant from) {
-        static Standing of(Timeline timeline, Instant present) {
-            return new Standing(Result.of(timeline.at(present).facts()), timeline.holdsSince(present, Result::of));
-        }
-    }
-
-    private record Result(List<Gate> gates, boolean unknown) {
-        static Result of(Facts facts) {
-            Verdict verdict = Eligibility.decide(facts);
-            return new Result(verdict.decidingFirst(), verdict.status() == Status.UNKNOWN);
+        static Entry of(MachineId machine, Clearance clearance) {
+            return new Entry(machine, clearance.hotpatch(), clearance.gates(), clearance.since(), clearance.unknown());
         }
     }
 
     static List<Entry> entries(List<Machine> machines, Instant present) {
-        Map<Timeline, Standing> standings = new HashMap<>();
+        Map<Timeline, Clearance> standings = new HashMap<>();
         return machines.stream()
                 .map(machine -> Entry.of(
                         machine.id(),
-                        standings.computeIfAbsent(machine.timeline(), timeline -> Standing.of(timeline, present))))
+                        standings.computeIfAbsent(machine.timeline(), timeline -> Clearance.of(timeline, present))))
                 .toList();
     }
 }
