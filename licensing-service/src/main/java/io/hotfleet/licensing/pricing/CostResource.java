@@ -1,7 +1,9 @@
 package io.hotfleet.licensing.pricing;
 
 import io.hotfleet.domain.eligibility.Timeline;
+import io.hotfleet.domain.pricing.Bill;
 import io.hotfleet.domain.pricing.BillingPeriod;
+import io.hotfleet.domain.pricing.Costs;
 import io.hotfleet.domain.pricing.PricePlans;
 import io.hotfleet.inventory.vendor.Section;
 import io.hotfleet.licensing.fleet.FleetStore;

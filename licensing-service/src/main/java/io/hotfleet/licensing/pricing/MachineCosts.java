@@ -1,5 +1,6 @@
 package io.hotfleet.licensing.pricing;
 
+import io.hotfleet.domain.pricing.Bill;
 import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.licensing.machine.Machine;
 

@@ -21,7 +21,7 @@ public record Slots(
         int slotsKnown,
         List<Open> open) {
     /// @param kind as planned; any hotpatch may become a baseline; CUMULATIVE after the end of the product's hotpatches
-    record Open(YearMonth month, Kind kind, LocalDate date) {}
+    public record Open(YearMonth month, Kind kind, LocalDate date) {}
 
     public static Slots of(String product, YearMonth from, YearMonth to, Catalogue catalogue) {
         List<RegularOffer> known = knownSlots(product, catalogue);

@@ -1,4 +1,4 @@
-package io.hotfleet.licensing.pricing;
+package io.hotfleet.domain.pricing;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.YearMonth;
@@ -8,7 +8,7 @@ import java.util.Map;
 /// from hotpatching; `unknownCores` counts machines that were billed nothing because nobody knows their cores.
 /// `updateManager` is what Azure Update Manager charges where it assesses or patches the fleet.
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record Costs(
+public record Costs(
         String plan,
         String currency,
         YearMonth from,
@@ -21,9 +21,9 @@ record Costs(
     /// What another product charges for the same servers; in no other figure.
     ///
     /// @param plan its prices and their conditions
-    record Beside(String plan, String total, Map<YearMonth, String> byMonth) {}
+    public record Beside(String plan, String total, Map<YearMonth, String> byMonth) {}
 
-    static Costs of(Bill bill, Bill updateManager) {
+    public static Costs of(Bill bill, Bill updateManager) {
         return new Costs(
                 bill.plan().name(),
                 bill.plan().currency(),

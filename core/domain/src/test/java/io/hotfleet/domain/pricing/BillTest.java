@@ -1,4 +1,4 @@
-package io.hotfleet.licensing.pricing;
+package io.hotfleet.domain.pricing;
 
 import static io.hotfleet.domain.eligibility.Samples.azureEdition2025;
 import static io.hotfleet.domain.eligibility.Samples.client;
@@ -7,12 +7,10 @@ import static io.hotfleet.domain.eligibility.Samples.with;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
+import io.hotfleet.domain.catalog.ShippedReleases;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.Timeline;
-import io.hotfleet.domain.pricing.BillingPeriod;
-import io.hotfleet.domain.pricing.PricePlans;
-import io.hotfleet.inventory.vendor.VendorFiles;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.Map;
@@ -24,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class BillTest {
-    private static final PricePlans PLANS = VendorFiles.shipped().pricePlans();
+    private static final PricePlans PLANS = ShippedReleases.pricePlans();
     private static final Instant START = Instant.parse("2024-12-31T00:00:00Z");
 
     @ParameterizedTest(name = "{0} from {1} to {2} costs {3}")

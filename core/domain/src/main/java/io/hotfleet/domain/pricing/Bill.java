@@ -1,10 +1,6 @@
-package io.hotfleet.licensing.pricing;
+package io.hotfleet.domain.pricing;
 
 import io.hotfleet.domain.eligibility.Timeline;
-import io.hotfleet.domain.pricing.BillingPeriod;
-import io.hotfleet.domain.pricing.Meter;
-import io.hotfleet.domain.pricing.PricePlan;
-import io.hotfleet.domain.pricing.Rational;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -17,7 +13,7 @@ import java.util.Map;
 ///
 /// Counts units (core-days, server-days) in whole numbers, for each stretch of days within one month that has one
 /// price; money comes in at the end, exactly. Cost: days of the period for each distinct timeline. Not thread-safe.
-final class Bill {
+public final class Bill {
     /// Days of one month under one price.
     private record Stretch(YearMonth month, PricePlan.Period price) {}
 
@@ -29,7 +25,7 @@ final class Bill {
     private final long[] wasted;
     private long unknownCores;
 
-    Bill(PricePlan plan, BillingPeriod period) {
+    public Bill(PricePlan plan, BillingPeriod period) {
         this.plan = plan;
         this.period = period;
         this.stretches = new ArrayList<>();
@@ -56,12 +52,12 @@ final class Bill {
     }
 
     /// An empty bill of the same plan and period.
-    Bill anew() {
+    public Bill anew() {
         return new Bill(this);
     }
 
     /// Adds machines that share a timeline.
-    void add(Timeline timeline, long machines) {
+    public void add(Timeline timeline, long machines) {
         LicensedDays days = new LicensedDays(timeline, period.firstDay());
         boolean coresMissed = false;
         for (int day = 0; day < stretchOfDay.length; day++) {
@@ -85,15 +81,15 @@ final class Bill {
         };
     }
 
-    String total() {
+    public String total() {
         return sum(billed).shown();
     }
 
-    String wasted() {
+    public String wasted() {
         return sum(wasted).shown();
     }
 
-    Map<YearMonth, String> byMonth() {
+    public Map<YearMonth, String> byMonth() {
         Map<YearMonth, Rational> months = new LinkedHashMap<>();
         period.months().forEach(month -> months.put(month, Rational.ZERO));
         for (int index = 0; index < billed.length; index++) {
@@ -105,15 +101,15 @@ final class Bill {
     }
 
     /// Machines that were licensed under a price per core although nobody knows their cores: billed as none.
-    long unknownCores() {
+    public long unknownCores() {
         return unknownCores;
     }
 
-    PricePlan plan() {
+    public PricePlan plan() {
         return plan;
     }
 
-    BillingPeriod period() {
+    public BillingPeriod period() {
         return period;
     }
 

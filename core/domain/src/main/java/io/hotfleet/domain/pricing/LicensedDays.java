@@ -1,4 +1,4 @@
-package io.hotfleet.licensing.pricing;
+package io.hotfleet.domain.pricing;
 
 import io.hotfleet.domain.eligibility.Eligibility;
 import io.hotfleet.domain.eligibility.Fact;
