@@ -17,6 +17,10 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.hotfleet</groupId>
       <artifactId>local-stack</artifactId>
     </dependency>
@@ -54,15 +58,6 @@
 
   <build>
     <finalName>benchmarks</finalName>
-    <resources>
-      <resource>
-        <!-- the one copy of the release data -->
-        <directory>../../core/domain/src/main/resources</directory>
-        <includes>
-          <include>releases.json</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -6,9 +6,11 @@ import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Service;
 import io.hotfleet.stack.supervisor.RunningStack;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -20,13 +22,15 @@ import picocli.CommandLine.Parameters;
         description = "Measures on this machine, with proof beside every figure.",
         footer = {
             "",
+            "commands   what users run, as whole processes: check and rehearse of examples/contoso.yaml, and a year of"
+                    + " generated fleets in clusters of four. Reports wall time, processor time and peak memory, and with"
+                    + " --beside their ratios to another checkout",
             "rehearsal  generated fleets over 2025 through all services, as stand-alone machines and as clusters of four"
                     + " in 50 windows: time, rounds, reports a second, memory; restarts and digest as proof",
             "inventory  exports of Resource Graph through check, 4 KiB for each machine: time, rate, memory; what is found as"
                     + " proof",
-            "kernel     machines through 2025 in one process: events a second, bytes a machine, time of a detailed view;"
-                    + " restarts and digest as proof, yardsticks of this machine beside them; then the promises of a rehearsal"
-                    + " through all services (not with --json or --alone)",
+            "kernel     the engine of rehearse on stand-alone machines, with one thread and with several, which must give the"
+                    + " same digest; then two rehearsals through all services (not with --json or --alone)",
             "jmh        single steps of the kernel under JMH, with what they allocate",
             "start      each service in its place in a stack: seconds and processor seconds until it answers that it is"
                     + " ready, memory and threads when idle",
@@ -44,6 +48,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class BenchCommand implements Callable<Integer> {
 
+    private static final List<String> COMMAND_SIZES = List.of("10k", "100k", "1m");
     private static final List<String> REHEARSAL_SIZES = List.of("1k", "10k", "100k");
     private static final List<String> INVENTORY_SIZES = List.of("10k", "250k");
     private static final List<String> REPORT_SIZES = List.of("10k");
@@ -51,31 +56,48 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "WHAT",
-            defaultValue = "rehearsal",
+            defaultValue = "commands",
             description =
-                    "rehearsal (default), inventory, kernel, jmh, start, failover, floods, reports, slots or crashes")
+                    "commands (default), rehearsal, inventory, kernel, jmh, start, failover, floods, reports, slots or crashes")
     private String what;
 
     @Option(
             names = "--sizes",
             split = ",",
             paramLabel = "N",
-            description = "machines (1k,10k,100k; for kernel also 1m)")
+            description = "machines (commands: 10k,100k,1m; rehearsal: 1k,10k,100k; kernel: all four)")
     private List<String> sizes;
 
-    @Option(names = "--seed", defaultValue = "1", description = "of kernel and crashes (${DEFAULT-VALUE})")
+    @Option(names = "--beside", paramLabel = "CHECKOUT", description = "also run the commands of another checkout")
+    private Path beside;
+
+    @Option(
+            names = "--beside-max",
+            paramLabel = "N",
+            defaultValue = "10k",
+            description = "the largest generated fleet that the other checkout rehearses (${DEFAULT-VALUE})")
+    private String besideMax;
+
+    @Option(
+            names = "--seed",
+            defaultValue = "1",
+            description = "of generated fleets in commands and kernel, and of crashes (${DEFAULT-VALUE})")
     private long seed;
 
     @Option(names = "--threads", defaultValue = "2", description = "of kernel's second run (${DEFAULT-VALUE})")
     private int threads;
 
-    @Option(names = "--json", description = "kernel prints JSON")
+    @Option(names = "--json", description = "commands and kernel print JSON")
     private boolean json;
 
     @Option(names = "--alone", description = "kernel leaves away what goes through the services")
     private boolean alone;
 
-    @Option(names = "--runs", defaultValue = "5", description = "of start, for each service (${DEFAULT-VALUE})")
+    @Option(
+            names = "--runs",
+            defaultValue = "5",
+            description =
+                    "of each service in start, and of each job in commands, for up to a minute (${DEFAULT-VALUE})")
     private int runs;
 
     @Option(
@@ -100,7 +122,11 @@ public final class BenchCommand implements Callable<Integer> {
         check("--seconds", seconds);
         check("--runs", runs);
         check("--threads", threads);
+        if (beside != null && !what.equals("commands")) {
+            throw Failure.badInput("--beside applies to bench commands, not to bench " + what);
+        }
         return switch (what) {
+            case "commands" -> commands(Sizes.REHEARSAL.read(sizes == null ? COMMAND_SIZES : sizes));
             case "rehearsal" -> rehearsal(Sizes.REHEARSAL.read(sizes == null ? REHEARSAL_SIZES : sizes));
             case "inventory" -> inventory(Sizes.INVENTORY.read(sizes == null ? INVENTORY_SIZES : sizes));
             case "kernel" -> kernel(Sizes.KERNEL.read(sizes == null ? KERNEL_SIZES : sizes));
@@ -113,7 +139,7 @@ public final class BenchCommand implements Callable<Integer> {
             case "floods" -> new BenchmarkProcess(Home.current()).floods();
             default ->
                 throw Failure.badInput(
-                        "'%s' is not measured here; accepted: rehearsal, inventory, kernel, jmh, start, reports, crashes, failover, floods, slots"
+                        "'%s' is not measured here; accepted: commands, rehearsal, inventory, kernel, jmh, start, reports, crashes, failover, floods, slots"
                                 .formatted(what));
         };
     }
@@ -130,10 +156,47 @@ public final class BenchCommand implements Callable<Integer> {
                 : process.replicas(replicas, seconds);
     }
 
+    private int commands(List<Integer> machines) {
+        int comparedMax = Sizes.KERNEL.read("--beside-max", besideMax);
+        Path root = Home.current().checkout();
+        CommandBench bench = new CommandBench(runs, json, System.out);
+        try (Checkout own = checkout(root, "own");
+                Checkout other = beside == null ? null : checkout(beside, "other")) {
+            List<Checkout> all = other == null ? List.of(own) : List.of(own, other);
+            // not measured: the first command builds the checkout and prepares its home folder
+            all.forEach(checkout -> checkout.run(Job.checkExample(root).arguments()));
+            bench.measure(Job.checkExample(root), all);
+            bench.measure(Job.rehearseExample(root), all);
+            for (int size : machines) {
+                withYear(size, Shape.CLUSTERS, job -> bench.measure(job, size <= comparedMax ? all : List.of(own)));
+            }
+        }
+        return bench.finish() ? 0 : 1;
+    }
+
     private int kernel(List<Integer> machines) {
-        int proven = new BenchmarkProcess(Home.current()).kernel(machines, seed, threads, json);
+        Path root = Home.current().checkout();
+        boolean right;
+        try (Checkout own = checkout(root, "own")) {
+            own.run(Job.checkExample(root).arguments());
+            KernelBench bench = new KernelBench(own, threads, json, System.out);
+            machines.forEach(size -> withYear(size, Shape.STAND_ALONE, job -> bench.measure(size, job)));
+            right = bench.finish(seed);
+        }
         int promised = json || alone ? 0 : new PromisesBench(Home.current()).run();
-        return Math.max(proven, promised);
+        return right ? promised : 1;
+    }
+
+    private static Checkout checkout(Path root, String name) {
+        String scratch = "bench-%d-%s".formatted(ProcessHandle.current().pid(), name);
+        return new Checkout(root, Home.current().prepare().folder().resolve(scratch));
+    }
+
+    private void withYear(int machines, Shape shape, Consumer<Job> work) {
+        GeneratedFleet fleet = new GeneratedFleet(machines, shape);
+        Path file = fleet.write();
+        file.toFile().deleteOnExit();
+        work.accept(Job.rehearseYear(fleet, file, seed));
     }
 
     private static int rehearsal(List<Integer> sizes) {

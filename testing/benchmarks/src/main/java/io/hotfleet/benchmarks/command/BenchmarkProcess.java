@@ -3,6 +3,7 @@ package io.hotfleet.benchmarks.command;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Setting;
+import io.hotfleet.stack.SourceBuild;
 import io.hotfleet.stack.postgres.Folders;
 import java.io.File;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.util.stream.Stream;
 
 /// The benchmarks' own process, which writes to this one's terminal: it needs a large heap and the optimising compiler.
 final class BenchmarkProcess {
-    private static final String KERNEL = "io.hotfleet.benchmarks.KernelBench";
     private static final String JMH = "org.openjdk.jmh.Main";
     private static final String FAILOVER = "io.hotfleet.benchmarks.live.FailoverBench";
     private static final String REPORTS = "io.hotfleet.benchmarks.live.ReportBench";
@@ -29,8 +29,6 @@ final class BenchmarkProcess {
             "-XX:+UseSerialGC",
             "--sun-misc-unsafe-memory-access=allow",
             "-Dslf4j.internal.verbosity=ERROR");
-    private static final int HEAP_MIB_MIN = 512;
-    private static final int BYTES_A_MACHINE = 1_024;
 
     private final Home home;
     private final Path benchmarks;
@@ -38,16 +36,6 @@ final class BenchmarkProcess {
     BenchmarkProcess(Home home) {
         this.home = home;
         this.benchmarks = home.checkout().resolve("testing/benchmarks/target");
-    }
-
-    /// @return the process's exit code: 0 if every proof held
-    int kernel(List<Integer> sizes, long seed, int threads, boolean json) {
-        int largest = sizes.stream().mapToInt(Integer::intValue).max().orElse(0);
-        List<String> arguments =
-                new ArrayList<>(List.of(Long.toString(seed), Integer.toString(threads), json ? "json" : "table"));
-        sizes.forEach(size -> arguments.add(Integer.toString(size)));
-        int heapMiB = HEAP_MIB_MIN + (int) ((long) largest * BYTES_A_MACHINE >> 20);
-        return run(List.of("-Xmx" + heapMiB + "m", "-XX:+UseSerialGC"), KERNEL, arguments);
     }
 
     /// Single steps, with what they allocate.
@@ -95,6 +83,7 @@ final class BenchmarkProcess {
     }
 
     private int onOwnStack(String main, List<String> arguments) {
+        SourceBuild.SERVICES.update();
         Path own = home.prepare()
                 .folder()
                 .resolve("bench-" + ProcessHandle.current().pid());

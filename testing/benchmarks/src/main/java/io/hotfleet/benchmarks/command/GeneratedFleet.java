@@ -10,8 +10,8 @@ import java.nio.file.Path;
 /// with hotpatching and twelve times without.
 record GeneratedFleet(int machines, Shape shape) {
 
-    static final int RESTARTS_HOTPATCH = 4;
-    static final int RESTARTS_CUMULATIVE = 12;
+    private static final int RESTARTS_HOTPATCH = 4;
+    private static final int RESTARTS_CUMULATIVE = 12;
 
     private static final int NODES = 4;
     private static final int WINDOWS = 50;
@@ -35,6 +35,11 @@ record GeneratedFleet(int machines, Shape shape) {
         String shown() {
             return shown;
         }
+    }
+
+    /// Of the three strategies together.
+    long restarts() {
+        return (long) machines * (2 * RESTARTS_HOTPATCH + RESTARTS_CUMULATIVE);
     }
 
     /// Writes the fleet file into a temporary file: JSON, as YAML may not have as many bytes as a large fleet needs.

@@ -69,8 +69,7 @@ final class RehearsalBench {
         }
 
         private long expected() {
-            return (long) fleet.machines()
-                    * (2 * GeneratedFleet.RESTARTS_HOTPATCH + GeneratedFleet.RESTARTS_CUMULATIVE);
+            return fleet.restarts();
         }
     }
 
@@ -104,7 +103,7 @@ final class RehearsalBench {
         }
     }
 
-    private static long restarts(JsonNode report) {
+    static long restarts(JsonNode report) {
         return report.path("strategies")
                 .valueStream()
                 .mapToLong(strategy -> strategy.path("restarts").asLong())

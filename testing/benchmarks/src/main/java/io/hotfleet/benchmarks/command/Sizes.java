@@ -9,7 +9,7 @@ import java.util.List;
 record Sizes(int every, int max) {
     static final Sizes REHEARSAL = new Sizes(4, 1_000_000);
     static final Sizes INVENTORY = new Sizes(1, 1_000_000);
-    static final Sizes KERNEL = new Sizes(1, 10_000_000);
+    static final Sizes KERNEL = new Sizes(1, 1_000_000);
 
     /// Fewer than the connections would make machines report twice at once.
     static final Sizes REPORTS = new Sizes(1_000, 1_000_000);
@@ -17,10 +17,10 @@ record Sizes(int every, int max) {
     private static final int THOUSAND = 1_000;
 
     List<Integer> read(List<String> texts) {
-        return texts.stream().map(this::read).toList();
+        return texts.stream().map(text -> read("--sizes", text)).toList();
     }
 
-    private int read(String text) {
+    int read(String option, String text) {
         try {
             int unit =
                     switch (text.charAt(text.length() - 1)) {
@@ -38,6 +38,6 @@ record Sizes(int every, int max) {
         }
         String multiple = every == 1 ? "a number" : "a multiple of " + every;
         throw Failure.badInput(
-                "--sizes: '%s' is not %s between %d and %dk".formatted(text, multiple, every, max / THOUSAND));
+                "%s: '%s' is not %s between %d and %dk".formatted(option, text, multiple, every, max / THOUSAND));
     }
 }

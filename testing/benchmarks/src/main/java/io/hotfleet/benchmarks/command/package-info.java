@@ -1,2 +1,2 @@
-/// Measures rehearsals of generated fleets, each figure beside a proof that the answer was right.
+/// The `bench` command. It measures commands as whole processes and the services behind them, and verifies each result.
 package io.hotfleet.benchmarks.command;

@@ -20,7 +20,7 @@ class SizesTest {
     void refusesWhatIsNoSizeAndTellsWhatIs(String text) {
         assertThatThrownBy(() -> Sizes.KERNEL.read(List.of(text)))
                 .isInstanceOf(Failure.class)
-                .hasMessageContaining("--sizes: '%s' is not a number between 1 and 10000k".formatted(text));
+                .hasMessageContaining("--sizes: '%s' is not a number between 1 and 1000k".formatted(text));
     }
 
     @Test
