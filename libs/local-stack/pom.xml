@@ -34,6 +34,10 @@
       <artifactId>domain</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.hotfleet</groupId>
+      <artifactId>inventory</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
     </dependency>

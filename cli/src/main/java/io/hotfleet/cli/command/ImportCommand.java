@@ -1,12 +1,15 @@
 package io.hotfleet.cli.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.cli.publication.Catalogue;
-import io.hotfleet.cli.publication.CatalogueChange;
-import io.hotfleet.cli.publication.Publication;
+import io.hotfleet.cli.vendor.DeployedVendorData;
+import io.hotfleet.cli.vendor.ImportFiles;
+import io.hotfleet.cli.vendor.LocalVendorData;
+import io.hotfleet.inventory.vendor.VendorFiles;
+import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Service;
+import io.hotfleet.stack.client.Http;
 import io.hotfleet.stack.client.InputFile;
-import io.hotfleet.stack.supervisor.RunningStack;
+import io.hotfleet.stack.client.ServiceClient;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -15,64 +18,70 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// Adds releases to the catalogue for good.
+/// Adds vendor data to the home folder, or to deployed services.
 @Command(
         name = "import",
         mixinStandardHelpOptions = true,
-        description = "Adds releases to the catalogue, lastingly and all or none.",
+        description = "Import releases, known issues, prices and Azure images, all or none.",
         footer = {
             "",
-            "Files: what Microsoft publishes (the pages \"Windows Server release information\" and \"Windows 11 release",
-            "information\", and the support article of an update for its channels, saved as HTML; MSRC's security",
-            "updates of a month, CVRF or CSAF as JSON), or a JSON array (or",
-            ".ndjson) in the form of core/domain/src/main/resources/releases.json.",
-            "What is missing is added. What two sources agree on becomes primary. What a publication has otherwise is told",
-            "and left as it is.",
-            "Known rows with the same content change nothing. For one rehearsal alone: rehearse --releases FILE."
+            "A file is one of these:",
+            "- vendor data as JSON (see docs/vendor-data.md), or releases as .ndjson;",
+            "- the page \"Windows Server release information\" or \"Windows 11 release",
+            "  information\", or the support article of an update, saved as HTML;",
+            "- MSRC's security updates of a month, as CVRF or CSAF in JSON.",
+            "",
+            "Missing entries are added, and identical ones change nothing. Without",
+            "--replace, a different entry is an error in a vendor data file, and is",
+            "reported and skipped in a publication. No stack is started; one that is",
+            "running gets the data at once. To use releases for a single rehearsal, see",
+            "rehearse --releases."
         })
 final class ImportCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "FILE", arity = "1..*", description = "publications or releases; - for standard input")
+    @Parameters(paramLabel = "FILE", arity = "1..*", description = "vendor data or publications; - for standard input")
     private List<String> files;
 
-    @Option(names = "--replace", description = "replace known releases whose content differs")
+    @Option(names = "--replace", description = "replace known entries whose content differs")
     private boolean replace;
+
+    @Option(
+            names = "--server",
+            paramLabel = "URL",
+            description = "import releases and known issues into this patch-service, with the token in HOTFLEET_TOKEN")
+    private String patchUrl;
+
+    @Option(
+            names = "--licensing-server",
+            paramLabel = "URL",
+            description = "import prices and images into this licensing-service")
+    private String licensingUrl;
 
     @Mixin
     private QuietOption quiet;
 
     @Override
     public Integer call() {
-        List<InputFile> releases = new ArrayList<>();
-        List<Publication> publications = new ArrayList<>();
-        for (InputFile file : InputFile.all(files)) {
-            Publication.read(file.shown(), file.path()).ifPresentOrElse(publications::add, () -> releases.add(file));
-        }
-        return RunningStack.use(quiet.on(), lease -> {
-            Catalogue catalogue = new Catalogue(lease.client(Service.PATCH));
-            releases.forEach(file -> tell(catalogue.add(file, replace)));
-            if (!publications.isEmpty()) {
-                take(publications, catalogue);
-            }
-            return 0;
-        });
-    }
-
-    private void take(List<Publication> publications, Catalogue catalogue) {
-        publications.forEach(publication -> System.out.println(publication.line()));
-        CatalogueChange change = CatalogueChange.of(catalogue.rows(), publications, replace);
-        change.lines().forEach(System.out::println);
-        if (change.rows().isEmpty()) {
-            System.out.println("Nothing to change.");
+        ImportFiles input = ImportFiles.read(InputFile.all(files));
+        List<String> report = new ArrayList<>();
+        if (patchUrl == null && licensingUrl == null) {
+            LocalVendorData.imports()
+                    .add(imported ->
+                            input.changes(VendorFiles.shippedDocument().overlaid(imported), replace, report::add));
         } else {
-            tell(catalogue.take(change.rows()));
+            DeployedVendorData deployed = new DeployedVendorData(this::client);
+            deployed.add(input.changes(deployed.read(input.sections()), replace, report::add));
         }
+        report.forEach(System.out::println);
+        return 0;
     }
 
-    private static void tell(JsonNode counts) {
-        System.out.printf(
-                "%d added, %d replaced, %d unchanged%n",
-                counts.path("created").asInt(),
-                counts.path("replaced").asInt(),
-                counts.path("unchanged").asInt());
+    private ServiceClient client(Service service) {
+        String url = service == Service.PATCH ? patchUrl : licensingUrl;
+        if (url == null) {
+            throw Failure.badInput("the files contain data that %s stores: give its address with %s"
+                    .formatted(service.module(), service == Service.PATCH ? "--server" : "--licensing-server"));
+        }
+        Http.requireServer(url);
+        return ServiceClient.deployed(service.module(), url.replaceAll("/+$", ""), Duration.ZERO);
     }
 }

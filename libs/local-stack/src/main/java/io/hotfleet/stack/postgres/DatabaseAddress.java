@@ -50,12 +50,16 @@ public record DatabaseAddress(String host, int port, String user, String passwor
     }
 
     Connection connect() throws SQLException {
+        return connect("postgres");
+    }
+
+    Connection connect(String database) throws SQLException {
         Properties properties = new Properties();
         properties.setProperty("user", user);
         properties.setProperty("password", password);
         properties.setProperty("connectTimeout", "5");
         properties.setProperty("loginTimeout", "5");
-        return DriverManager.getConnection("jdbc:postgresql://%s:%d/postgres".formatted(host, port), properties);
+        return DriverManager.getConnection("jdbc:postgresql://%s:%d/%s".formatted(host, port, database), properties);
     }
 
     /// A record shows its fields; this one must not.

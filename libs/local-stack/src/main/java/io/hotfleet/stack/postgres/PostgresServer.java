@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -87,6 +88,29 @@ public final class PostgresServer {
         } catch (IOException e) {
             throw Failure.of("cannot prepare PostgreSQL in " + home.folder(), e);
         }
+    }
+
+    /// How to reach the home's server, which another process has started on this port.
+    public static DatabaseAddress admin(Home home, int port) {
+        return new DatabaseAddress(
+                "127.0.0.1", port, ADMIN, Secrets.read(home.secrets()).password(ADMIN));
+    }
+
+    /// Identifies the latest start of the home's server, without starting a process. The value also changes when the
+    /// data folder is restored or copied. Empty if no server has ever run.
+    public static Optional<String> latestStart(Home home) {
+        for (Path parent : List.of(home.folder(), RunAs.outside(home.folder()))) {
+            // PostgreSQL rewrites this file at each start.
+            Path options = parent.resolve("database").resolve("postmaster.opts");
+            try {
+                if (Files.exists(options)) {
+                    return Optional.of("embedded, started " + Files.getAttribute(options, "unix:ctime"));
+                }
+            } catch (IOException e) {
+                throw Failure.of("cannot read " + options, e);
+            }
+        }
+        return Optional.empty();
     }
 
     public DatabaseAddress admin() {

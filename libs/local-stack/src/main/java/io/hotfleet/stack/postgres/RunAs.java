@@ -33,8 +33,7 @@ record RunAs(List<String> prefix, int owner, Path folder) {
         if (succeeds(List.of("unshare", "-U", "true"))) {
             return new RunAs(List.of("unshare", "-U"), UNCHANGED, home);
         }
-        UUID name = UUID.nameUUIDFromBytes(home.toString().getBytes(StandardCharsets.UTF_8));
-        Path reachable = Path.of("/var/tmp/hotfleet-" + name);
+        Path reachable = outside(home);
         if (!Files.exists(reachable)) {
             Files.createDirectory(
                     reachable, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
@@ -44,6 +43,12 @@ record RunAs(List<String> prefix, int owner, Path folder) {
             throw Failure.of(reachable + " belongs to somebody else: remove it, or run as an ordinary user");
         }
         return new RunAs(drop(NOBODY), NOBODY, reachable);
+    }
+
+    /// Where the database of root's home is if PostgreSQL has to run as `nobody`.
+    static Path outside(Path home) {
+        return Path.of(
+                "/var/tmp/hotfleet-" + UUID.nameUUIDFromBytes(home.toString().getBytes(StandardCharsets.UTF_8)));
     }
 
     /// Hands a file over to the user that PostgreSQL runs as.

@@ -2,6 +2,7 @@ package io.hotfleet.stack.supervisor;
 
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Service;
+import io.hotfleet.stack.imports.ImportFolder;
 import io.hotfleet.stack.postgres.DatabaseAddress;
 import io.hotfleet.stack.postgres.PostgresServer;
 import io.hotfleet.stack.postgres.ServiceDatabases;
@@ -61,6 +62,7 @@ final class Members {
             if (!runs(service.module())) {
                 if (accounts.isEmpty()) {
                     accounts.putAll(ServiceDatabases.prepare(admin, home.secrets(), scope()));
+                    copyImports(accounts);
                 }
                 adopt(
                         service.module(),
@@ -77,6 +79,26 @@ final class Members {
                 progress("%s on %s".formatted(service.module(), ports.url(service)), start);
             }
         }
+        // again, because PostgreSQL may have been restarted meanwhile
+        HomeImports.claimCopies(home, external);
+        HomeImports.delivery(home, ports::url).deliverPending(new ImportFolder(home), ours(), this::warn);
+    }
+
+    /// Renews the copies of the imported vendor data before the services that keep them current start.
+    private void copyImports(Map<Service, Account> accounts) {
+        List<Service> stopped = ImportFolder.SERVICES.stream()
+                .filter(service -> !runs(service.module()) && !lent.contains(service))
+                .toList();
+        if (!stopped.isEmpty()) {
+            HomeImports.copy(home, service -> accounts.get(service).address(), stopped);
+            HomeImports.claimCopies(home, external);
+        }
+    }
+
+    /// Also goes to the supervisor's log, because a quiet command shows no progress.
+    private void warn(String text) {
+        System.out.println(text);
+        tell(text);
     }
 
     /// Ends a service, for somebody else to run it in its place until it is taken back.
