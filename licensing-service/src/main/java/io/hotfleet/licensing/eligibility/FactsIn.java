@@ -2,6 +2,7 @@ package io.hotfleet.licensing.eligibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotfleet.domain.Kb;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.rest.Faults;
@@ -71,7 +72,7 @@ public final class FactsIn {
             case FLAG -> value.isBoolean();
             case COUNT -> value.isInt() && value.intValue() >= 1 && value.intValue() <= Fact.CORES_MAX;
             case KB ->
-                value.isTextual() && Fact.KB_NUMBER.matcher(value.textValue()).matches();
+                value.isTextual() && Kb.PATTERN.matcher(value.textValue()).matches();
             case WORDS -> words(value);
             case BUILD ->
                 value.isTextual()

@@ -1,5 +1,6 @@
 package io.hotfleet.licensing.eligibility;
 
+import io.hotfleet.domain.Kb;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.Gate;
@@ -41,7 +42,7 @@ public final class FactsSchema implements OASFilter {
                 Schema words = of(SchemaType.STRING).enumeration(new ArrayList<>(fact.accepted()));
                 yield fact == Fact.PRODUCT ? words : words.addEnumeration(Facts.UNKNOWN);
             }
-            case KB -> of(SchemaType.STRING).pattern(Fact.KB_NUMBER + "|" + Facts.UNKNOWN);
+            case KB -> of(SchemaType.STRING).pattern(Kb.PATTERN + "|" + Facts.UNKNOWN);
             case BUILD -> of(SchemaType.STRING).pattern(Fact.BUILD_NUMBER + "|" + Facts.UNKNOWN);
             case FLAG -> orUnknown(of(SchemaType.BOOLEAN));
             case COUNT ->

@@ -5,8 +5,8 @@ import static io.hotfleet.domain.eligibility.Samples.with;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hotfleet.domain.Product;
 import io.hotfleet.domain.eligibility.Fact;
-import io.hotfleet.domain.eligibility.ProductIds;
 import io.hotfleet.domain.eligibility.Timeline;
 import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.licensing.machine.Machine;
@@ -149,7 +149,7 @@ class AdmissionTest {
                 Hardware.of(hardwareId, machine),
                 machine,
                 null,
-                Map.of(Fact.PRODUCT, ProductIds.SERVER_2025, Fact.VBS, "off"));
+                Map.of(Fact.PRODUCT, Product.SERVER_2025.id(), Fact.VBS, "off"));
     }
 
     private static Machine machine(String name, String hardwareId) {

@@ -1,5 +1,6 @@
 package io.hotfleet.domain.eligibility;
 
+import io.hotfleet.domain.Product;
 import io.hotfleet.windows.WindowsBuild;
 
 /// What gate BUILD makes of a machine: of its build and architecture where they are known, else of what somebody made
@@ -15,7 +16,7 @@ record Build(String state, boolean isNone, String found, String wanted) {
         String told = facts.value(Fact.OS_BUILD);
         String build = facts.orNull(Fact.BUILD);
         String architecture = facts.orNull(Fact.ARCHITECTURE);
-        if (ARM.equals(architecture) && !product.equals(ProductIds.WINDOWS_11)) {
+        if (ARM.equals(architecture) && !product.equals(Product.WINDOWS_11.id())) {
             return new Build(Facts.UNKNOWN, false, ARM, "x64: Windows Server was released for no other");
         }
         String hotpatching = WindowsBuild.hotpatching(product, architecture);

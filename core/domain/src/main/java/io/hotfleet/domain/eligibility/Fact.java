@@ -1,5 +1,6 @@
 package io.hotfleet.domain.eligibility;
 
+import io.hotfleet.domain.Product;
 import io.hotfleet.windows.WindowsBuild;
 import java.util.Arrays;
 import java.util.List;
@@ -13,15 +14,7 @@ import java.util.stream.Collectors;
 /// This is the one place that defines them: the file readers, the merge, the REST bodies and their OpenAPI schemas
 /// all follow this table. All facts but the product may be unknown.
 public enum Fact {
-    PRODUCT(
-            "product",
-            Kind.WORD,
-            ProductIds.SERVER_2025,
-            List.of(
-                    ProductIds.SERVER_2025,
-                    ProductIds.SERVER_2022_AZURE_EDITION,
-                    ProductIds.SERVER_2022,
-                    ProductIds.WINDOWS_11)),
+    PRODUCT("product", Kind.WORD, Product.SERVER_2025.id(), Product.ids()),
     EDITION(
             "edition",
             Kind.WORD,
@@ -76,8 +69,11 @@ public enum Fact {
 
     public static final int CORES_MAX = 4_096;
     public static final int ROLES_MAX = 50;
-    public static final Pattern KB_NUMBER = Pattern.compile("KB[0-9]{4,8}");
+
     public static final Pattern BUILD_NUMBER = Pattern.compile("[0-9]{5}([.][0-9]{1,5})?");
+
+    public static final List<String> CLIENT_EDITIONS =
+            List.of("enterprise", "education", "pro", "business-premium", "home");
 
     /// All facts, without the copy that `values()` makes.
     public static final List<Fact> ALL = List.of(values());

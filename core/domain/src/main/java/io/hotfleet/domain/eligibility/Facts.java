@@ -3,6 +3,7 @@ package io.hotfleet.domain.eligibility;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.hotfleet.domain.Product;
 import io.hotfleet.windows.WindowsBuild;
 import java.util.Arrays;
 import java.util.Collections;
@@ -108,6 +109,11 @@ public final class Facts {
     /// Null where the fact is unknown.
     public String orNull(Fact fact) {
         return isUnknown(fact) ? null : value(fact);
+    }
+
+    /// Whether a server is said to have a client's edition, or the other way round: one of the two is wrong.
+    public boolean editionContradictsProduct() {
+        return !isUnknown(Fact.EDITION) && Fact.CLIENT_EDITIONS.contains(edition()) != Product.WINDOWS_11.is(product());
     }
 
     public String product() {

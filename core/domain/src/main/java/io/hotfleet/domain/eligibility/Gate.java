@@ -1,5 +1,6 @@
 package io.hotfleet.domain.eligibility;
 
+import io.hotfleet.domain.Product;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -93,7 +94,7 @@ public enum Gate {
         if (this == BUILD) {
             return Build.of(facts).answer();
         }
-        if (this == EDITION && ProductIds.contradictsEdition(facts)) {
+        if (this == EDITION && facts.editionContradictsProduct()) {
             return Answer.UNKNOWN;
         }
         if (this == CHPE && facts.is(Fact.ARCHITECTURE, "x64")) {
@@ -112,7 +113,7 @@ public enum Gate {
         if (this == BUILD) {
             return Build.of(facts).found();
         }
-        boolean bare = facts.is(Fact.PRODUCT, ProductIds.SERVER_2025) && !ProductIds.contradictsEdition(facts);
+        boolean bare = facts.is(Fact.PRODUCT, Product.SERVER_2025.id()) && !facts.editionContradictsProduct();
         return this == EDITION && !bare
                 ? facts.value(Fact.PRODUCT) + " " + facts.value(Fact.EDITION)
                 : facts.value(fact);
@@ -142,17 +143,18 @@ public enum Gate {
     }
 
     private static List<String> editions(Facts facts) {
-        return switch (facts.value(Fact.PRODUCT)) {
-            case ProductIds.SERVER_2025 -> List.of("standard", "datacenter", AZURE_EDITION);
-            case ProductIds.SERVER_2022_AZURE_EDITION -> List.of(AZURE_EDITION);
-            case ProductIds.WINDOWS_11 -> List.of("enterprise", "education", "pro", "business-premium");
-            default -> List.of();
+        return switch (Product.of(facts.product()).orElse(null)) {
+            case SERVER_2025 -> List.of("standard", "datacenter", AZURE_EDITION);
+            case SERVER_2022_AZURE_EDITION -> List.of(AZURE_EDITION);
+            case WINDOWS_11 -> List.of("enterprise", "education", "pro", "business-premium");
+            case SERVER_2022 -> List.of();
+            case null -> List.of();
         };
     }
 
     /// 2022 Azure Edition: Core, and of the desktop images the special one that is listed. Later ones: both.
     private static List<String> installOptions(Facts facts) {
-        if (!facts.is(Fact.PRODUCT, ProductIds.SERVER_2022_AZURE_EDITION)) {
+        if (!facts.is(Fact.PRODUCT, Product.SERVER_2022_AZURE_EDITION.id())) {
             return List.of("core", "desktop", Facts.UNKNOWN);
         }
         return facts.is(Fact.IMAGE, "other") ? List.of("core") : List.of("core", "desktop");

@@ -18,6 +18,7 @@ import static io.hotfleet.domain.eligibility.Gate.TABLE_SIZE;
 import static io.hotfleet.domain.eligibility.Gate.UPDATE_SOURCE;
 import static io.hotfleet.domain.eligibility.Gate.VBS_NOT_RUNNING;
 
+import io.hotfleet.domain.Product;
 import java.util.List;
 
 /// How a machine comes to its hotpatches, and with it the gates on its way, in order.
@@ -77,11 +78,12 @@ public enum Route {
 
     /// Where edition or platform is unknown the machine is led the way it would most likely go.
     public static Route of(Facts facts) {
-        return switch (facts.value(Fact.PRODUCT)) {
-            case ProductIds.WINDOWS_11 -> client(facts);
-            case ProductIds.SERVER_2022_AZURE_EDITION -> azureEdition(facts);
-            case ProductIds.SERVER_2025 -> server2025(facts);
-            default -> NONE;
+        return switch (Product.of(facts.product()).orElse(null)) {
+            case WINDOWS_11 -> client(facts);
+            case SERVER_2022_AZURE_EDITION -> azureEdition(facts);
+            case SERVER_2025 -> server2025(facts);
+            case SERVER_2022 -> NONE;
+            case null -> NONE;
         };
     }
 
@@ -93,7 +95,7 @@ public enum Route {
     }
 
     private static Route client(Facts facts) {
-        boolean stranded = facts.is(Fact.EDITION, "home") || ProductIds.contradictsEdition(facts);
+        boolean stranded = facts.is(Fact.EDITION, "home") || facts.editionContradictsProduct();
         return stranded ? STRANDED_CLIENT : CLIENT_POLICY;
     }
 

@@ -1,10 +1,10 @@
 package io.hotfleet.domain.pricing;
 
+import io.hotfleet.domain.Product;
 import io.hotfleet.domain.eligibility.Eligibility;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.Gate;
-import io.hotfleet.domain.eligibility.ProductIds;
 import io.hotfleet.domain.eligibility.Span;
 import io.hotfleet.domain.eligibility.Timeline;
 import java.time.LocalDate;
@@ -86,14 +86,14 @@ final class LicensedDays {
     /// Machines in Azure and on Azure Local are managed without a charge.
     private static boolean isManagedOverArc(Facts facts) {
         return facts.is(Fact.ARC, "connected")
-                && !facts.is(Fact.PRODUCT, ProductIds.WINDOWS_11)
+                && !facts.is(Fact.PRODUCT, Product.WINDOWS_11.id())
                 && !facts.is(Fact.PLATFORM, "azure")
                 && !facts.is(Fact.PLATFORM, "azure-local");
     }
 
     /// Azure Edition includes hotpatching, clients have it from their user's plan: neither is billed here.
     private static boolean isPaidFor(Facts facts) {
-        return facts.is(Fact.PRODUCT, ProductIds.SERVER_2025)
+        return facts.is(Fact.PRODUCT, Product.SERVER_2025.id())
                 && (facts.is(Fact.EDITION, "standard") || facts.is(Fact.EDITION, "datacenter"))
                 && facts.is(Fact.LICENCE, "enabled");
     }

@@ -6,6 +6,7 @@ import static io.hotfleet.domain.eligibility.Samples.client;
 import static io.hotfleet.domain.eligibility.Samples.server2025;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.Product;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -144,7 +145,7 @@ class EligibilityTest {
 
     @Test
     void nothingKnownButTheProductIsUnknown() {
-        Facts facts = new Facts(Map.of(Fact.PRODUCT, ProductIds.SERVER_2025));
+        Facts facts = new Facts(Map.of(Fact.PRODUCT, Product.SERVER_2025.id()));
 
         Verdict verdict = Eligibility.decide(facts);
 

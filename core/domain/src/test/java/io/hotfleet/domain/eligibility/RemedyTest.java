@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.hotfleet.domain.Product;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +94,7 @@ class RemedyTest {
     @Test
     void factsOfAzureAloneGiveCommandsThatRead() {
         Facts told = new Facts(Map.of(
-                Fact.PRODUCT, ProductIds.SERVER_2025,
+                Fact.PRODUCT, Product.SERVER_2025.id(),
                 Fact.EDITION, "datacenter",
                 Fact.PLATFORM, "on-premises",
                 Fact.OS_BUILD, "released",

@@ -1,5 +1,6 @@
 package io.hotfleet.domain.eligibility;
 
+import io.hotfleet.domain.Product;
 import java.util.Map;
 
 /// Machines that pass every gate; tests change what they are about.
@@ -7,19 +8,19 @@ public final class Samples {
     private Samples() {}
 
     public static Facts server2025() {
-        return passing(ProductIds.SERVER_2025, "datacenter", "on-premises");
+        return passing(Product.SERVER_2025.id(), "datacenter", "on-premises");
     }
 
     public static Facts azureEdition2025() {
-        return passing(ProductIds.SERVER_2025, "datacenter-azure-edition", "azure");
+        return passing(Product.SERVER_2025.id(), "datacenter-azure-edition", "azure");
     }
 
     public static Facts azureEdition2022() {
-        return passing(ProductIds.SERVER_2022_AZURE_EDITION, "datacenter-azure-edition", "azure");
+        return passing(Product.SERVER_2022_AZURE_EDITION.id(), "datacenter-azure-edition", "azure");
     }
 
     public static Facts client() {
-        return passing(ProductIds.WINDOWS_11, "enterprise", "on-premises");
+        return passing(Product.WINDOWS_11.id(), "enterprise", "on-premises");
     }
 
     public static Facts with(Facts facts, Fact fact, String value) {

@@ -49,7 +49,7 @@ public final class VirtualMachineRows {
         put(
                 known,
                 Fact.INSTALL_OPTION,
-                HotpatchImages.isListed(sku) ? sku.contains("-core") ? "core" : "desktop" : null);
+                inventory.images().isListed(sku) ? sku.contains("-core") ? "core" : "desktop" : null);
         put(known, Fact.FIRMWARE, firmware(row));
         put(known, Fact.OPT_IN, row.flag(ResourceRow.path(PATCHING, "enableHotpatching")));
         put(known, Fact.PATCH_MODE, patchMode(row));
@@ -84,7 +84,7 @@ public final class VirtualMachineRows {
     }
 
     /// Null where no image is told, or not all of it: a disk that was brought along has none.
-    private static String listed(ResourceRow row, String sku) {
+    private String listed(ResourceRow row, String sku) {
         for (String own : List.of("id", "sharedGalleryImageId", "communityGalleryImageId")) {
             if (!image(row, own).isEmpty()) {
                 return "other";
@@ -95,7 +95,7 @@ public final class VirtualMachineRows {
         if (publisher.isEmpty() || offer.isEmpty() || sku.isEmpty()) {
             return null;
         }
-        return HotpatchImages.isListed(publisher, offer, sku) ? "listed" : "other";
+        return inventory.images().isListed(publisher, offer, sku) ? "listed" : "other";
     }
 
     private static String build(String sku) {

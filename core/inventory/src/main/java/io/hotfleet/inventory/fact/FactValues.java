@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.fact;
 
+import io.hotfleet.domain.Kb;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.DefaultPolicy;
 import io.hotfleet.inventory.document.Value;
@@ -23,7 +24,7 @@ public final class FactValues {
             Fact.WRITTEN.stream().map(Fact::json).toList();
 
     private static final String BUILD_PREFIX = "10.0.";
-    private static final Pattern KB = Pattern.compile("(?i:" + Fact.KB_NUMBER + ")|" + FactSheet.UNKNOWN);
+    private static final Pattern KB = Pattern.compile("(?i:" + Kb.PATTERN + ")|" + FactSheet.UNKNOWN);
     private static final Pattern BUILD = Pattern.compile("(" + Pattern.quote(BUILD_PREFIX) + ")?" + Fact.BUILD_NUMBER);
     private static final Pattern ROLE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9 ._-]{0,63}");
     private static final Map<Fact, List<String>> WORDS = new EnumMap<>(Fact.class);

@@ -1,21 +1,16 @@
 package io.hotfleet.inventory.fact;
 
+import io.hotfleet.domain.Product;
 import io.hotfleet.domain.eligibility.Fact;
-import io.hotfleet.domain.eligibility.ProductIds;
 import io.hotfleet.windows.WindowsBuild;
 
 /// The value of a fact that passes the gates of a product: what a fleet file means where it leaves the fact out.
 public final class Passing {
     public static final String PRODUCT = Fact.PRODUCT.passing();
-    public static final String CLIENT = ProductIds.WINDOWS_11;
+    public static final String CLIENT = Product.WINDOWS_11.id();
     private static final String AZURE_EDITION = "datacenter-azure-edition";
 
     private Passing() {}
-
-    /// Whether no server has this edition.
-    public static boolean isOfClients(String edition) {
-        return ProductIds.CLIENT_EDITIONS.contains(edition);
-    }
 
     /// The product where nobody names it: by edition and build, else [#PRODUCT]. Windows Server 2022 of the Azure
     /// Edition is a product of its own, whatever somebody calls it.
@@ -31,7 +26,7 @@ public final class Passing {
         int number = build.isEmpty() ? 0 : Integer.parseInt(build.split("\\.")[0]);
         boolean clientAlone = WindowsBuild.of(number, false).isPresent()
                 && WindowsBuild.of(number, true).isEmpty();
-        if (ProductIds.CLIENT_EDITIONS.contains(edition) || edition.isEmpty() && clientAlone) {
+        if (Fact.CLIENT_EDITIONS.contains(edition) || edition.isEmpty() && clientAlone) {
             return CLIENT;
         }
         return !WindowsBuild.fits(WindowsBuild.SERVER_2022, number)

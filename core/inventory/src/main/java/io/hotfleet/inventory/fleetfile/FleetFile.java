@@ -6,6 +6,7 @@ import io.hotfleet.inventory.document.TextFile;
 import io.hotfleet.inventory.document.Value;
 import io.hotfleet.inventory.document.ValueReader;
 import io.hotfleet.inventory.merge.InventoryFile;
+import io.hotfleet.inventory.merge.ReadOptions;
 import io.hotfleet.inventory.merge.SizeLimit;
 import java.util.HashSet;
 import java.util.List;
@@ -22,20 +23,20 @@ public final class FleetFile {
     private final ValueReader reader;
     private final InventoryFile inventory;
 
-    private FleetFile(TextFile file, ValueReader reader) {
+    private FleetFile(TextFile file, ValueReader reader, ReadOptions options) {
         this.reader = reader;
-        this.inventory = new InventoryFile(file.name(), InventoryFile.Kind.FLEET_FILE);
+        this.inventory = new InventoryFile(file.name(), InventoryFile.Kind.FLEET_FILE, options);
     }
 
-    public static InventoryFile yaml(TextFile file) {
+    public static InventoryFile yaml(TextFile file, ReadOptions options) {
         try (ValueReader reader = ValueReader.yaml(file)) {
-            return new FleetFile(file, reader).read();
+            return new FleetFile(file, reader, options).read();
         }
     }
 
-    public static InventoryFile json(TextFile file) {
+    public static InventoryFile json(TextFile file, ReadOptions options) {
         try (ValueReader reader = ValueReader.json(file)) {
-            return new FleetFile(file, reader).read();
+            return new FleetFile(file, reader, options).read();
         }
     }
 

@@ -9,6 +9,7 @@ import io.hotfleet.inventory.document.TextFile;
 import io.hotfleet.inventory.document.Value;
 import io.hotfleet.inventory.document.ValueReader;
 import io.hotfleet.inventory.merge.InventoryFile;
+import io.hotfleet.inventory.merge.ReadOptions;
 import io.hotfleet.inventory.windows.PowerShellRows;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,8 +38,8 @@ public final class ImportedFile {
         this.notes = notes;
     }
 
-    public static InventoryFile json(TextFile file) {
-        InventoryFile inventory = new InventoryFile(file.name(), InventoryFile.Kind.IMPORT);
+    public static InventoryFile json(TextFile file, ReadOptions options) {
+        InventoryFile inventory = new InventoryFile(file.name(), InventoryFile.Kind.IMPORT, options);
         String bare = file.head().strip();
         if (bare.equalsIgnoreCase("true") || bare.equalsIgnoreCase("false")) {
             inventory.tally().read();

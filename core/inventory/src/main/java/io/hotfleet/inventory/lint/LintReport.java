@@ -1,7 +1,9 @@
 package io.hotfleet.inventory.lint;
 
+import io.hotfleet.domain.vendor.ImageList;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.lint.Rule.Level;
+import io.hotfleet.inventory.vendor.VendorFiles;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,10 +35,14 @@ public record LintReport(
     /// @param settings whose value is an expression, as the file has it
     public record Unchecked(String resource, String file, int line, Map<String, String> settings, List<String> rules) {}
 
+    public static LintReport of(List<Source> sources) {
+        return of(sources, VendorFiles.shipped().images());
+    }
+
     /// Reads and checks.
     ///
     /// @throws io.hotfleet.inventory.FleetInvalid for the first file that cannot be read
-    public static LintReport of(List<Source> sources) {
+    public static LintReport of(List<Source> sources, ImageList images) {
         List<FileLine> files = new ArrayList<>();
         List<Finding> findings = new ArrayList<>();
         List<Unchecked> unchecked = new ArrayList<>();
@@ -47,9 +53,9 @@ public record LintReport(
             resources += file.resources().size();
             for (LintedResource resource : file.resources()) {
                 for (Rule rule : Rule.values()) {
-                    rule.check(resource).ifPresent(findings::add);
+                    rule.check(resource, images).ifPresent(findings::add);
                 }
-                unchecked(resource, unchecked);
+                unchecked(resource, images, unchecked);
             }
         }
         files.sort(Comparator.comparing(FileLine::file));
@@ -63,11 +69,11 @@ public record LintReport(
                 List.copyOf(unchecked.subList(0, Math.min(unchecked.size(), FINDINGS_MAX))));
     }
 
-    private static void unchecked(LintedResource resource, List<Unchecked> unchecked) {
+    private static void unchecked(LintedResource resource, ImageList images, List<Unchecked> unchecked) {
         List<String> rules = new ArrayList<>();
         Map<String, String> settings = new TreeMap<>();
         for (Rule rule : Rule.values()) {
-            if (rule.isOpen(resource)) {
+            if (rule.isOpen(resource, images)) {
                 rules.add(rule.id());
                 rule.settings().stream()
                         .filter(resource.open()::containsKey)

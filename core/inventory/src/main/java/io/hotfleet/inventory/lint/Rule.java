@@ -16,13 +16,14 @@ import static io.hotfleet.inventory.lint.Setting.SECURE_BOOT;
 import static io.hotfleet.inventory.lint.Setting.SECURITY_TYPE;
 import static io.hotfleet.inventory.lint.Setting.SKU;
 
-import io.hotfleet.inventory.azure.HotpatchImages;
+import io.hotfleet.domain.vendor.ImageList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /// Which settings contradict each other, and why.
@@ -43,7 +44,7 @@ enum Rule {
     HOTPATCH_IMAGE(
             Level.ERROR,
             "Hotpatching needs one of the Azure Edition images that are listed for it",
-            resource -> optedIn(resource) && isImageTold(resource) && !isImageListed(resource),
+            (resource, images) -> optedIn(resource) && isImageTold(resource) && !isImageListed(resource, images),
             SKU,
             OFFER,
             PUBLISHER,
@@ -72,8 +73,8 @@ enum Rule {
     HOTPATCH_UNIFORM(
             Level.ERROR,
             "Scale sets with Uniform orchestration do not hotpatch",
-            resource -> resource.is(ORCHESTRATION, Words.UNIFORM)
-                    && (optedIn(resource) || isImageTold(resource) && isImageListed(resource)),
+            (resource, images) -> resource.is(ORCHESTRATION, Words.UNIFORM)
+                    && (optedIn(resource) || isImageTold(resource) && isImageListed(resource, images)),
             ORCHESTRATION,
             OPT_IN,
             SKU),
@@ -92,8 +93,8 @@ enum Rule {
     HOTPATCH_NOT_USED(
             Level.WARNING,
             "The image can hotpatch and the machine does not: it restarts each month",
-            resource -> isImageTold(resource)
-                    && isImageListed(resource)
+            (resource, images) -> isImageTold(resource)
+                    && isImageListed(resource, images)
                     && !resource.is(ORCHESTRATION, Words.UNIFORM)
                     && (resource.is(OPT_IN, false) || resource.isUnset(OPT_IN)),
             OPT_IN,
@@ -161,10 +162,14 @@ enum Rule {
 
     private final Level level;
     private final String why;
-    private final Predicate<LintedResource> broken;
+    private final BiPredicate<LintedResource, ImageList> broken;
     private final Set<Setting> settings;
 
     Rule(Level level, String why, Predicate<LintedResource> broken, Setting... settings) {
+        this(level, why, (resource, images) -> broken.test(resource), settings);
+    }
+
+    Rule(Level level, String why, BiPredicate<LintedResource, ImageList> broken, Setting... settings) {
         this.level = level;
         this.why = why;
         this.broken = broken;
@@ -184,13 +189,13 @@ enum Rule {
         return why;
     }
 
-    Optional<Finding> check(LintedResource resource) {
-        return broken.test(resource) ? Optional.of(Finding.of(this, resource)) : Optional.empty();
+    Optional<Finding> check(LintedResource resource, ImageList images) {
+        return broken.test(resource, images) ? Optional.of(Finding.of(this, resource)) : Optional.empty();
     }
 
     /// Whether a setting whose value only the deployment knows keeps the rule from being checked.
-    boolean isOpen(LintedResource resource) {
-        return !broken.test(resource) && settings.stream().anyMatch(resource.open()::containsKey);
+    boolean isOpen(LintedResource resource, ImageList images) {
+        return !broken.test(resource, images) && settings.stream().anyMatch(resource.open()::containsKey);
     }
 
     /// The settings that contradict each other, the one to look at first.
@@ -214,8 +219,8 @@ enum Rule {
                         .allMatch(setting -> resource.value(setting).isPresent());
     }
 
-    private static boolean isImageListed(LintedResource resource) {
-        return HotpatchImages.isListed(
+    private static boolean isImageListed(LintedResource resource, ImageList images) {
+        return images.isListed(
                 resource.value(PUBLISHER).orElse(""),
                 resource.value(OFFER).orElse(""),
                 resource.value(SKU).orElse(""));

@@ -10,10 +10,16 @@ final class Conflicts {
     static final int LINES_MAX = 1_000;
 
     private final List<Diagnostic> kept = new ArrayList<>();
+    private final List<String> explained;
     private int omitted;
 
+    /// @param explained machines whose diagnostics are kept beyond the limit
+    Conflicts(List<String> explained) {
+        this.explained = explained;
+    }
+
     void add(Diagnostic diagnostic) {
-        if (kept.size() < LINES_MAX) {
+        if (kept.size() < LINES_MAX || explained.stream().anyMatch(diagnostic::concerns)) {
             kept.add(diagnostic);
         } else {
             omitted++;

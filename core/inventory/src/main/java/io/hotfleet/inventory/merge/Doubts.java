@@ -33,7 +33,7 @@ final class Doubts {
     private static List<Diagnostic> reasons(Facts facts) {
         List<Diagnostic> reasons = new ArrayList<>();
         boolean client = Passing.CLIENT.equals(facts.product());
-        if (facts.edition() != null && Passing.isOfClients(facts.edition()) != client) {
+        if (facts.editionContradictsProduct()) {
             reasons.add(Diagnostic.of(DiagnosticCode.EDITION_OF_OTHER_PRODUCT, facts.product(), facts.edition()));
         }
         if (!client && "arm64".equals(facts.architecture())) {

@@ -1,6 +1,7 @@
 package io.hotfleet.inventory.merge;
 
 import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.vendor.ImageList;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Window;
 import io.hotfleet.inventory.document.Location;
@@ -39,19 +40,26 @@ public final class InventoryFile {
     final List<EventRecord> events = new ArrayList<>();
     final Map<String, Diagnostic> leftOut = new LinkedHashMap<>();
 
-    final Conflicts notes = new Conflicts();
+    final Conflicts notes;
     final RowTally tally = new RowTally();
     private final Map<FactSheet, FactSheet> sheets = new HashMap<>();
     private final SizeLimit limit;
+    private final ImageList images;
 
-    public InventoryFile(String name, Kind kind) {
-        this(name, kind, SizeLimit.ofThisHeap());
+    public InventoryFile(String name, Kind kind, ReadOptions options) {
+        this(name, kind, options, SizeLimit.ofThisHeap());
     }
 
-    InventoryFile(String name, Kind kind, SizeLimit limit) {
+    InventoryFile(String name, Kind kind, ReadOptions options, SizeLimit limit) {
         this.name = name;
         this.kind = kind;
         this.limit = limit;
+        this.images = options.images();
+        this.notes = new Conflicts(options.explained());
+    }
+
+    public ImageList images() {
+        return images;
     }
 
     public String name() {

@@ -36,11 +36,11 @@ public final class Merge {
 
     private final List<InventoryFile> files;
     private final Unheard unheard;
-    private final Conflicts conflicts = new Conflicts();
+    private final Conflicts conflicts;
     private final Unjudged unjudged = new Unjudged();
     private final List<String> inputs = new ArrayList<>();
     private final NameIndex names = new NameIndex();
-    private final Hearsay hearsay = new Hearsay(names, conflicts);
+    private final Hearsay hearsay;
     private final Set<String> leftOut = new HashSet<>();
     private final Map<String, Mentions> machines = new LinkedHashMap<>();
     private final Map<String, List<Telling>> tellings = new LinkedHashMap<>();
@@ -52,6 +52,8 @@ public final class Merge {
         this.files = files;
         this.unheard = new Unheard(unread, files);
         this.asked = asked;
+        this.conflicts = new Conflicts(asked);
+        this.hearsay = new Hearsay(names, conflicts);
         unread.forEach(file -> inputs.add(file.why()));
         unread.forEach(unjudged::unread);
         unread.forEach(file -> conflicts.add(file.diagnostic()));

@@ -1,6 +1,7 @@
 package io.hotfleet.inventory.reader;
 
 import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.vendor.ImageList;
 import io.hotfleet.inventory.AzureFleet;
 import io.hotfleet.inventory.Evidence;
 import io.hotfleet.inventory.Fleet;
@@ -12,7 +13,9 @@ import io.hotfleet.inventory.fleetfile.FleetFile;
 import io.hotfleet.inventory.imported.ImportedFile;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.merge.Merge;
+import io.hotfleet.inventory.merge.ReadOptions;
 import io.hotfleet.inventory.merge.Unread;
+import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.inventory.windows.FileName;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,27 +27,40 @@ public final class FleetReader {
 
     private FleetReader() {}
 
-    /// As [#read(List, boolean)] does it unless somebody asks for more.
+    /// Reads leniently, with the image list of this build.
     public static Fleet read(List<Source> sources) {
         return read(sources, false);
     }
 
+    /// Reads with the image list of this build.
+    public static Fleet read(List<Source> sources, boolean strict) {
+        return read(sources, strict, VendorFiles.shipped().images());
+    }
+
     /// @param strict whether a file or a row that cannot be read stops the others; else it is left out with a line
     /// @throws FleetInvalid with one line for the first thing that cannot be accepted
-    public static Fleet read(List<Source> sources, boolean strict) {
-        return merge(sources, strict, List.of()).fleet();
+    public static Fleet read(List<Source> sources, boolean strict, ImageList images) {
+        return merge(sources, strict, new ReadOptions(images, List.of())).fleet();
+    }
+
+    public static Evidence evidence(List<Source> sources, boolean strict, List<String> machines) {
+        return evidence(sources, strict, VendorFiles.shipped().images(), machines);
     }
 
     /// The same, with what each place tells of some machines.
     ///
     /// @param machines their names, with or without domain
-    public static Evidence evidence(List<Source> sources, boolean strict, List<String> machines) {
-        return merge(sources, strict, machines).evidence();
+    public static Evidence evidence(List<Source> sources, boolean strict, ImageList images, List<String> machines) {
+        return merge(sources, strict, new ReadOptions(images, machines)).evidence();
+    }
+
+    public static AzureFleet azureFleet(List<Source> sources, boolean strict) {
+        return azureFleet(sources, strict, VendorFiles.shipped().images());
     }
 
     /// The same, with the ids of its machines in Azure.
-    public static AzureFleet azureFleet(List<Source> sources, boolean strict) {
-        return merge(sources, strict, List.of()).azureFleet();
+    public static AzureFleet azureFleet(List<Source> sources, boolean strict, ImageList images) {
+        return merge(sources, strict, new ReadOptions(images, List.of())).azureFleet();
     }
 
     /// The rows of an export, JSON or CSV, for who reads something else than a fleet in them.
@@ -60,7 +76,7 @@ public final class FleetReader {
         }
     }
 
-    private static Merge merge(List<Source> sources, boolean strict, List<String> machines) {
+    private static Merge merge(List<Source> sources, boolean strict, ReadOptions options) {
         if (sources.isEmpty() || sources.size() > SOURCES_MAX) {
             throw new FleetInvalid(sources.size() + " files are not accepted: 1 to " + SOURCES_MAX);
         }
@@ -69,7 +85,7 @@ public final class FleetReader {
         FleetInvalid first = null;
         for (Source source : Source.shortlyNamed(sources)) {
             try {
-                InventoryFile one = read(source);
+                InventoryFile one = read(source, options);
                 if (strict) {
                     one.tally().firstRefused().ifPresent(FleetReader::refuse);
                 }
@@ -82,20 +98,20 @@ public final class FleetReader {
                 throw first;
             }
         }
-        return new Merge(files, unread, machines);
+        return new Merge(files, unread, options.explained());
     }
 
     private static void refuse(String why) {
         throw new FleetInvalid(why);
     }
 
-    private static InventoryFile read(Source source) {
+    private static InventoryFile read(Source source, ReadOptions options) {
         try (TextFile file = TextFile.open(source)) {
             return switch (FileKind.of(file)) {
-                case FLEET_YAML -> FleetFile.yaml(file);
-                case FLEET_JSON -> FleetFile.json(file);
-                case ROWS -> ImportedFile.json(file);
-                case CSV -> Table.read(file);
+                case FLEET_YAML -> FleetFile.yaml(file, options);
+                case FLEET_JSON -> FleetFile.json(file, options);
+                case ROWS -> ImportedFile.json(file, options);
+                case CSV -> Table.read(file, options);
             };
         }
     }

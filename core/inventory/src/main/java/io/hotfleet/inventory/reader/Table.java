@@ -17,6 +17,7 @@ import io.hotfleet.inventory.fleetfile.WindowEntry;
 import io.hotfleet.inventory.imported.RowImport;
 import io.hotfleet.inventory.imported.RowKind;
 import io.hotfleet.inventory.merge.InventoryFile;
+import io.hotfleet.inventory.merge.ReadOptions;
 import io.hotfleet.windows.MachineRole;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -53,10 +54,10 @@ public final class Table {
         return columns;
     }
 
-    public static InventoryFile read(TextFile file) {
+    public static InventoryFile read(TextFile file, ReadOptions options) {
         try (CsvReader reader = new CsvReader(file)) {
             Table table = open(reader);
-            return table.isExport() ? table.rows(file.name()) : table.machines(file.name());
+            return table.isExport() ? table.rows(file.name(), options) : table.machines(file.name(), options);
         }
     }
 
@@ -84,8 +85,8 @@ public final class Table {
         return keys.contains("id") || RowKind.ofKeys(keys) != null;
     }
 
-    private InventoryFile rows(String file) {
-        InventoryFile inventory = new InventoryFile(file, InventoryFile.Kind.IMPORT);
+    private InventoryFile rows(String file, ReadOptions options) {
+        InventoryFile inventory = new InventoryFile(file, InventoryFile.Kind.IMPORT, options);
         RowImport rows = new RowImport(inventory);
         eachRow(rows::row);
         rows.finish();
@@ -105,9 +106,9 @@ public final class Table {
         }
     }
 
-    private InventoryFile machines(String file) {
+    private InventoryFile machines(String file, ReadOptions options) {
         List<String> columns = machineColumns();
-        InventoryFile inventory = new InventoryFile(file, InventoryFile.Kind.TABLE);
+        InventoryFile inventory = new InventoryFile(file, InventoryFile.Kind.TABLE, options);
         for (List<String> cells = reader.next(); cells != null; cells = reader.next()) {
             while (cells.size() > columns.size() && cells.getLast().isEmpty()) {
                 cells.removeLast();

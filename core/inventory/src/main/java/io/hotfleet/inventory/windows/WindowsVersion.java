@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.windows;
 
+import io.hotfleet.domain.Product;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
@@ -22,8 +23,8 @@ public record WindowsVersion(
     private static final Pattern VERSION = Pattern.compile("[0-9]{1,6}(\\.[0-9]{1,6}){0,3}");
     private static final String AZURE_EDITION = "datacenter-azure-edition";
     private static final String AZURE_LOCAL = "azure-local";
-    private static final String SERVER_2025 = "windows-server-2025";
-    private static final String CLIENT = "windows-11-24h2";
+    private static final String SERVER_2025 = Product.SERVER_2025.id();
+    private static final String CLIENT = Product.WINDOWS_11.id();
     private static final Pattern HOTPATCHES_NOWHERE = Pattern.compile(
             "windows (server )?(7|8|8\\.1|10|2003|2008|2012|2016|2019)\\b|windows 11 .*(2[1-3]h2|26h1)");
     private static final String MULTI_SESSION_ID = "serverrdsh";

@@ -3,8 +3,10 @@ package io.hotfleet.inventory.merge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hotfleet.domain.vendor.ImageList;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.fact.FactSheet;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,7 +21,11 @@ class SizeLimitTest {
 
     @Test
     void aMachineBeyondTheHeapsRoomIsRefusedWithWhatHelps() {
-        InventoryFile file = new InventoryFile("fleet.yaml", InventoryFile.Kind.FLEET_FILE, new SizeLimit(1));
+        InventoryFile file = new InventoryFile(
+                "fleet.yaml",
+                InventoryFile.Kind.FLEET_FILE,
+                new ReadOptions(new ImageList(List.of()), List.of()),
+                new SizeLimit(1));
         file.machine("a", FactSheet.EMPTY, null, null, 2);
 
         assertThatThrownBy(() -> file.machine("b", FactSheet.EMPTY, null, null, 3))
