@@ -11,8 +11,11 @@ import io.hotfleet.patch.planner.Command;
 import io.hotfleet.patch.planner.Node;
 import io.hotfleet.patch.planner.NodeReport;
 import io.hotfleet.patch.planner.ReportApplier;
+import io.hotfleet.patch.planner.ReportRefused;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.FleetId;
+import io.hotfleet.rest.ProblemException;
+import io.hotfleet.rest.ProblemType;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,6 +57,8 @@ final class LiveReports {
         for (Call call : calls) {
             try {
                 answers.add(new Answer.Accepted(reports.take(call)));
+            } catch (ReportRefused e) {
+                answers.add(new Answer.Refused(new ProblemException(ProblemType.REPORT_REFUSED, e.getMessage())));
             } catch (RuntimeException e) {
                 // nothing of the call has been added to the changes; a failure of the database also fails the commit
                 answers.add(new Answer.Refused(e));

@@ -1,11 +1,12 @@
 package io.hotfleet.patch.agent;
 
-import io.hotfleet.patch.planner.Command;
 import io.hotfleet.patch.planner.Command.Action;
-import io.hotfleet.patch.planner.Node;
+import io.hotfleet.patch.planner.Command;
 import io.hotfleet.patch.planner.Node.Memory;
+import io.hotfleet.patch.planner.Node;
 import io.hotfleet.patch.planner.NodeReport;
 import io.hotfleet.patch.planner.store.StateWriter.Columns;
+import io.hotfleet.patch.track.TrackColumns;
 import io.hotfleet.postgres.Transaction;
 import java.util.Comparator;
 import java.util.List;
@@ -65,8 +66,8 @@ final class ReportHistory {
                 c.ints(e -> e.report().drainSeconds()),
                 c.ints(e -> e.report().installSeconds()),
                 c.ints(e -> e.report().downSeconds()),
-                c.of(e -> e.after().trackColumns().baseline(), String[]::new),
-                c.of(e -> e.after().trackColumns().onTrack(), Boolean[]::new),
+                c.of(e -> TrackColumns.of(e.after().track()).baseline(), String[]::new),
+                c.of(e -> TrackColumns.of(e.after().track()).onTrack(), Boolean[]::new),
                 c.of(e -> !e.before().track().equals(e.after().track()), Boolean[]::new),
                 c.ints(e -> e.memory().hooks()),
                 c.ints(e -> e.memory().patchKib()),

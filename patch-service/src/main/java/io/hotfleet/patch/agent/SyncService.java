@@ -13,6 +13,7 @@ import io.hotfleet.patch.fleet.UnknownMachine;
 import io.hotfleet.patch.planner.Command;
 import io.hotfleet.patch.planner.Member;
 import io.hotfleet.patch.planner.NodeReport;
+import io.hotfleet.patch.planner.ReportRefused;
 import io.hotfleet.patch.planner.store.StateTables;
 import io.hotfleet.postgres.Database;
 import io.hotfleet.postgres.Transaction;
@@ -144,6 +145,10 @@ public class SyncService {
     }
 
     private <T> T limited(Supplier<T> work) {
-        return limit.within(() -> duration.record(work));
+        try {
+            return limit.within(() -> duration.record(work));
+        } catch (ReportRefused e) {
+            throw new ProblemException(ProblemType.REPORT_REFUSED, e.getMessage());
+        }
     }
 }

@@ -1,7 +1,6 @@
 package io.hotfleet.patch.planner;
 
 import io.hotfleet.domain.track.Track;
-import io.hotfleet.patch.track.TrackColumns;
 
 /// What is known of one machine from its reports.
 ///
@@ -65,10 +64,6 @@ public record Node(
     /// Whether it gets no further attempt at a KB, or at its fix.
     public boolean hasGivenUp(String what) {
         return failure != null && failure.of(what) && failure.exhausted();
-    }
-
-    public TrackColumns trackColumns() {
-        return TrackColumns.of(track);
     }
 
     public Node withOnline(boolean now) {

@@ -1,7 +1,7 @@
 package io.hotfleet.patch.planner;
 
-import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.Release.TrackEffect;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.track.Standing;
 import io.hotfleet.domain.track.Track;
 import io.hotfleet.patch.planner.Command.Action;
@@ -11,8 +11,6 @@ import io.hotfleet.patch.planner.Node.Fix;
 import io.hotfleet.patch.policy.FleetPlan;
 import io.hotfleet.patch.policy.Offer.Dated;
 import io.hotfleet.patch.policy.Policy;
-import io.hotfleet.rest.ProblemException;
-import io.hotfleet.rest.ProblemType;
 import java.util.List;
 import java.util.Set;
 
@@ -129,9 +127,8 @@ public final class ReportApplier {
     }
 
     /// It contradicts what the fleet was told to do: nothing of its batch is applied.
-    private static ProblemException refused(Member member, NodeReport report, String what) {
-        return new ProblemException(
-                ProblemType.REPORT_REFUSED,
+    private static ReportRefused refused(Member member, NodeReport report, String what) {
+        return new ReportRefused(
                 "Report %d of machine '%s': %s".formatted(report.seq(), member.name(), what));
     }
 

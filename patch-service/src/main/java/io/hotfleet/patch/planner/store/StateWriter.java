@@ -2,13 +2,14 @@ package io.hotfleet.patch.planner.store;
 
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.planner.ClusterState;
-import io.hotfleet.patch.planner.Command;
 import io.hotfleet.patch.planner.Command.Action;
 import io.hotfleet.patch.planner.Command.Contents;
+import io.hotfleet.patch.planner.Command;
 import io.hotfleet.patch.planner.Node;
 import io.hotfleet.patch.planner.Obstacle;
 import io.hotfleet.patch.planner.UnitSnapshot;
 import io.hotfleet.patch.planner.UnitState;
+import io.hotfleet.patch.track.TrackColumns;
 import io.hotfleet.postgres.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,8 +126,8 @@ public final class StateWriter {
                 c.ints(Node::machine),
                 c.ints(Node::seq),
                 c.of(Node::kb, String[]::new),
-                c.of(n -> n.trackColumns().baseline(), String[]::new),
-                c.of(n -> n.trackColumns().onTrack(), Boolean[]::new),
+                c.of(n -> TrackColumns.of(n.track()).baseline(), String[]::new),
+                c.of(n -> TrackColumns.of(n.track()).onTrack(), Boolean[]::new),
                 c.of(Node::online, Boolean[]::new),
                 c.ints(n -> n.fix().ordinal()),
                 c.of(n -> n.failure() == null ? null : n.failure().kb(), String[]::new),
