@@ -2,10 +2,10 @@ package io.hotfleet.patch.agent;
 
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveFleet;
-import io.hotfleet.patch.planner.Command;
-import io.hotfleet.patch.planner.RingGate;
-import io.hotfleet.patch.planner.Unit;
-import io.hotfleet.patch.planner.UnitSnapshot;
+import io.hotfleet.planner.Command;
+import io.hotfleet.planner.RingGate;
+import io.hotfleet.planner.Unit;
+import io.hotfleet.planner.UnitSnapshot;
 import io.hotfleet.postgres.Transaction;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.hotfleet.patch.agent;
 
 import io.hotfleet.domain.time.FleetClock;
 import io.hotfleet.patch.fleet.LiveFleet;
-import io.hotfleet.patch.planner.Command;
-import io.hotfleet.patch.policy.Assumptions;
+import io.hotfleet.planner.Command;
+import io.hotfleet.planner.policy.Assumptions;
 import java.time.Duration;
 
 /// How long the nodes of a live fleet are waited for, in its own minutes, however fast its clock is.

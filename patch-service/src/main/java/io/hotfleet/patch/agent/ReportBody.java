@@ -1,10 +1,10 @@
 package io.hotfleet.patch.agent;
 
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.patch.planner.Member;
-import io.hotfleet.patch.planner.Node.Memory;
-import io.hotfleet.patch.planner.NodeReport;
-import io.hotfleet.patch.planner.NodeReport.Outcome;
+import io.hotfleet.planner.Member;
+import io.hotfleet.planner.Node.Memory;
+import io.hotfleet.planner.NodeReport;
+import io.hotfleet.planner.NodeReport.Outcome;
 import io.hotfleet.rest.Faults;
 import io.hotfleet.rest.ProblemException;
 import jakarta.validation.constraints.Max;

@@ -1,15 +1,15 @@
 package io.hotfleet.patch.agent;
 
 import io.hotfleet.patch.fleet.Heartbeats;
-import io.hotfleet.patch.planner.Command;
-import io.hotfleet.patch.planner.Node;
-import io.hotfleet.patch.planner.NodeReport;
-import io.hotfleet.patch.planner.NodeReport.Outcome;
 import io.hotfleet.patch.planner.store.NodeTallies;
 import io.hotfleet.patch.planner.store.PendingReports;
 import io.hotfleet.patch.planner.store.StateWriter;
 import io.hotfleet.patch.planner.store.StateWriter.Columns;
 import io.hotfleet.patch.planner.store.StateWriter.OfFleet;
+import io.hotfleet.planner.Command;
+import io.hotfleet.planner.Node;
+import io.hotfleet.planner.NodeReport;
+import io.hotfleet.planner.NodeReport.Outcome;
 import io.hotfleet.postgres.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;

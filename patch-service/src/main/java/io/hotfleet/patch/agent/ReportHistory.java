@@ -1,12 +1,12 @@
 package io.hotfleet.patch.agent;
 
-import io.hotfleet.patch.planner.Command.Action;
-import io.hotfleet.patch.planner.Command;
-import io.hotfleet.patch.planner.Node.Memory;
-import io.hotfleet.patch.planner.Node;
-import io.hotfleet.patch.planner.NodeReport;
 import io.hotfleet.patch.planner.store.StateWriter.Columns;
 import io.hotfleet.patch.track.TrackColumns;
+import io.hotfleet.planner.Command;
+import io.hotfleet.planner.Command.Action;
+import io.hotfleet.planner.Node;
+import io.hotfleet.planner.Node.Memory;
+import io.hotfleet.planner.NodeReport;
 import io.hotfleet.postgres.Transaction;
 import java.util.Comparator;
 import java.util.List;

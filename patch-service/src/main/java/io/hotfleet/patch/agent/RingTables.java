@@ -5,9 +5,9 @@ import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
 import io.hotfleet.patch.fleet.FleetRow;
-import io.hotfleet.patch.fleet.Topology;
-import io.hotfleet.patch.planner.Unit;
-import io.hotfleet.patch.planner.UnitSnapshot;
+import io.hotfleet.planner.Unit;
+import io.hotfleet.planner.UnitSnapshot;
+import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.postgres.Transaction;
 import java.util.function.BiConsumer;
 

@@ -1,15 +1,15 @@
 package io.hotfleet.patch.agent;
 
-import io.hotfleet.patch.fleet.Topology;
-import io.hotfleet.patch.planner.ClusterState;
-import io.hotfleet.patch.planner.Member;
-import io.hotfleet.patch.planner.Node;
-import io.hotfleet.patch.planner.NodeReport;
-import io.hotfleet.patch.planner.Unit;
-import io.hotfleet.patch.planner.UnitSnapshot;
-import io.hotfleet.patch.planner.UnitState;
 import io.hotfleet.patch.planner.store.StateTables;
 import io.hotfleet.patch.planner.store.StateWriter;
+import io.hotfleet.planner.ClusterState;
+import io.hotfleet.planner.Member;
+import io.hotfleet.planner.Node;
+import io.hotfleet.planner.NodeReport;
+import io.hotfleet.planner.Unit;
+import io.hotfleet.planner.UnitSnapshot;
+import io.hotfleet.planner.UnitState;
+import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.postgres.Transaction;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.Row;

@@ -1,6 +1,7 @@
 package io.hotfleet.patch.entitlement;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.hotfleet.planner.entitlement.Gate;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,10 @@
 package io.hotfleet.patch.entitlement;
 
-import io.hotfleet.patch.entitlement.Entitlements.Addition;
-import io.hotfleet.patch.entitlement.Entitlements.Entry;
+import io.hotfleet.planner.entitlement.Entitlement;
+import io.hotfleet.planner.entitlement.Entitlements;
+import io.hotfleet.planner.entitlement.Entitlements.Addition;
+import io.hotfleet.planner.entitlement.Entitlements.Entry;
+import io.hotfleet.planner.entitlement.Gate;
 import io.hotfleet.postgres.Transaction;
 import io.vertx.sqlclient.Row;
 import java.util.ArrayList;

@@ -1,8 +1,9 @@
 package io.hotfleet.patch.fleet;
 
-import io.hotfleet.patch.entitlement.Entitlements;
 import io.hotfleet.patch.packaging.PackageDigests;
-import io.hotfleet.patch.policy.FleetPlan;
+import io.hotfleet.planner.entitlement.Entitlements;
+import io.hotfleet.planner.policy.FleetPlan;
+import io.hotfleet.planner.topology.Topology;
 
 /// What no report changes, of one fleet.
 ///

@@ -2,7 +2,7 @@ package io.hotfleet.patch.fleet;
 
 import io.hotfleet.domain.time.FleetClock;
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.patch.policy.FleetDefinition;
+import io.hotfleet.planner.policy.FleetDefinition;
 import java.time.Instant;
 
 /// @param heartbeatSeconds real seconds without a sign after which a machine is down; null where nobody listens

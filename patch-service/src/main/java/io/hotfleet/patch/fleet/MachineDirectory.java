@@ -1,5 +1,6 @@
 package io.hotfleet.patch.fleet;
 
+import io.hotfleet.planner.topology.Names;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;

@@ -1,6 +1,8 @@
 package io.hotfleet.patch.fleet;
 
-import io.hotfleet.patch.policy.FleetDefinition;
+import io.hotfleet.planner.policy.FleetDefinition;
+import io.hotfleet.planner.topology.Topology;
+import io.hotfleet.planner.topology.TopologyBuilder;
 import io.hotfleet.postgres.Transaction;
 
 /// Reads a fleet's clusters and machines as a whole. Only for who holds the fleet's lock or reads as of one moment: it

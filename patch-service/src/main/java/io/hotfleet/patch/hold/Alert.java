@@ -1,7 +1,7 @@
 package io.hotfleet.patch.hold;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.patch.planner.FleetHold;
+import io.hotfleet.planner.FleetHold;
 import io.hotfleet.rest.ForeignJson;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.windows.MachineRole;

@@ -3,7 +3,7 @@ package io.hotfleet.patch.hold;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.LiveTransaction;
-import io.hotfleet.patch.planner.FleetHold;
+import io.hotfleet.planner.FleetHold;
 import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.StrictJson;

@@ -1,8 +1,8 @@
 package io.hotfleet.patch.hold;
 
 import io.hotfleet.patch.fleet.LiveFleets;
-import io.hotfleet.patch.planner.FleetHold;
 import io.hotfleet.patch.planner.store.HoldTables;
+import io.hotfleet.planner.FleetHold;
 import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.JsonBody;

@@ -2,8 +2,8 @@ package io.hotfleet.patch.hold;
 
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveTransaction;
-import io.hotfleet.patch.planner.FleetHold;
 import io.hotfleet.patch.planner.store.HoldTables;
+import io.hotfleet.planner.FleetHold;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

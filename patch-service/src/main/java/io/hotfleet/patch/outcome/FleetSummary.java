@@ -2,7 +2,7 @@ package io.hotfleet.patch.outcome;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.catalog.Release.Kind;
-import io.hotfleet.patch.policy.Strategy;
+import io.hotfleet.planner.policy.Strategy;
 import io.hotfleet.rest.FleetId;
 import java.math.BigDecimal;
 import java.time.YearMonth;

@@ -2,11 +2,11 @@ package io.hotfleet.patch.outcome;
 
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.Release.Kind;
-import io.hotfleet.patch.policy.FleetDefinition;
-import io.hotfleet.patch.policy.Offer;
-import io.hotfleet.patch.policy.Offer.Dated;
-import io.hotfleet.patch.policy.Offer.OutOfBand;
-import io.hotfleet.patch.policy.Offer.Regular;
+import io.hotfleet.planner.policy.FleetDefinition;
+import io.hotfleet.planner.policy.Offer;
+import io.hotfleet.planner.policy.Offer.Dated;
+import io.hotfleet.planner.policy.Offer.OutOfBand;
+import io.hotfleet.planner.policy.Offer.Regular;
 import java.time.YearMonth;
 import java.util.Comparator;
 import java.util.List;

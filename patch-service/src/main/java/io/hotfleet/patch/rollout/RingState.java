@@ -1,9 +1,9 @@
 package io.hotfleet.patch.rollout;
 
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.patch.planner.RingGate;
-import io.hotfleet.patch.policy.Offer;
-import io.hotfleet.patch.policy.Policy;
+import io.hotfleet.planner.RingGate;
+import io.hotfleet.planner.policy.Offer;
+import io.hotfleet.planner.policy.Policy;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

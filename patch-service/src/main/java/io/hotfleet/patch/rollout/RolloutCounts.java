@@ -2,7 +2,7 @@ package io.hotfleet.patch.rollout;
 
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.patch.fleet.FleetRow;
-import io.hotfleet.patch.policy.Offer;
+import io.hotfleet.planner.policy.Offer;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.hotfleet.patch.rollout;
 
-import io.hotfleet.patch.policy.FailureGate;
+import io.hotfleet.planner.policy.FailureGate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

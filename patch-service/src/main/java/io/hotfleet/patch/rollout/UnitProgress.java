@@ -1,16 +1,16 @@
 package io.hotfleet.patch.rollout;
 
 import io.hotfleet.domain.catalog.Release;
-import io.hotfleet.patch.planner.Command;
-import io.hotfleet.patch.planner.Decision;
-import io.hotfleet.patch.planner.Member;
-import io.hotfleet.patch.planner.Node;
-import io.hotfleet.patch.planner.Obstacle;
-import io.hotfleet.patch.planner.Unit;
-import io.hotfleet.patch.planner.UnitSnapshot;
-import io.hotfleet.patch.planner.WaitCode;
 import io.hotfleet.patch.planner.store.Incidents;
-import io.hotfleet.patch.policy.Offer;
+import io.hotfleet.planner.Command;
+import io.hotfleet.planner.Decision;
+import io.hotfleet.planner.Member;
+import io.hotfleet.planner.Node;
+import io.hotfleet.planner.Obstacle;
+import io.hotfleet.planner.Unit;
+import io.hotfleet.planner.UnitSnapshot;
+import io.hotfleet.planner.WaitCode;
+import io.hotfleet.planner.policy.Offer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.hotfleet.patch.rollout;
 
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.patch.planner.Command;
-import io.hotfleet.patch.planner.Member;
-import io.hotfleet.patch.planner.Obstacle;
-import io.hotfleet.patch.planner.Unit;
-import io.hotfleet.patch.planner.UnitSnapshot;
-import io.hotfleet.patch.planner.WaitCode;
 import io.hotfleet.patch.planner.store.Incidents;
-import io.hotfleet.patch.policy.MaintenanceWindow;
+import io.hotfleet.planner.Command;
+import io.hotfleet.planner.Member;
+import io.hotfleet.planner.Obstacle;
+import io.hotfleet.planner.Unit;
+import io.hotfleet.planner.UnitSnapshot;
+import io.hotfleet.planner.WaitCode;
+import io.hotfleet.planner.policy.MaintenanceWindow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.hotfleet.patch.rollout;
 
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.patch.planner.WaitCode;
+import io.hotfleet.planner.WaitCode;
 import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

@@ -2,8 +2,8 @@ package io.hotfleet.patch.slot;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.hotfleet.patch.fleet.LiveFleets;
-import io.hotfleet.patch.planner.RestartSlot;
 import io.hotfleet.patch.planner.store.SlotTables;
+import io.hotfleet.planner.RestartSlot;
 import io.hotfleet.rest.FleetCall;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Problem;

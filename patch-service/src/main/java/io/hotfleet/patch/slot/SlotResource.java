@@ -2,9 +2,9 @@ package io.hotfleet.patch.slot;
 
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveFleets;
-import io.hotfleet.patch.planner.Member;
-import io.hotfleet.patch.planner.RestartSlot;
 import io.hotfleet.patch.planner.store.SlotTables;
+import io.hotfleet.planner.Member;
+import io.hotfleet.planner.RestartSlot;
 import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.FleetCall;
 import io.hotfleet.rest.FleetId;

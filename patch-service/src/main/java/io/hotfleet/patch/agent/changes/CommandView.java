@@ -3,11 +3,11 @@ package io.hotfleet.patch.agent.changes;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.packaging.PackageDigests;
-import io.hotfleet.patch.planner.Command;
-import io.hotfleet.patch.planner.Command.Action;
-import io.hotfleet.patch.planner.Command.Contents;
-import io.hotfleet.patch.planner.Member;
-import io.hotfleet.patch.planner.Reason;
+import io.hotfleet.planner.Command;
+import io.hotfleet.planner.Command.Action;
+import io.hotfleet.planner.Command.Contents;
+import io.hotfleet.planner.Member;
+import io.hotfleet.planner.Reason;
 import java.time.Instant;
 
 /// A command as a machine gets it.

@@ -1,6 +1,6 @@
 package io.hotfleet.patch.fleet.registry;
 
-import io.hotfleet.patch.planner.Quorum;
+import io.hotfleet.planner.Quorum;
 import io.hotfleet.postgres.audit.AuditedItem;
 import io.hotfleet.rest.BodyRules;
 import io.hotfleet.rest.Faults;

@@ -1,7 +1,7 @@
 package io.hotfleet.patch.fleet.registry;
 
 import io.hotfleet.patch.fleet.FleetRow;
-import io.hotfleet.patch.planner.Quorum;
+import io.hotfleet.planner.Quorum;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;

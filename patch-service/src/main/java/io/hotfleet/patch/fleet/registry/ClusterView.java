@@ -1,10 +1,10 @@
 package io.hotfleet.patch.fleet.registry;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.hotfleet.patch.fleet.RolePlacement;
 import io.hotfleet.patch.fleet.registry.ClusterBody.RoleBody;
-import io.hotfleet.patch.planner.ClusterState;
-import io.hotfleet.patch.planner.Quorum;
+import io.hotfleet.planner.ClusterState;
+import io.hotfleet.planner.Quorum;
+import io.hotfleet.planner.topology.RolePlacement;
 import io.vertx.sqlclient.Row;
 import java.util.Arrays;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.hotfleet.patch.fleet.registry;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.patch.entitlement.Entitlement;
-import io.hotfleet.patch.entitlement.Gate;
+import io.hotfleet.planner.entitlement.Entitlement;
+import io.hotfleet.planner.entitlement.Gate;
 import java.time.Instant;
 import java.util.List;
 

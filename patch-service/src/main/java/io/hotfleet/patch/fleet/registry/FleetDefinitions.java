@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
-import io.hotfleet.patch.policy.Assumptions;
-import io.hotfleet.patch.policy.FleetDefinition;
+import io.hotfleet.planner.policy.Assumptions;
+import io.hotfleet.planner.policy.FleetDefinition;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 

@@ -1,8 +1,8 @@
 package io.hotfleet.patch.fleet.registry;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.hotfleet.patch.policy.FleetDefinition;
-import io.hotfleet.patch.policy.Strategy;
+import io.hotfleet.planner.policy.FleetDefinition;
+import io.hotfleet.planner.policy.Strategy;
 import io.hotfleet.rest.FleetId;
 import java.time.Instant;
 import java.time.YearMonth;

@@ -1,7 +1,7 @@
 package io.hotfleet.patch.fleet.registry;
 
 import io.hotfleet.domain.track.Track;
-import io.hotfleet.patch.entitlement.Gate;
+import io.hotfleet.planner.entitlement.Gate;
 import java.util.List;
 
 /// A machine as far as its reports tell.

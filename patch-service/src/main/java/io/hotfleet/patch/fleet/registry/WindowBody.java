@@ -1,10 +1,10 @@
 package io.hotfleet.patch.fleet.registry;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.hotfleet.patch.policy.MaintenanceWindow;
-import io.hotfleet.patch.policy.MaintenanceWindow.AfterPatchTuesday;
-import io.hotfleet.patch.policy.MaintenanceWindow.Recurrence;
-import io.hotfleet.patch.policy.MaintenanceWindow.Weekly;
+import io.hotfleet.planner.policy.MaintenanceWindow;
+import io.hotfleet.planner.policy.MaintenanceWindow.AfterPatchTuesday;
+import io.hotfleet.planner.policy.MaintenanceWindow.Recurrence;
+import io.hotfleet.planner.policy.MaintenanceWindow.Weekly;
 import io.hotfleet.rest.Faults;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;

@@ -1,11 +1,11 @@
 package io.hotfleet.patch.planner.store;
 
-import io.hotfleet.patch.planner.FleetHold;
-import io.hotfleet.patch.planner.Obstacle;
-import io.hotfleet.patch.planner.RestartFence;
-import io.hotfleet.patch.planner.RestartSlot;
-import io.hotfleet.patch.planner.Restraints;
-import io.hotfleet.patch.planner.WaitCode;
+import io.hotfleet.planner.FleetHold;
+import io.hotfleet.planner.Obstacle;
+import io.hotfleet.planner.RestartFence;
+import io.hotfleet.planner.RestartSlot;
+import io.hotfleet.planner.Restraints;
+import io.hotfleet.planner.WaitCode;
 import io.hotfleet.postgres.Sql;
 import io.hotfleet.postgres.Transaction;
 import java.time.Instant;

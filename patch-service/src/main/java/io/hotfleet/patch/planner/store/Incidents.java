@@ -1,9 +1,9 @@
 package io.hotfleet.patch.planner.store;
 
-import io.hotfleet.patch.planner.Node;
-import io.hotfleet.patch.planner.NodeReport;
-import io.hotfleet.patch.planner.NodeReport.Outcome;
 import io.hotfleet.patch.planner.store.StateWriter.Columns;
+import io.hotfleet.planner.Node;
+import io.hotfleet.planner.NodeReport;
+import io.hotfleet.planner.NodeReport.Outcome;
 import io.hotfleet.postgres.Transaction;
 import java.util.List;
 import java.util.Map;

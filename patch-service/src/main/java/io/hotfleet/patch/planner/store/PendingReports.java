@@ -1,7 +1,7 @@
 package io.hotfleet.patch.planner.store;
 
-import io.hotfleet.patch.planner.NodeReport;
-import io.hotfleet.patch.planner.NodeReport.Outcome;
+import io.hotfleet.planner.NodeReport;
+import io.hotfleet.planner.NodeReport.Outcome;
 import io.hotfleet.postgres.Transaction;
 import io.vertx.sqlclient.Row;
 import java.util.ArrayList;

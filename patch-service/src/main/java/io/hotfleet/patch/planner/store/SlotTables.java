@@ -1,6 +1,6 @@
 package io.hotfleet.patch.planner.store;
 
-import io.hotfleet.patch.planner.RestartSlot;
+import io.hotfleet.planner.RestartSlot;
 import io.hotfleet.postgres.Sql;
 import io.hotfleet.postgres.Transaction;
 import io.vertx.sqlclient.Row;

@@ -1,15 +1,15 @@
 package io.hotfleet.patch.planner.store;
 
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.patch.planner.ClusterState;
-import io.hotfleet.patch.planner.Command.Action;
-import io.hotfleet.patch.planner.Command.Contents;
-import io.hotfleet.patch.planner.Command;
-import io.hotfleet.patch.planner.Node;
-import io.hotfleet.patch.planner.Obstacle;
-import io.hotfleet.patch.planner.UnitSnapshot;
-import io.hotfleet.patch.planner.UnitState;
 import io.hotfleet.patch.track.TrackColumns;
+import io.hotfleet.planner.ClusterState;
+import io.hotfleet.planner.Command;
+import io.hotfleet.planner.Command.Action;
+import io.hotfleet.planner.Command.Contents;
+import io.hotfleet.planner.Node;
+import io.hotfleet.planner.Obstacle;
+import io.hotfleet.planner.UnitSnapshot;
+import io.hotfleet.planner.UnitState;
 import io.hotfleet.postgres.Transaction;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.hotfleet.patch.slot.maintenance;
 
 import io.hotfleet.patch.fleet.LiveTransaction;
-import io.hotfleet.patch.planner.FleetHold;
 import io.hotfleet.patch.planner.store.HoldTables;
 import io.hotfleet.patch.planner.store.SlotTables;
 import io.hotfleet.patch.slot.maintenance.MaintenanceRun.RunState;
+import io.hotfleet.planner.FleetHold;
 import io.hotfleet.postgres.Sql;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;

@@ -1,0 +1,22 @@
+package io.hotfleet.planner;
+
+import io.hotfleet.planner.policy.Policy;
+import java.time.Instant;
+
+/// While it stands, the units that it covers begin nothing. Ring, cluster and role narrow it; each may be null.
+///
+/// @param cluster or a stand-alone machine
+/// @param role of any machine of the unit
+/// @param since real time, as `until`
+/// @param until null: until somebody lifts it
+public record FleetHold(
+        String hold, String ring, String cluster, String role, String reason, Instant since, Instant until) {
+
+    public boolean covers(Unit unit, Policy policy) {
+        return (ring == null || ring.equalsIgnoreCase(policy.ringName(unit.ring())))
+                && (cluster == null || cluster.equalsIgnoreCase(unit.name()))
+                && (role == null
+                        || unit.members().stream()
+                                .anyMatch(member -> member.roles().contains(role)));
+    }
+}

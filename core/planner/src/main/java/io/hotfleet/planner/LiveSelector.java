@@ -1,0 +1,164 @@
+package io.hotfleet.planner;
+
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.domain.track.Track;
+import io.hotfleet.planner.entitlement.Entitlement;
+import io.hotfleet.planner.entitlement.Gate;
+import io.hotfleet.planner.policy.FleetDefinition;
+import io.hotfleet.planner.policy.Offer;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Selects updates for machines about which something may be unknown.
+///
+/// The update is chosen once for each possible value of the unknown fact. If all choices agree, the fact does not
+/// matter: a baseline, the cumulative strategy and a machine that is off the track need no entitlement. If they differ,
+/// the machine waits. In a rehearsal every fact is taken as given.
+@NullMarked
+public record LiveSelector(UpdateSelector selector) {
+
+    /// Empty if there is nothing to install, whatever the unknown facts are.
+    public Optional<Selection> select(Node node, Member member, int ring, long minute) {
+        FleetDefinition definition = selector.plan().definition();
+        if (!definition.live()) {
+            return selector.choose(node, member, ring, minute).map(update -> new Selection(update, null));
+        }
+        boolean hotpatches = definition.strategy().hotpatches();
+        Obstacle doubt = hotpatches ? entitlementDoubt(node, member, minute) : null;
+        List<Gate> gates = selector.gates(node, minute);
+        if (doubt != null && node.memory().deniesVbs()) {
+            // The machine itself has reported a gate that fails.
+            gates = List.of(Gate.VBS_NOT_RUNNING);
+            doubt = null;
+        }
+        Optional<SelectedUpdate> choice = selector.choose(node, member, ring, minute, gates);
+        if (doubt != null) {
+            Optional<SelectedUpdate> ifEligible = selector.choose(node, member, ring, minute, List.of());
+            if (differ(ifEligible, choice)) {
+                return doubtful(ifEligible, choice, doubt);
+            }
+            choice = ifEligible;
+        }
+        Optional<SelectedUpdate> best = choice;
+        if (hotpatches && (doubt != null || gates.isEmpty()) && node.track() instanceof Track.Unknown) {
+            Optional<SelectedUpdate> ifOnTrack =
+                    selector.choose(onTrack(node, member, minute), member, ring, minute, List.of());
+            if (differ(ifOnTrack, choice)) {
+                return doubtful(ifOnTrack, choice, unknownTrack(member));
+            }
+            best = ifOnTrack;
+        }
+        if (best.filter(this::lacksHotpatch).isPresent()) {
+            return doubtful(choice, choice, missingHotpatch(best.get().offer()));
+        }
+        return choice.map(update ->
+                new Selection(update, mayHaveAlready(node, member, update) ? unknownUpdate(member, update) : null));
+    }
+
+    /// The next step of a machine towards one offer, whatever the rings say: the offer itself, or the baseline that an
+    /// out-of-band hotpatch needs. Empty if the machine has the offer or will not be offered it.
+    public Optional<Selection> towards(Offer target, Node node, Member member, long minute, RolloutGates rollouts) {
+        // A month's hotpatch and its cumulative update may appear on different days.
+        long complete = minute;
+        for (Offer.Dated row : target.rows()) {
+            complete = Math.max(complete, row.appears());
+        }
+        Optional<Selection> direct =
+                among(offer -> offer.index() == target.index()).select(node, member, 0, complete);
+        if (direct.isPresent() || !(target instanceof Offer.OutOfBand fix && fix.keepsTrack())) {
+            return direct;
+        }
+        return among(offer ->
+                        offer instanceof Offer.Regular && offer.index() < target.index() && !rollouts.isAborted(offer))
+                .select(node, member, 0, complete)
+                .filter(step -> step.update().kb().equals(fix.row().release().baseline()));
+    }
+
+    private LiveSelector among(Predicate<Offer> open) {
+        RingGate gate = (offer, ring) -> open.test(offer) ? offer.appears() : Minutes.NEVER;
+        return new LiveSelector(new UpdateSelector(selector.plan(), selector.entitlements(), gate));
+    }
+
+    private @Nullable Obstacle entitlementDoubt(Node node, Member member, long minute) {
+        Entitlement entitlement = selector.entitlements().latest(node.machine(), minute);
+        if (entitlement == null) {
+            return new Obstacle(
+                    WaitCode.ENTITLEMENT_MISSING,
+                    member.name() + " has no entitlement; check that it is registered in licensing-service");
+        }
+        if (entitlement.until() <= minute) {
+            return new Obstacle(
+                    WaitCode.ENTITLEMENT_EXPIRED,
+                    "the entitlement of %s expired at %s; check that licensing-service is available"
+                            .formatted(member.name(), Minutes.instant(entitlement.until())));
+        }
+        return entitlement.unknown()
+                ? new Obstacle(
+                        WaitCode.ELIGIBILITY_UNKNOWN,
+                        "it is unknown whether %s can be hotpatched; report the facts for %s to licensing-service"
+                                .formatted(member.name(), entitlement.gates()))
+                : null;
+    }
+
+    private Node onTrack(Node node, Member member, long minute) {
+        String baseline = Track.appeared(
+                        member.product(),
+                        Minutes.instant(minute),
+                        selector.plan().catalogue())
+                .map(Release::kb)
+                .orElse(null);
+        return node.installed(node.kb(), new Track.OnTrack(baseline)).failed(node.failure());
+    }
+
+    /// A release that appears after the machine was registered cannot be on it without a report.
+    private boolean mayHaveAlready(Node node, Member member, SelectedUpdate update) {
+        boolean unknown = node.kb() == null
+                ? node.track() instanceof Track.Unknown
+                : selector.plan().catalogue().find(member.product(), node.kb()).isEmpty();
+        return unknown
+                && (node.restarts() + node.hotpatches() > 0 || update.row().appears() <= member.unknownSince());
+    }
+
+    /// Whether the update is a fall-back only because its month has no hotpatch, although earlier months have one. The
+    /// hotpatch may not have been imported yet.
+    private boolean lacksHotpatch(SelectedUpdate update) {
+        return update.reason() == Reason.Due.NO_HOTPATCH
+                && selector.plan().offers(update.offer().product()).stream()
+                        .limit(update.offer().index())
+                        .anyMatch(offer -> offer instanceof Offer.Regular month && month.hotpatch() != null);
+    }
+
+    private static Obstacle missingHotpatch(Offer month) {
+        return new Obstacle(
+                WaitCode.HOTPATCH_MISSING,
+                "the catalogue has no hotpatch for %s; import it, or import the cumulative update again as a baseline"
+                        .formatted(month.month()));
+    }
+
+    private static Obstacle unknownTrack(Member member) {
+        return new Obstacle(
+                WaitCode.TRACK_UNKNOWN,
+                "it is unknown whether %s is on the hotpatch track; delete it and register it with its installed updates"
+                        .formatted(member.name()));
+    }
+
+    private static Obstacle unknownUpdate(Member member, SelectedUpdate update) {
+        return new Obstacle(
+                WaitCode.INSTALLED_UNKNOWN,
+                "it is unknown whether %s has %s; import its installed update, or delete it and register it with a known one"
+                        .formatted(member.name(), update.kb()));
+    }
+
+    private static boolean differ(Optional<SelectedUpdate> one, Optional<SelectedUpdate> other) {
+        return !one.map(SelectedUpdate::kb).equals(other.map(SelectedUpdate::kb));
+    }
+
+    private static Optional<Selection> doubtful(
+            Optional<SelectedUpdate> best, Optional<SelectedUpdate> worst, Obstacle doubt) {
+        return best.or(() -> worst).map(update -> new Selection(update, doubt));
+    }
+}

@@ -1,0 +1,63 @@
+package io.hotfleet.planner;
+
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.policy.FleetDefinition;
+import io.hotfleet.planner.policy.Offer;
+import io.hotfleet.planner.policy.Policy;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// What others have put in the way of a live fleet's units.
+///
+/// @param slots by the number of their unit
+/// @param approved ids of rollouts
+/// @param fences by the number of their unit
+public record Restraints(
+        List<FleetHold> holds,
+        Map<Integer, RestartSlot> slots,
+        Set<String> approved,
+        Map<Integer, List<RestartFence>> fences) {
+
+    public static final Restraints NONE = new Restraints(List.of(), Map.of(), Set.of(), Map.of());
+
+    /// The reason of the first hold that covers it.
+    public Optional<String> hold(Unit unit, Policy policy) {
+        return holds.stream()
+                .filter(hold -> hold.covers(unit, policy))
+                .findFirst()
+                .map(hold -> "held by %s: %s".formatted(hold.hold(), hold.reason()));
+    }
+
+    public Optional<RestartSlot> slot(Unit unit) {
+        return Optional.ofNullable(slots.get(unit.number()));
+    }
+
+    public Optional<String> missingApproval(Offer offer, Policy policy) {
+        return Optional.of(offer.rollout())
+                .filter(rollout -> policy.needsApproval() && !approved.contains(rollout))
+                .map("%s waits for its approval"::formatted);
+    }
+
+    public List<RestartFence> fences(Unit unit) {
+        return fences.getOrDefault(unit.number(), List.of());
+    }
+
+    /// Why a machine may not go down while another node may be carrying out a withdrawn command. Without heartbeats
+    /// nothing but a report shows that that node is up, so time alone does not end the wait.
+    ///
+    /// @param machine 0 for a neighbour of the cluster
+    public Optional<String> fence(Unit unit, int machine, long minute, FleetDefinition fleet) {
+        boolean expires = fleet.heartbeatSeconds() != null;
+        return fences(unit).stream()
+                .filter(fence -> fence.machine() != machine && (!expires || fence.until() > minute))
+                .max(Comparator.comparingLong(RestartFence::until))
+                .map(fence -> "%s may have started a restart that was withdrawn; waiting for %s %s"
+                        .formatted(
+                                unit.member(fence.machine()).name(),
+                                expires ? "its result, at most until" : "its result, or any report after",
+                                Minutes.instant(fence.until())));
+    }
+}

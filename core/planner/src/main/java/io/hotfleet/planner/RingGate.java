@@ -1,0 +1,13 @@
+package io.hotfleet.planner;
+
+import io.hotfleet.planner.policy.Offer;
+
+/// When an offer opens for a ring.
+@FunctionalInterface
+public interface RingGate {
+    /// With one ring, everything opens when it appears.
+    RingGate ALL = (offer, ring) -> offer.appears();
+
+    /// The minute, or NEVER while the ring before has not settled.
+    long opens(Offer offer, int ring);
+}

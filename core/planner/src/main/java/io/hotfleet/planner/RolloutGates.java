@@ -1,0 +1,80 @@
+package io.hotfleet.planner;
+
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.policy.FleetPlan;
+import io.hotfleet.planner.policy.Offer;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/// Which offers a live fleet's rollouts have opened for which rings.
+///
+/// An offer without a rollout of its own, such as a month from before the fleet was created, follows the next rollout
+/// of its product. Pausing that rollout therefore does not make machines fall back to the older offer.
+@NullMarked
+public final class RolloutGates implements RingGate {
+    private final FleetPlan plan;
+    private final List<Entry> rollouts;
+    private final Map<String, List<Optional<Entry>>> byOffer = new HashMap<>();
+
+    public enum Status {
+        ACTIVE,
+        /// Paused or stopped.
+        HALTED,
+        ABORTED,
+        /// Open for all rings.
+        FINISHED
+    }
+
+    /// @param opened the minute in which each open ring opened
+    /// @param soakEnds when the next ring is expected to open; NEVER while the last open ring is not complete
+    public record Entry(String id, String product, long appeared, Status status, List<Integer> opened, long soakEnds) {}
+
+    public RolloutGates(FleetPlan plan, List<Entry> rollouts) {
+        this.plan = plan;
+        this.rollouts = rollouts;
+    }
+
+    @Override
+    public long opens(Offer offer, int ring) {
+        Entry rollout = of(offer).orElse(null);
+        if (rollout == null) {
+            // A month's rollout begins with the next round; that of an out-of-band release only if a machine needs it.
+            return ring == 0 && offer instanceof Offer.Regular ? offer.appears() : Minutes.NEVER;
+        }
+        return switch (rollout.status()) {
+            case HALTED, ABORTED -> Minutes.NEVER;
+            case FINISHED -> offer.appears();
+            case ACTIVE ->
+                ring == 0
+                        ? offer.appears()
+                        : ring < rollout.opened().size() ? rollout.opened().get(ring) : Minutes.NEVER;
+        };
+    }
+
+    public boolean isAborted(Offer offer) {
+        return of(offer).filter(rollout -> rollout.status() == Status.ABORTED).isPresent();
+    }
+
+    /// The rollout that decides about an offer.
+    public Optional<Entry> of(Offer offer) {
+        return byOffer.computeIfAbsent(
+                        offer.product(),
+                        product -> plan.offers(product).stream().map(this::find).toList())
+                .get(offer.index());
+    }
+
+    private Optional<Entry> find(Offer offer) {
+        String id = offer.rollout();
+        return rollouts.stream()
+                .filter(rollout -> rollout.id().equals(id))
+                .findAny()
+                .or(() -> rollouts.stream()
+                        .filter(rollout -> rollout.product().equals(offer.product()))
+                        .filter(rollout -> rollout.appeared() >= offer.appears())
+                        .min(Comparator.comparingLong(Entry::appeared)));
+    }
+}

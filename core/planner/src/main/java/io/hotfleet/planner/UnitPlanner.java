@@ -1,0 +1,282 @@
+package io.hotfleet.planner;
+
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.Command.Action;
+import io.hotfleet.planner.Command.Contents;
+import io.hotfleet.planner.Decision.Act;
+import io.hotfleet.planner.Decision.Hold;
+import io.hotfleet.planner.Decision.Rest;
+import io.hotfleet.planner.Decision.Wait;
+import io.hotfleet.planner.Node.Failure;
+import io.hotfleet.planner.policy.Assumptions;
+import io.hotfleet.planner.policy.FleetPlan;
+import io.hotfleet.planner.policy.MaintenanceWindow;
+import io.hotfleet.planner.policy.Policy;
+import java.util.Optional;
+
+/// Decides what a unit does at a minute: fixes before releases, one node after the other, inside the window, and no
+/// node of a cluster goes down unless all others are up.
+public final class UnitPlanner {
+    private static final int SECONDS_A_MINUTE = 60;
+
+    private final FleetPlan plan;
+    private final UpdateSelector selector;
+
+    /// Null in a rehearsal.
+    private final Restraints restraints;
+
+    public UnitPlanner(UpdateSelector selector) {
+        this(selector, null);
+    }
+
+    private UnitPlanner(UpdateSelector selector, Restraints restraints) {
+        this.plan = selector.plan();
+        this.selector = selector;
+        this.restraints = restraints;
+    }
+
+    /// The same for a live fleet.
+    public UnitPlanner under(Restraints now) {
+        return new UnitPlanner(selector, now);
+    }
+
+    /// One node's work; `selected` is null for a fix, `doubt` unless the choice depends on an unknown fact.
+    private record Work(Member member, SelectedUpdate selected, Obstacle doubt) {
+        boolean restart() {
+            return selected == null || selected.restart();
+        }
+
+        String name() {
+            return selected == null ? Failure.FIX : selected.kb();
+        }
+    }
+
+    public Decision decide(UnitSnapshot snapshot, long minute) {
+        long retry = Minutes.NEVER;
+        Obstacle held = null;
+        for (boolean fixes : new boolean[] {true, false}) {
+            for (int i = 0; i < snapshot.nodes().size(); i++) {
+                Node node = snapshot.nodes().get(i);
+                Work work = node.online() ? work(snapshot, i, minute, fixes) : null;
+                Obstacle obstacle = work == null ? null : obstacle(snapshot, work, minute);
+                if (work == null || obstacle != null) {
+                    held = held == null ? obstacle : held;
+                    continue;
+                }
+                if (node.failure() != null
+                        && node.failure().of(work.name())
+                        && node.failure().retryAt() > minute) {
+                    retry = Math.min(retry, node.failure().retryAt());
+                    continue;
+                }
+                return timed(snapshot, work, minute);
+            }
+        }
+        long next = Math.min(retry, nextOffer(snapshot.unit(), minute));
+        Obstacle missing = held == null ? missing(snapshot, minute) : held;
+        return missing == null || retry < Minutes.NEVER
+                ? new Rest(next)
+                : new Hold(next, missing.code(), missing.reason());
+    }
+
+    /// Why a live unit would not be given its open command any more; empty if it would. The commanded machine may be
+    /// down, as it may be restarting, and the window was checked when the command was given.
+    public Optional<String> objection(UnitSnapshot snapshot, long minute) {
+        Command open = snapshot.state().open();
+        if (isExternal()) {
+            return Optional.of("another tool installs the updates");
+        }
+        Work work = work(snapshot, snapshot.indexOf(open.machine()), minute, open.action() == Action.FIX);
+        if (work == null || (work.selected() != null && !work.name().equals(open.kb()))) {
+            return Optional.of(
+                    work != null && work.doubt() != null
+                            ? work.doubt().reason()
+                            : "%s is no longer offered to it".formatted(open.kb() == null ? "its fix" : open.kb()));
+        }
+        return Optional.ofNullable(obstacle(snapshot, work, minute)).map(Obstacle::reason);
+    }
+
+    /// The first minute after this one in which time alone may change what a live unit does; or NEVER.
+    public long nextChange(Unit unit, long minute) {
+        long next = nextOffer(unit, minute);
+        for (RestartFence fence : restraints.fences(unit)) {
+            next = fence.until() > minute ? Math.min(next, fence.until()) : next;
+        }
+        for (Member member : unit.members()) {
+            next = Math.min(next, selector.entitlements().nextChange(member.number(), minute));
+        }
+        return next;
+    }
+
+    /// Null if the node has nothing to do.
+    private Work work(UnitSnapshot snapshot, int index, long minute, boolean fixes) {
+        Node node = snapshot.nodes().get(index);
+        Member member = snapshot.unit().members().get(index);
+        Work work;
+        if (fixes) {
+            work = node.fix() == Node.Fix.PENDING ? new Work(member, null, null) : null;
+        } else {
+            work = new LiveSelector(selector)
+                    .select(node, member, snapshot.unit().ring(), minute)
+                    .map(selection -> new Work(member, selection.update(), selection.doubt()))
+                    .orElse(null);
+        }
+        return work == null || node.hasGivenUp(work.name()) ? null : work;
+    }
+
+    /// What is in the way: a restraint, or it would break the cluster, or fits no window whatsoever. Null if nothing
+    /// is.
+    private Obstacle obstacle(UnitSnapshot snapshot, Work work, long minute) {
+        Obstacle restraint = restraints == null ? null : restraint(snapshot.unit(), work);
+        if (restraint != null || isExternal()) {
+            return restraint;
+        }
+        Obstacle cluster = snapshot.cluster() != null && work.restart() ? peers(snapshot, work.member(), minute) : null;
+        if (cluster != null) {
+            return cluster;
+        }
+        MaintenanceWindow window = snapshot.unit().window();
+        long seconds = longestSeconds(snapshot.unit(), work);
+        return window == null || seconds <= window.seconds()
+                ? null
+                : new Obstacle(
+                        WaitCode.WINDOW_TOO_SHORT,
+                        "%s on %s lasts up to %d minutes, the window %d"
+                                .formatted(
+                                        work.name(),
+                                        work.member().name(),
+                                        Math.ceilDiv(seconds, SECONDS_A_MINUTE),
+                                        window.seconds() / SECONDS_A_MINUTE));
+    }
+
+    /// Why the rest of its cluster cannot do without a node now; null if it can.
+    private Obstacle peers(UnitSnapshot snapshot, Member member, long minute) {
+        ClusterState cluster = snapshot.cluster();
+        Unit unit = snapshot.unit();
+        Optional<String> refusal = cluster.refusal(member, unit.members(), minute);
+        if (refusal.isPresent()) {
+            return new Obstacle(cluster.quorum().downCount() > 0 ? WaitCode.NODE_DOWN : WaitCode.QUORUM, refusal.get());
+        }
+        return restraints == null
+                ? null
+                : restraints
+                        .fence(unit, member.number(), minute, plan.definition())
+                        .map(reason -> new Obstacle(WaitCode.WITHDRAWN_COMMAND, reason))
+                        .orElse(null);
+    }
+
+    /// Where others install, a slot is the work going on, not something in its way.
+    private Obstacle restraint(Unit unit, Work work) {
+        Policy policy = plan.definition().policy();
+        return restraints
+                .hold(unit, policy)
+                .map(reason -> new Obstacle(WaitCode.HOLD, reason))
+                .or(() -> Optional.ofNullable(work.doubt()))
+                .or(() -> Optional.ofNullable(work.selected())
+                        .flatMap(selected -> restraints.missingApproval(selected.offer(), policy))
+                        .map(reason -> new Obstacle(WaitCode.APPROVAL, reason)))
+                .or(() -> restraints
+                        .slot(unit)
+                        .filter(unused -> !isExternal())
+                        .map(slot -> new Obstacle(WaitCode.SLOT, slot.obstacle())))
+                .orElse(null);
+    }
+
+    private boolean isExternal() {
+        return plan.definition().policy().installer() == Policy.Installer.EXTERNAL;
+    }
+
+    /// Who would have work, but cannot be reached; null if nobody.
+    private Obstacle missing(UnitSnapshot snapshot, long minute) {
+        for (int i = 0; i < snapshot.nodes().size(); i++) {
+            Node node = snapshot.nodes().get(i);
+            Member member = snapshot.unit().members().get(i);
+            if (!node.online()) {
+                Optional<Selection> selected = new LiveSelector(selector)
+                        .select(node, member, snapshot.unit().ring(), minute);
+                if (selected.isPresent()) {
+                    return new Obstacle(
+                            WaitCode.NODE_DOWN,
+                            "%s is down and gets %s when it is back"
+                                    .formatted(
+                                            member.name(),
+                                            selected.get().update().kb()));
+                }
+            }
+        }
+        return null;
+    }
+
+    private Decision timed(UnitSnapshot snapshot, Work work, long minute) {
+        if (isExternal()) {
+            return new Wait(nextOffer(snapshot.unit(), minute), WaitCode.EXTERNAL_INSTALLER);
+        }
+        long soaked = soaked(snapshot);
+        if (soaked > minute) {
+            return new Wait(soaked, WaitCode.CLUSTER_SOAK);
+        }
+        MaintenanceWindow window = snapshot.unit().window();
+        if (window == null) {
+            return act(snapshot.unit(), work, minute, 0);
+        }
+        MaintenanceWindow.Span span = window.at(minute);
+        if (span.start() > minute) {
+            return new Wait(span.start(), WaitCode.WINDOW);
+        }
+        boolean fits =
+                minute * SECONDS_A_MINUTE + longestSeconds(snapshot.unit(), work) <= span.end() * SECONDS_A_MINUTE;
+        return fits
+                ? act(snapshot.unit(), work, minute, span.start())
+                : new Wait(window.at(span.end()).start(), WaitCode.WINDOW);
+    }
+
+    private Act act(Unit unit, Work work, long minute, long window) {
+        int roles = work.restart() ? drained(unit, work.member()) : 0;
+        int machine = work.member().number();
+        SelectedUpdate selected = work.selected();
+        Command command = selected == null
+                ? new Command(0, machine, minute, Action.FIX, null, null, true, roles, Reason.Due.FIX)
+                : new Command(
+                        0,
+                        machine,
+                        minute,
+                        Action.INSTALL,
+                        selected.kb(),
+                        selected.contents(),
+                        selected.restart(),
+                        roles,
+                        selected.reason());
+        return new Act(command, selected == null ? 0 : selected.offer().appears(), window);
+    }
+
+    /// The longest that the node's whole cycle can last.
+    private long longestSeconds(Unit unit, Work work) {
+        Assumptions assumed = plan.definition().assumptions();
+        Assumptions.Span install = null;
+        if (work.selected() != null) {
+            install = work.selected().contents() == Contents.HOTPATCH
+                    ? assumed.hotpatchInstall()
+                    : assumed.cumulativeInstall();
+        }
+        return assumed.longestSeconds(install, work.restart(), drained(unit, work.member()));
+    }
+
+    /// A cluster of one node has nowhere to move its roles to.
+    private static int drained(Unit unit, Member member) {
+        return unit.members().size() > 1 ? member.clusteredRoles() : 0;
+    }
+
+    private long soaked(UnitSnapshot snapshot) {
+        return snapshot.unit().cluster()
+                ? snapshot.state().restedFrom() + plan.definition().policy().clusterSoakMinutes()
+                : 0;
+    }
+
+    private long nextOffer(Unit unit, long minute) {
+        long next = Minutes.NEVER;
+        for (Member member : unit.members()) {
+            next = Math.min(next, selector.nextOffer(member.product(), unit.ring(), minute));
+        }
+        return next;
+    }
+}

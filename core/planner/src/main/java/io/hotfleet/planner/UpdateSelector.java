@@ -1,0 +1,207 @@
+package io.hotfleet.planner;
+
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.Release.Kind;
+import io.hotfleet.domain.catalog.UpdateSource;
+import io.hotfleet.domain.track.MonthlyUpdate;
+import io.hotfleet.domain.track.MonthlyUpdate.Baseline;
+import io.hotfleet.domain.track.MonthlyUpdate.CatchUp;
+import io.hotfleet.domain.track.MonthlyUpdate.Cumulative;
+import io.hotfleet.domain.track.MonthlyUpdate.Hotpatch;
+import io.hotfleet.domain.track.MonthlyUpdate.Nothing;
+import io.hotfleet.domain.track.Standing;
+import io.hotfleet.domain.track.Track;
+import io.hotfleet.planner.Reason.Barred;
+import io.hotfleet.planner.Reason.Due;
+import io.hotfleet.planner.entitlement.Entitlements;
+import io.hotfleet.planner.entitlement.Gate;
+import io.hotfleet.planner.policy.FleetPlan;
+import io.hotfleet.planner.policy.Offer;
+import io.hotfleet.planner.policy.Offer.Dated;
+import io.hotfleet.planner.policy.Offer.OutOfBand;
+import io.hotfleet.planner.policy.Offer.Regular;
+import java.util.List;
+import java.util.Optional;
+
+/// Chooses what a machine installs next: the newest regular release that it lacks, then out-of-band ones in order of
+/// date.
+///
+/// Nothing that is not newer than the installed release is ever chosen, so no KB comes twice.
+public record UpdateSelector(FleetPlan plan, Entitlements entitlements, RingGate ringGate) {
+    /// A machine of a ring at a minute, and what it has.
+    private record Query(Node node, Member member, int ring, long minute, Dated installed, List<Gate> gates) {
+        Standing standing() {
+            return new Standing(installed == null ? null : installed.release(), node.track());
+        }
+
+        /// What its gates say by now beats what was told when it was entered.
+        UpdateSource source() {
+            if (gates.isEmpty()) {
+                return UpdateSource.WINDOWS_UPDATE;
+            }
+            boolean changed = gates.contains(Gate.UPDATE_SOURCE) && member.source() == UpdateSource.WINDOWS_UPDATE;
+            return changed ? null : member.source();
+        }
+
+        boolean onTrack() {
+            return node.track().answer() == Track.Answer.ON;
+        }
+    }
+
+    /// Empty if there is nothing for it.
+    public Optional<SelectedUpdate> choose(Node node, Member member, int ring, long minute) {
+        return choose(node, member, ring, minute, gates(node, minute));
+    }
+
+    /// The same for a machine that fails these gates.
+    Optional<SelectedUpdate> choose(Node node, Member member, int ring, long minute, List<Gate> gates) {
+        Dated installed = plan.row(member.product(), node.kb());
+        List<Offer> offers = plan.offers(member.product());
+        Query query = new Query(node, member, ring, minute, installed, gates);
+        SelectedUpdate regular = regular(offers, query);
+        if (regular != null && plan.definition().live() && node.hasGivenUp(regular.kb())) {
+            // A later out-of-band release may be the fix for what failed.
+            SelectedUpdate fix = outOfBand(offers.subList(regular.offer().index(), offers.size()), query);
+            return Optional.of(fix == null ? regular : fix);
+        }
+        return Optional.ofNullable(regular == null ? outOfBand(offers, query) : regular);
+    }
+
+    /// What licensing-service says; and a live machine that tells that its VBS does not run cannot hotpatch, whatever
+    /// was true when it was asked.
+    List<Gate> gates(Node node, long minute) {
+        List<Gate> gates = entitlements.gates(node.machine(), minute);
+        boolean told = plan.definition().live() && node.memory().deniesVbs();
+        return gates.isEmpty() && told ? List.of(Gate.VBS_NOT_RUNNING) : gates;
+    }
+
+    /// When something of the product next appears, or opens for the ring; NEVER if that is not known.
+    long nextOffer(String product, int ring, long minute) {
+        long next = plan.nextOffer(product, minute);
+        if (ring > 0) {
+            for (Offer offer : plan.offers(product)) {
+                long opening = ringGate.opens(offer, ring);
+                next = opening > minute ? Math.min(next, opening) : next;
+            }
+        }
+        return next;
+    }
+
+    private SelectedUpdate regular(List<Offer> offers, Query query) {
+        for (int i = offers.size() - 1; i >= 0; i--) {
+            if (offers.get(i) instanceof Regular offer && visible(offer, query)) {
+                SelectedUpdate selected = of(offer, query);
+                if (selected != null
+                        && !held(selected.row(), query)
+                        && selected.row().release().isFoundBy(query.source())
+                        && selected.row().appears() <= query.minute()
+                        && newer(selected.row(), query)) {
+                    return selected;
+                }
+            }
+        }
+        return null;
+    }
+
+    private SelectedUpdate outOfBand(List<Offer> offers, Query query) {
+        for (Offer any : offers) {
+            if (any instanceof OutOfBand offer
+                    && visible(offer, query)
+                    && follows(offer.row(), query.installed())
+                    && !held(offer.row(), query)
+                    && offer.row().release().isFoundBy(query.source())
+                    && suits(offer, query)) {
+                boolean restart = offer.row().release().restarts(query.member().roles());
+                if (!(restart && holds())) {
+                    return new SelectedUpdate(offer, offer.row(), restart, Due.OUT_OF_BAND);
+                }
+            }
+        }
+        return null;
+    }
+
+    private boolean visible(Offer offer, Query query) {
+        return offer.appears() <= query.minute() && ringGate.opens(offer, query.ring()) <= query.minute();
+    }
+
+    /// Null where the month has nothing for this machine.
+    private SelectedUpdate of(Regular offer, Query query) {
+        boolean passes =
+                plan.definition().strategy().hotpatches() && query.gates().isEmpty();
+        MonthlyUpdate update = MonthlyUpdate.of(
+                query.standing(),
+                offer.releases(),
+                passes,
+                plan.definition().policy().missedBaseline(query.member().product()),
+                plan.catalogue());
+        return switch (update) {
+            case Baseline unused -> new SelectedUpdate(offer, offer.baseline(), true, Due.BASELINE);
+            case Hotpatch(Release hotpatch) ->
+                new SelectedUpdate(
+                        offer,
+                        offer.hotpatch(),
+                        hotpatch.restarts(query.member().roles()),
+                        Due.HOTPATCH);
+            case CatchUp(Release baseline) -> holds() ? null : catchUp(offer, baseline, query);
+            case Cumulative unused -> {
+                boolean gap = passes && query.onTrack() && offer.hotpatch() == null;
+                yield holds()
+                        ? null
+                        : new SelectedUpdate(offer, offer.cumulative(), true, gap ? Due.NO_HOTPATCH : gate(query));
+            }
+            case Nothing unused -> null;
+        };
+    }
+
+    /// As soon as the month's hotpatch is there: it follows its baseline, and is no reason for a restart by itself.
+    private SelectedUpdate catchUp(Regular offer, Release baseline, Query query) {
+        return offer.hotpatch().appears() > query.minute()
+                ? null
+                : new SelectedUpdate(offer, plan.row(query.member().product(), baseline.kb()), true, Due.CATCH_UP);
+    }
+
+    private Reason gate(Query query) {
+        if (!plan.definition().strategy().hotpatches()) {
+            return Due.STRATEGY;
+        }
+        List<Gate> gates = query.gates();
+        return gates.isEmpty() || (gates.getFirst().equals(Gate.UPDATE_SOURCE) && !query.onTrack())
+                ? Due.BASELINE
+                : new Barred(gates.getFirst());
+    }
+
+    private boolean suits(OutOfBand offer, Query query) {
+        return !offer.keepsTrack() || (query.gates().isEmpty() && takes(query, offer.row()));
+    }
+
+    private boolean takes(Query query, Dated hotpatch) {
+        return query.node().track().takes(hotpatch.release(), plan.catalogue());
+    }
+
+    private boolean held(Dated row, Query query) {
+        Member member = query.member();
+        return plan.definition().policy().holdsKnownIssues()
+                && plan.catalogue()
+                        .knownIssues(member.product(), row.release().kb())
+                        .anyMatch(issue -> issue.concerns(member.roles()));
+    }
+
+    /// The cumulative strategy has nothing to wait for.
+    private boolean holds() {
+        return plan.definition().policy().holds()
+                && plan.definition().strategy().hotpatches();
+    }
+
+    private static boolean newer(Dated row, Query query) {
+        return query.installed() == null || row.appears() > query.installed().appears();
+    }
+
+    /// Out-of-band releases of one day follow each other by KB; a regular one of that day contains them.
+    private static boolean follows(Dated row, Dated installed) {
+        if (installed == null || row.appears() != installed.appears()) {
+            return installed == null || row.appears() > installed.appears();
+        }
+        return installed.release().kind() == Kind.OUT_OF_BAND
+                && row.release().kb().compareTo(installed.release().kb()) > 0;
+    }
+}

@@ -1,0 +1,127 @@
+package io.hotfleet.planner.policy;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.hotfleet.domain.catalog.MissedBaseline;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+/// How updates are rolled out.
+///
+/// @param rings shares are cumulative and end with 100 percent
+/// @param coordination null for CLUSTER
+/// @param failureGate of live fleets; null bears everything
+/// @param missedBaseline of all products; null for each product's own
+/// @param knownIssues null for WARN
+/// @param installer of live fleets; null for HOTFLEET
+/// @param approvalRequired whether a live fleet's month waits for its approval; null for no
+/// @param slotsMax how many machines of a live fleet may hold a slot at once; null for [#SLOTS_MAX]
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Policy(
+        OutOfBand outOfBand,
+        IfRestartNeeded ifRestartNeeded,
+        @Schema(minimum = "0", maximum = "" + MINUTES_MAX) int clusterSoakMinutes,
+        @Schema(maxItems = RINGS_MAX) List<Ring> rings,
+        Coordination coordination,
+        FailureGate failureGate,
+        MissedBaseline missedBaseline,
+        KnownIssues knownIssues,
+        Installer installer,
+        Boolean approvalRequired,
+        @Schema(minimum = "0", maximum = "" + SLOTS_MAX) Integer slotsMax) {
+
+    public static final int SLOTS_MAX = 10_000;
+    public static final int RINGS_MAX = 100;
+    public static final int MINUTES_MAX = 527_040;
+    public static final Policy DEFAULT = new Policy(null, null, 0, null);
+
+    /// Whether nodes of a cluster wait for each other.
+    public enum Coordination {
+        @JsonProperty("cluster")
+        CLUSTER,
+        /// Each node by its window alone: the schedule that knows nothing of clusters.
+        @JsonProperty("none")
+        NONE
+    }
+
+    /// Who tells machines to install.
+    public enum Installer {
+        @JsonProperty("hotfleet")
+        HOTFLEET,
+        /// Update Manager or Cluster-Aware Updating: there are no commands, only slots.
+        @JsonProperty("external")
+        EXTERNAL
+    }
+
+    public enum OutOfBand {
+        @JsonProperty("none")
+        NONE,
+        @JsonProperty("hotpatch-only")
+        HOTPATCH_ONLY,
+        @JsonProperty("all")
+        ALL
+    }
+
+    /// What becomes of releases with a known issue, on the machines that it concerns.
+    public enum KnownIssues {
+        @JsonProperty("warn")
+        WARN,
+        @JsonProperty("hold")
+        HOLD
+    }
+
+    public enum IfRestartNeeded {
+        @JsonProperty("fall-back")
+        FALL_BACK,
+        @JsonProperty("hold")
+        HOLD
+    }
+
+    /// @param sharePercent of all units, those of the rings before included
+    /// @param soakMinutes from the last unit's settling to the opening of the next ring
+    public record Ring(
+            String name,
+
+            @Schema(required = true, minimum = "0", maximum = "100")
+            double sharePercent,
+
+            @Schema(minimum = "0", maximum = "" + MINUTES_MAX)
+            int soakMinutes) {}
+
+    public Policy {
+        outOfBand = outOfBand == null ? OutOfBand.HOTPATCH_ONLY : outOfBand;
+        ifRestartNeeded = ifRestartNeeded == null ? IfRestartNeeded.FALL_BACK : ifRestartNeeded;
+        rings = rings == null || rings.isEmpty() ? List.of(new Ring("all", 100, 0)) : List.copyOf(rings);
+    }
+
+    public Policy(OutOfBand outOfBand, IfRestartNeeded ifRestartNeeded, int clusterSoakMinutes, List<Ring> rings) {
+        this(outOfBand, ifRestartNeeded, clusterSoakMinutes, rings, null, null, null, null, null, null, null);
+    }
+
+    public MissedBaseline missedBaseline(String product) {
+        return missedBaseline == null ? MissedBaseline.of(product) : missedBaseline;
+    }
+
+    public boolean needsApproval() {
+        return Boolean.TRUE.equals(approvalRequired);
+    }
+
+    /// Its number, from 0, where it has no name.
+    public String ringName(int ring) {
+        String name = ring < rings.size() ? rings.get(ring).name() : null;
+        return name == null ? Integer.toString(ring) : name;
+    }
+
+    public boolean coordinated() {
+        return coordination != Coordination.NONE;
+    }
+
+    /// Whether machines that a known issue of a release concerns do without it.
+    public boolean holdsKnownIssues() {
+        return knownIssues == KnownIssues.HOLD;
+    }
+
+    public boolean holds() {
+        return ifRestartNeeded == IfRestartNeeded.HOLD;
+    }
+}

@@ -1,0 +1,187 @@
+package io.hotfleet.planner.topology;
+
+import io.hotfleet.domain.catalog.UpdateSource;
+import io.hotfleet.planner.Member;
+import io.hotfleet.planner.Unit;
+import io.hotfleet.planner.policy.Assumptions;
+import io.hotfleet.planner.policy.MaintenanceWindow;
+import io.hotfleet.planner.policy.Policy;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// A fleet's units and machines, as of one revision. Immutable.
+///
+/// Held in arrays by number, some 60 bytes a machine; units and members are made for who asks, and are equal, not the
+/// same, each time.
+public final class Topology {
+    /// Older than any.
+    public static final Topology NONE = new TopologyBuilder(0, 0).build(-1, Policy.DEFAULT, 0);
+
+    private final int revision;
+    private final Machines machines;
+    private final Units units;
+    private final List<String> products;
+    private final Map<Place, Integer> sizes;
+
+    /// What machines have in common with many others.
+    ///
+    /// @param roles of the machine itself
+    /// @param clusteredRoles types of the clustered roles that live on it
+    /// @param source null where nobody knows
+    record Kind(
+            String product,
+            Set<String> roles,
+            int position,
+            List<String> clusteredRoles,
+            UpdateSource source,
+            long unknownSince) {}
+
+    /// By number; 0 is nobody's.
+    ///
+    /// @param kindOf places in `kinds`
+    record Machines(Names names, int[] unitOf, int[] kindOf, List<Kind> kinds) {
+        boolean has(int number) {
+            return names.has(number);
+        }
+
+        Kind kind(int number) {
+            return kinds.get(kindOf[number]);
+        }
+
+        Member member(int number) {
+            Kind kind = kind(number);
+            return new Member(
+                    number,
+                    names.of(number),
+                    kind.product(),
+                    kind.roles(),
+                    kind.position(),
+                    kind.clusteredRoles().size(),
+                    kind.source(),
+                    kind.unknownSince());
+        }
+    }
+
+    /// By number; 0 is nobody's.
+    ///
+    /// @param clusters names of clusters; stand-alone machines are called after themselves
+    /// @param starts where a unit's machines begin in `members`; the next one's begin where they end
+    /// @param windowOf places in `windows`, whose first is none
+    record Units(
+            Names clusters,
+            int[] starts,
+            int[] members,
+            int[] windowOf,
+            List<MaintenanceWindow> windows,
+            int[] ringOf) {
+        boolean has(int number) {
+            return number > 0 && number < starts.length - 1 && starts[number] < starts[number + 1];
+        }
+
+        IntStream numbers() {
+            return IntStream.range(1, starts.length - 1).filter(this::has);
+        }
+
+        /// The machine that is updated first.
+        int first(int number) {
+            return members[starts[number]];
+        }
+
+        String name(int number, Machines machines) {
+            return clusters.has(number) ? clusters.of(number) : machines.names().of(first(number));
+        }
+    }
+
+    record Place(String product, int ring) {}
+
+    Topology(int revision, Machines machines, Units units, Map<Place, Integer> sizes) {
+        this.revision = revision;
+        this.machines = machines;
+        this.units = units;
+        this.sizes = sizes;
+        Set<String> known = new TreeSet<>();
+        machines.kinds().forEach(kind -> known.add(kind.product()));
+        this.products = List.copyOf(known);
+    }
+
+    public int revision() {
+        return revision;
+    }
+
+    public Stream<Unit> units() {
+        return units.numbers().mapToObj(this::unit);
+    }
+
+    /// Number of units of a product in a ring.
+    public int units(String product, int ring) {
+        return sizes.getOrDefault(new Place(product, ring), 0);
+    }
+
+    /// Null if there is none.
+    public Unit unit(int number) {
+        if (!units.has(number)) {
+            return null;
+        }
+        int from = units.starts()[number];
+        int to = units.starts()[number + 1];
+        List<Member> members = to - from == 1
+                ? List.of(machines.member(units.members()[from]))
+                : IntStream.range(from, to)
+                        .mapToObj(i -> machines.member(units.members()[i]))
+                        .toList();
+        return new Unit(
+                number,
+                units.name(number, machines),
+                units.clusters().has(number),
+                units.windows().get(units.windowOf()[number]),
+                units.ringOf()[number],
+                members);
+    }
+
+    /// Null if there is no such machine.
+    public Unit unitOf(int machine) {
+        return unit(unitNumberOf(machine));
+    }
+
+    /// 0 if there is no such machine.
+    public int unitNumberOf(int machine) {
+        return machines.has(machine) ? machines.unitOf()[machine] : 0;
+    }
+
+    public Optional<Member> find(String name) {
+        return Optional.ofNullable(machine(machines.names().find(name)));
+    }
+
+    /// Null if there is none.
+    public Member machine(int number) {
+        return machines.has(number) ? machines.member(number) : null;
+    }
+
+    /// In order of number.
+    public Stream<Member> machines() {
+        return IntStream.rangeClosed(1, machines.names().last())
+                .filter(machines::has)
+                .mapToObj(machines::member);
+    }
+
+    /// In order of name.
+    public List<String> products() {
+        return products;
+    }
+
+    public Stream<Unit> clusters() {
+        return units.numbers().filter(units.clusters()::has).mapToObj(this::unit);
+    }
+
+    /// Seconds that moving all roles of a machine once takes their services away.
+    public long interruptionSeconds(Member machine, Assumptions assumptions) {
+        return machines.kind(machine.number()).clusteredRoles().stream()
+                .mapToLong(assumptions::interruptionSeconds)
+                .sum();
+    }
+}

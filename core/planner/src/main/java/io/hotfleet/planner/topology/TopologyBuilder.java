@@ -1,0 +1,184 @@
+package io.hotfleet.planner.topology;
+
+import io.hotfleet.domain.catalog.UpdateSource;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.Member;
+import io.hotfleet.planner.policy.MaintenanceWindow;
+import io.hotfleet.planner.policy.Policy;
+import io.hotfleet.planner.policy.RingAssignment;
+import io.hotfleet.planner.topology.Topology.Kind;
+import io.hotfleet.planner.topology.Topology.Machines;
+import io.hotfleet.planner.topology.Topology.Place;
+import io.hotfleet.planner.topology.Topology.Units;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Takes a fleet's machines, then its clusters, each in order of number.
+public final class TopologyBuilder {
+    private static final Comparator<Member> IN_UPDATE_ORDER =
+            Comparator.comparingInt(Member::clusteredRoles).thenComparing(Member::name);
+
+    private final Names names = new Names();
+    private final Names clusterNames = new Names();
+    private final int[] unitOf;
+    private final int[] kindOf;
+    private final int[] windowOf;
+    private final List<Kind> kinds = new ArrayList<>();
+    private final Map<Kind, Integer> placeOfKind = new HashMap<>();
+    private final List<MaintenanceWindow> windows = new ArrayList<>();
+    private final Map<String, Integer> placeOfWindow = new HashMap<>();
+    private final Map<String, Set<String>> roleSets = new HashMap<>();
+
+    /// @param machinesMax the greatest number of a machine
+    /// @param unitsMax the greatest number of a unit
+    public TopologyBuilder(int machinesMax, int unitsMax) {
+
+        unitOf = new int[machinesMax + 1];
+        kindOf = new int[machinesMax + 1];
+        windowOf = new int[unitsMax + 1];
+        windows.add(null);
+    }
+
+    /// @param product of the machine; its clustered roles come with its cluster
+    /// @param roles joined by commas
+    public void machine(int number, String name, int unit, String product, String roles) {
+        names.add(number, name);
+        unitOf[number] = unit;
+        Set<String> own = roleSets.computeIfAbsent(roles, TopologyBuilder::roleSet);
+        kindOf[number] = place(new Kind(product, own, 0, List.of(), null, Minutes.NEVER));
+    }
+
+    /// After the machine, before its cluster.
+    ///
+    /// @param source null where nobody knows
+    public void source(int number, String source) {
+        if (source != null) {
+            Kind kind = kinds.get(kindOf[number]);
+            kindOf[number] = place(new Kind(
+                    kind.product(),
+                    kind.roles(),
+                    kind.position(),
+                    kind.clusteredRoles(),
+                    UpdateSource.parse(source),
+                    kind.unknownSince()));
+        }
+    }
+
+    /// @param minute null where the machine's installed update was known when it was registered
+    public void unknownSince(int number, Integer minute) {
+        if (minute != null) {
+            Kind kind = kinds.get(kindOf[number]);
+            kindOf[number] = place(new Kind(
+                    kind.product(), kind.roles(), kind.position(), kind.clusteredRoles(), kind.source(), minute));
+        }
+    }
+
+    /// @param window null for any time
+    public void window(int unit, String window) {
+        windowOf[unit] = window == null ? 0 : placeOfWindow.computeIfAbsent(window, this::parsed);
+    }
+
+    /// After all machines. Nodes that the cluster lists need never have come.
+    ///
+    /// @param typesAndCounts as `generic:2`
+    public void cluster(int unit, String name, String[] nodes, String[] typesAndCounts) {
+        clusterNames.add(unit, name);
+        if (nodes.length == 0) {
+            return;
+        }
+        String[] inOrder = nodes.clone();
+        Arrays.sort(inOrder);
+        List<List<String>> roles = RolePlacement.byNode(inOrder.length, typesAndCounts);
+        for (int position = 0; position < inOrder.length; position++) {
+            int machine = names.find(inOrder[position]);
+            if (machine != 0 && unitOf[machine] == unit) {
+                Kind alone = kinds.get(kindOf[machine]);
+                kindOf[machine] = place(new Kind(
+                        alone.product(),
+                        alone.roles(),
+                        position,
+                        roles.get(position),
+                        alone.source(),
+                        alone.unknownSince()));
+            }
+        }
+    }
+
+    public Topology build(int revision, Policy policy, long seed) {
+        Machines machines = new Machines(names, unitOf, kindOf, List.copyOf(kinds));
+        int[] starts = starts();
+        Units units =
+                new Units(clusterNames, starts, members(machines, starts), windowOf, windows, new int[starts.length]);
+        if (policy.rings().size() > 1) {
+            deal(machines, units, policy, seed);
+        }
+        Map<Place, Integer> sizes = new HashMap<>();
+        units.numbers()
+                .mapToObj(unit -> new Place(machines.kind(units.first(unit)).product(), units.ringOf()[unit]))
+                .forEach(place -> sizes.merge(place, 1, Integer::sum));
+        return new Topology(revision, machines, units, sizes);
+    }
+
+    private int place(Kind kind) {
+        return placeOfKind.computeIfAbsent(kind, one -> {
+            kinds.add(one);
+            return kinds.size() - 1;
+        });
+    }
+
+    private int parsed(String window) {
+        windows.add(MaintenanceWindow.parse(window));
+        return windows.size() - 1;
+    }
+
+    private static Set<String> roleSet(String joined) {
+        return joined.isEmpty() ? Set.of() : Set.copyOf(new HashSet<>(List.of(joined.split(","))));
+    }
+
+    /// Counts the machines of each unit, and adds up.
+    private int[] starts() {
+        int[] starts = new int[windowOf.length + 1];
+        for (int machine = 1; machine <= names.last(); machine++) {
+            if (names.has(machine)) {
+                starts[unitOf[machine] + 1]++;
+            }
+        }
+        Arrays.parallelPrefix(starts, Integer::sum);
+        return starts;
+    }
+
+    private int[] members(Machines machines, int[] starts) {
+        int[] members = new int[starts[starts.length - 1]];
+        int[] next = starts.clone();
+        for (int machine = 1; machine <= names.last(); machine++) {
+            if (names.has(machine)) {
+                members[next[unitOf[machine]]++] = machine;
+            }
+        }
+        for (int unit = 1; unit < starts.length - 1; unit++) {
+            if (starts[unit + 1] - starts[unit] > 1) {
+                int[] own = Arrays.stream(members, starts[unit], starts[unit + 1])
+                        .mapToObj(machines::member)
+                        .sorted(IN_UPDATE_ORDER)
+                        .mapToInt(Member::number)
+                        .toArray();
+                System.arraycopy(own, 0, members, starts[unit], own.length);
+            }
+        }
+        return members;
+    }
+
+    private static void deal(Machines machines, Units units, Policy policy, long seed) {
+        int[] numbers = units.numbers().toArray();
+        int[] rings = RingAssignment.deal(numbers.length, i -> units.name(numbers[i], machines), policy, seed);
+        for (int i = 0; i < numbers.length; i++) {
+            units.ringOf()[numbers[i]] = rings[i];
+        }
+    }
+}
