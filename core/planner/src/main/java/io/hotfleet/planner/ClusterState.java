@@ -38,7 +38,12 @@ public record ClusterState(
     }
 
     public static ClusterState fresh(int nodes, boolean witness) {
-        return new ClusterState(Quorum.of(nodes, witness), -1, 0, 0, 0, 0, 0, 0, Restart.NONE);
+        return fresh(Quorum.of(nodes, witness));
+    }
+
+    /// A cluster to which nothing has happened yet.
+    public static ClusterState fresh(Quorum quorum) {
+        return new ClusterState(quorum.judgedFrom(0), -1, 0, 0, 0, 0, 0, 0, Restart.NONE);
     }
 
     /// Counts a further window for the same work.
@@ -114,7 +119,7 @@ public record ClusterState(
     }
 
     /// Minutes up to the end without quorum or without a running node.
-    long lostMinutesUntil(long end) {
+    public long lostMinutesUntil(long end) {
         return lostMinutes + (lostSince < 0 ? 0 : Math.max(0, end - lostSince));
     }
 

@@ -136,7 +136,7 @@ public record Quorum(
         return minute == since ? this : judgedFrom(minute);
     }
 
-    private Quorum judgedFrom(long minute) {
+    Quorum judgedFrom(long minute) {
         return new Quorum(nodes, witness, up, votes, witnessVotes, votes, witnessVotes, minute, running, voteless);
     }
 

@@ -1,7 +1,7 @@
 package io.hotfleet.planner;
 
-import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.Release.TrackEffect;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.track.Standing;
 import io.hotfleet.domain.track.Track;
 import io.hotfleet.planner.Command.Action;
@@ -13,13 +13,14 @@ import io.hotfleet.planner.policy.Offer.Dated;
 import io.hotfleet.planner.policy.Policy;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /// Applies a report to its unit.
 public final class ReportApplier {
     /// A number far ahead would make all that its machine reports later count as overtaken.
     private static final int SEQ_STEP_MAX = 1_000_000;
 
-    private final FleetPlan plan;
+    private final Supplier<FleetPlan> plans;
     private final long pause;
 
     public ReportApplier(FleetPlan plan) {
@@ -28,8 +29,17 @@ public final class ReportApplier {
 
     /// @param pause minutes until a unit that gave its command back may be told again; each further time twice as long
     public ReportApplier(FleetPlan plan, long pause) {
-        this.plan = plan;
+        this(() -> plan, pause);
+    }
+
+    private ReportApplier(Supplier<FleetPlan> plans, long pause) {
+        this.plans = plans;
         this.pause = pause;
+    }
+
+    /// For a caller that has to fetch the plan. Only installations and their failures need it.
+    public static ReportApplier fetching(Supplier<FleetPlan> plans) {
+        return new ReportApplier(plans, 0);
     }
 
     /// The snapshot after a report that is newer than the machine's last one.
@@ -105,7 +115,7 @@ public final class ReportApplier {
     /// @param open its unit's; null if there is none
     public Command answered(Command open, Member member, NodeReport report) {
         if (report.command() == 0) {
-            if (report.outcome().installs() && plan.row(member.product(), report.kb()) == null) {
+            if (report.outcome().installs() && plans.get().row(member.product(), report.kb()) == null) {
                 throw refused(
                         member, report, "'%s' is no dated release of %s".formatted(report.kb(), member.product()));
             }
@@ -137,6 +147,7 @@ public final class ReportApplier {
             Node fixed = node.withFix(Fix.DONE).withInstall(restart, false, report.downSeconds());
             return fixed.failure() == null ? fixed : fixed.failed(null);
         }
+        FleetPlan plan = plans.get();
         Dated row = plan.row(member.product(), report.kb());
         if (row == null) {
             // the release was removed from the catalogue after the command was issued
@@ -154,13 +165,13 @@ public final class ReportApplier {
         }
         boolean hotpatch = !restart && release.track() == TrackEffect.KEEPS;
         Node updated = node.withInstall(restart, hotpatch, report.downSeconds());
-        Standing before = new Standing(has == null ? null : has.release(), node.track());
+        Standing before = plan.standing(member.product(), node.kb(), node.track());
         Standing after = before.after(release, plan.catalogue());
         return after.equals(before) ? updated : updated.installed(after.last().kb(), after.track());
     }
 
     private boolean isRollBack(NodeReport report, Dated now, Dated before) {
-        return plan.definition().live()
+        return plans.get().definition().live()
                 && NodeReport.ROLLED_BACK.equals(report.state())
                 && before != null
                 && now.appears() < before.appears();
@@ -178,6 +189,7 @@ public final class ReportApplier {
 
     /// Where another tool installs, its failure counts like ours, unless the machine has that release or a newer one.
     private boolean isExternalFailure(Node node, Member member, String kb) {
+        FleetPlan plan = plans.get();
         Dated tried = plan.row(member.product(), kb);
         Dated has = plan.row(member.product(), node.kb());
         return plan.definition().policy().installer() == Policy.Installer.EXTERNAL

@@ -25,10 +25,12 @@ public record Restraints(
 
     /// The reason of the first hold that covers it.
     public Optional<String> hold(Unit unit, Policy policy) {
-        return holds.stream()
-                .filter(hold -> hold.covers(unit, policy))
-                .findFirst()
-                .map(hold -> "held by %s: %s".formatted(hold.hold(), hold.reason()));
+        for (FleetHold hold : holds) {
+            if (hold.covers(unit, policy)) {
+                return Optional.of("held by %s: %s".formatted(hold.hold(), hold.reason()));
+            }
+        }
+        return Optional.empty();
     }
 
     public Optional<RestartSlot> slot(Unit unit) {
@@ -36,9 +38,9 @@ public record Restraints(
     }
 
     public Optional<String> missingApproval(Offer offer, Policy policy) {
-        return Optional.of(offer.rollout())
-                .filter(rollout -> policy.needsApproval() && !approved.contains(rollout))
-                .map("%s waits for its approval"::formatted);
+        return policy.needsApproval() && !approved.contains(offer.rollout())
+                ? Optional.of("%s waits for its approval".formatted(offer.rollout()))
+                : Optional.empty();
     }
 
     public List<RestartFence> fences(Unit unit) {
@@ -50,6 +52,9 @@ public record Restraints(
     ///
     /// @param machine 0 for a neighbour of the cluster
     public Optional<String> fence(Unit unit, int machine, long minute, FleetDefinition fleet) {
+        if (fences(unit).isEmpty()) {
+            return Optional.empty();
+        }
         boolean expires = fleet.heartbeatSeconds() != null;
         return fences(unit).stream()
                 .filter(fence -> fence.machine() != machine && (!expires || fence.until() > minute))

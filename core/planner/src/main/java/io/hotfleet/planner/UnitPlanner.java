@@ -15,18 +15,18 @@ import io.hotfleet.planner.policy.Policy;
 import java.util.Optional;
 
 /// Decides what a unit does at a minute: fixes before releases, one node after the other, inside the window, and no
-/// node of a cluster goes down unless all others are up.
+/// node of a cluster goes down unless all others are up. Not thread-safe.
 public final class UnitPlanner {
     private static final int SECONDS_A_MINUTE = 60;
 
     private final FleetPlan plan;
     private final UpdateSelector selector;
 
-    /// Null in a rehearsal.
     private final Restraints restraints;
+    private final WindowCache windows = new WindowCache();
 
     public UnitPlanner(UpdateSelector selector) {
-        this(selector, null);
+        this(selector, Restraints.NONE);
     }
 
     private UnitPlanner(UpdateSelector selector, Restraints restraints) {
@@ -127,7 +127,7 @@ public final class UnitPlanner {
     /// What is in the way: a restraint, or it would break the cluster, or fits no window whatsoever. Null if nothing
     /// is.
     private Obstacle obstacle(UnitSnapshot snapshot, Work work, long minute) {
-        Obstacle restraint = restraints == null ? null : restraint(snapshot.unit(), work);
+        Obstacle restraint = restraint(snapshot.unit(), work);
         if (restraint != null || isExternal()) {
             return restraint;
         }
@@ -157,9 +157,7 @@ public final class UnitPlanner {
         if (refusal.isPresent()) {
             return new Obstacle(cluster.quorum().downCount() > 0 ? WaitCode.NODE_DOWN : WaitCode.QUORUM, refusal.get());
         }
-        return restraints == null
-                ? null
-                : restraints
+        return restraints
                         .fence(unit, member.number(), minute, plan.definition())
                         .map(reason -> new Obstacle(WaitCode.WITHDRAWN_COMMAND, reason))
                         .orElse(null);
@@ -219,7 +217,7 @@ public final class UnitPlanner {
         if (window == null) {
             return act(snapshot.unit(), work, minute, 0);
         }
-        MaintenanceWindow.Span span = window.at(minute);
+        MaintenanceWindow.Span span = windows.at(window, minute);
         if (span.start() > minute) {
             return new Wait(span.start(), WaitCode.WINDOW);
         }
@@ -227,7 +225,7 @@ public final class UnitPlanner {
                 minute * SECONDS_A_MINUTE + longestSeconds(snapshot.unit(), work) <= span.end() * SECONDS_A_MINUTE;
         return fits
                 ? act(snapshot.unit(), work, minute, span.start())
-                : new Wait(window.at(span.end()).start(), WaitCode.WINDOW);
+                : new Wait(windows.at(window, span.end()).start(), WaitCode.WINDOW);
     }
 
     private Act act(Unit unit, Work work, long minute, long window) {

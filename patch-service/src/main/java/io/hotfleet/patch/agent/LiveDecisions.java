@@ -9,8 +9,8 @@ import io.hotfleet.patch.planner.store.StateWriter;
 import io.hotfleet.patch.planner.store.WithdrawnCommands;
 import io.hotfleet.planner.Command;
 import io.hotfleet.planner.Decision;
-import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.NodeReport.Outcome;
+import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.Obstacle;
 import io.hotfleet.planner.RolloutGates;
 import io.hotfleet.planner.Unit;
@@ -214,7 +214,7 @@ final class LiveDecisions {
 
     private UnitSnapshot decide(UnitPlanner planner, UnitSnapshot snapshot) {
         UnitSnapshot now = snapshot;
-        for (int i = 0; i < Sync.DECISIONS_MAX && isUndecided(now.state()); i++) {
+        for (int i = 0; i < Scheduler.DECISIONS_MAX && isUndecided(now.state()); i++) {
             long at = Math.max(now.state().next(), notBefore);
             Decision decision = liveness.vet(now, planner.decide(now, at));
             UnitSnapshot after = now.after(decision, fleet.cursor() + commands.size() + 1);
@@ -260,9 +260,8 @@ final class LiveDecisions {
     }
 
     private void write() {
-        StateWriter writer = new StateWriter(transaction, fleet.number());
-        units.write(writer);
-        writer.holds(holds, minute);
+        units.save();
+        new StateWriter(transaction, fleet.number()).holds(holds, minute);
         if (minute + 1 != fleet.clock() || !commands.isEmpty()) {
             transaction.write(
                     "update fleet set clock = $2, cursor = $3 where fleet = $1",

@@ -12,6 +12,7 @@ import io.hotfleet.planner.Node;
 import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.ReportApplier;
 import io.hotfleet.planner.ReportRefused;
+import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
@@ -27,13 +28,13 @@ import java.util.Map;
 ///
 /// A call is taken as a whole or not at all. What follows for a unit is the leader's to decide.
 final class LiveReports {
-    private static final ReportApplier WITHOUT_PLAN = new ReportApplier(null);
+    
 
     private final Transaction transaction;
     private final Fleets fleets;
     private final ReportedMachines machines;
     private final ReportChanges changes = new ReportChanges();
-    private final Map<Integer, ReportApplier> appliers = new HashMap<>();
+    private final Map<Integer, FleetPlan> plans = new HashMap<>();
 
     /// What becomes of a call once the transaction is committed.
     sealed interface Answer {
@@ -103,19 +104,16 @@ final class LiveReports {
         }
         // a command and its answer may fall into one minute
         NodeReport report = open == null ? told : told.endingFrom(open.at() + 1);
-        boolean namesRelease = report.outcome().installs() || report.outcome() == NodeReport.Outcome.FAILED;
-        ReportApplier applier = namesRelease ? applier(fleet) : WITHOUT_PLAN;
+        ReportApplier applier = ReportApplier.fetching(() -> plan(fleet));
         Command answered = applier.answered(open, machine.member(), report);
         Node after = applier.node(before, answered, machine.member(), report);
         taken.add(
-                new ReportHistory.Entry(fleet.number(), report, answered, before, after),
+                new ReportHistory.Entry(fleet.number(), new AppliedReport(report, answered, before, after)),
                 machine.member().product(),
                 fleet.listens());
     }
 
-    /// Only installs and their failures ask for the fleet's plan.
-    private ReportApplier applier(Fleet fleet) {
-        return appliers.computeIfAbsent(
-                fleet.number(), number -> new ReportApplier(fleets.plan(transaction, number, fleet.edits())));
+    private FleetPlan plan(Fleet fleet) {
+        return plans.computeIfAbsent(fleet.number(), number -> fleets.plan(transaction, number, fleet.edits()));
     }
 }

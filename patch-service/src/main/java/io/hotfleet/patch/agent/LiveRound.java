@@ -7,6 +7,7 @@ import io.hotfleet.patch.fleet.LiveFleet;
 import io.hotfleet.patch.planner.store.Incidents;
 import io.hotfleet.patch.planner.store.NodeTallies;
 import io.hotfleet.patch.planner.store.PendingReports;
+import io.hotfleet.patch.planner.store.StateTables;
 import io.hotfleet.patch.planner.store.StateWriter;
 import io.hotfleet.patch.planner.store.WithdrawnCommands;
 import io.hotfleet.planner.Node;
@@ -22,6 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// A live fleet's turn, under the lock of its row: its units learn of what nodes have reported, then what is due is
@@ -36,10 +39,12 @@ public final class LiveRound {
     private final Moment moment;
     private final Meters meters;
     private final Patience patience;
+    private final PostgresFleetState state;
     private final WorkingSet units;
     private final LivenessCheck liveness;
     private final LiveDecisions decisions;
     private final List<Heartbeats.Change> reached = new ArrayList<>();
+    private final SortedMap<Integer, Node> wentOrCame = new TreeMap<>();
     private boolean backlog;
 
     LiveRound(Transaction transaction, FleetRow row, KnownFleet known, LiveFleet live, Moment moment, Meters meters) {
@@ -50,7 +55,8 @@ public final class LiveRound {
         this.moment = moment;
         this.meters = meters;
         this.patience = Patience.of(live, known.plan().definition().assumptions());
-        this.units = new WorkingSet(transaction, row.number(), known.topology());
+        this.state = new PostgresFleetState(transaction, row, known.topology());
+        this.units = new WorkingSet(state, known.topology());
         this.liveness = new LivenessCheck(transaction, live, moment.real());
         this.decisions = new LiveDecisions(transaction, row, known, moment, patience, units, liveness);
     }
@@ -91,10 +97,9 @@ public final class LiveRound {
                                         units.ofMachine(report.machine()).cluster() != null)
                                 .toList(),
                         report -> known.topology().unitNumberOf(report.machine()));
-        StateWriter writer = new StateWriter(transaction, row.number());
         // the rest of a node is its reports', which come in at any time
-        writer.online(units.changedNodes());
-        units.write(writer);
+        new StateWriter(transaction, row.number()).online(List.copyOf(wentOrCame.values()));
+        units.save();
         backlog |= liveness.more();
         return !backlog;
     }
@@ -103,7 +108,10 @@ public final class LiveRound {
     ///
     /// @param swept units that decide again although nothing has woken them
     public Decided decide(RolloutGates rollouts, List<Unit> swept) {
-        boolean more = units.loadDue(moment.minute() + 1) || backlog;
+        // At least one, so that a steady stream of reports cannot starve the units that are only due.
+        FleetState.Due due = state.loadOverdue(moment.minute() + 1, units.numbers(), Math.max(1, units.room()));
+        units.add(due.units());
+        boolean more = due.more() || backlog;
         LiveDecisions.Result result = decisions.decide(rollouts, more ? List.of() : swept);
         liveness.settle(reached);
         meters.commands().increment(result.commands());
@@ -140,7 +148,8 @@ public final class LiveRound {
         }
         List<Integer> machines =
                 changes.stream().map(Heartbeats.Change::machine).toList();
-        Map<Integer, Node> nodes = units.tables().byMachine(units.tables().lockedNodes(machines));
+        StateTables tables = new StateTables(transaction, row.number());
+        Map<Integer, Node> nodes = tables.byMachine(tables.lockedNodes(machines));
         NodeTallies tallies = new NodeTallies();
         units.load(changes.stream()
                 .map(change -> known.topology().unitOf(change.machine()))
@@ -157,7 +166,7 @@ public final class LiveRound {
             if (node.online() != change.up()) {
                 UnitSnapshot after = reporting.reached(units.of(unit), change.machine(), change.up(), moment.minute());
                 units.put(after);
-                units.changed(after.node(change.machine()));
+                wentOrCame.put(change.machine(), after.node(change.machine()));
                 tallies.move(row.number(), unit.member(change.machine()).product(), node, node.withOnline(change.up()));
             }
         }

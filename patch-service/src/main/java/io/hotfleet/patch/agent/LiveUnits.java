@@ -2,6 +2,7 @@ package io.hotfleet.patch.agent;
 
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveFleet;
+import io.hotfleet.patch.planner.store.StateTables;
 import io.hotfleet.planner.Command;
 import io.hotfleet.planner.RingGate;
 import io.hotfleet.planner.Unit;
@@ -18,9 +19,8 @@ public final class LiveUnits {
     /// By the number of their unit.
     public static Map<Integer, UnitSnapshot> read(
             Transaction transaction, int fleet, KnownFleet known, List<Unit> units) {
-        WorkingSet set = new WorkingSet(transaction, fleet, known.topology());
-        set.load(units);
-        return set.snapshots().stream()
+        List<Unit> distinct = units.stream().distinct().toList();
+        return new UnitLoader(new StateTables(transaction, fleet), known.topology()).load(distinct).stream()
                 .collect(Collectors.toMap(each -> each.unit().number(), each -> each));
     }
 
@@ -31,8 +31,6 @@ public final class LiveUnits {
 
     /// The rings as earlier versions stored them, by offer instead of by rollout.
     public static RingGate storedRings(Transaction transaction, int fleet, KnownFleet known) {
-        RingProgress rings = new RingProgress(known);
-        rings.read(transaction, fleet);
-        return rings;
+        return new RingProgress(known.model(), RingTables.tallies(transaction, fleet));
     }
 }

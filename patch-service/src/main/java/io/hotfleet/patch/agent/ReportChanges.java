@@ -3,13 +3,13 @@ package io.hotfleet.patch.agent;
 import io.hotfleet.patch.fleet.Heartbeats;
 import io.hotfleet.patch.planner.store.NodeTallies;
 import io.hotfleet.patch.planner.store.PendingReports;
-import io.hotfleet.patch.planner.store.StateWriter;
 import io.hotfleet.patch.planner.store.StateWriter.Columns;
 import io.hotfleet.patch.planner.store.StateWriter.OfFleet;
+import io.hotfleet.patch.planner.store.StateWriter;
 import io.hotfleet.planner.Command;
 import io.hotfleet.planner.Node;
-import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.NodeReport.Outcome;
+import io.hotfleet.planner.NodeReport;
 import io.hotfleet.postgres.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,18 +63,18 @@ final class ReportChanges {
     /// @param listens whether the fleet takes it for a sign of life
     void add(ReportHistory.Entry entry, String product, boolean listens) {
         Machine machine = new Machine(entry.fleet(), entry.machine());
-        nodes.put(machine, entry.after());
+        nodes.put(machine, entry.applied().after());
         if (listens) {
             last.put(machine, entry);
             if (entry.report().outcome() == Outcome.OFFLINE) {
                 offline.put(machine, entry.seq());
             }
         }
-        if (entry.answered() != null) {
-            answers.add(new Answer(entry.fleet(), entry.answered().id()));
+        if (entry.applied().answered() != null) {
+            answers.add(new Answer(entry.fleet(), entry.applied().answered().id()));
         }
         if (entry.report().outcome() != Outcome.PROGRESS) {
-            tallies.move(entry.fleet(), product, entry.before(), entry.after());
+            tallies.move(entry.fleet(), product, entry.applied().before(), entry.applied().after());
         }
         history.add(entry);
     }
@@ -129,7 +129,7 @@ final class ReportChanges {
         return entry.report().outcome() != Outcome.PROGRESS
                 || (entry.report().command() != 0
                         && NodeReport.ROLLED_BACK.equals(entry.report().state()))
-                || entry.before().memory().deniesVbs() != entry.after().memory().deniesVbs();
+                || entry.applied().before().memory().deniesVbs() != entry.applied().after().memory().deniesVbs();
     }
 
     private void pending(Transaction transaction) {

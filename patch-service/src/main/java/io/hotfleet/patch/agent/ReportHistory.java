@@ -2,9 +2,6 @@ package io.hotfleet.patch.agent;
 
 import io.hotfleet.patch.planner.store.StateWriter.Columns;
 import io.hotfleet.patch.track.TrackColumns;
-import io.hotfleet.planner.Command;
-import io.hotfleet.planner.Command.Action;
-import io.hotfleet.planner.Node;
 import io.hotfleet.planner.Node.Memory;
 import io.hotfleet.planner.NodeReport;
 import io.hotfleet.postgres.Transaction;
@@ -25,22 +22,22 @@ final class ReportHistory {
 
     private ReportHistory() {}
 
-    /// @param answered the command it answers, or null
-    record Entry(int fleet, NodeReport report, Command answered, Node before, Node after) {
+    record Entry(int fleet, AppliedReport applied) {
+
+        NodeReport report() {
+            return applied.report();
+        }
+
         int machine() {
-            return report.machine();
+            return report().machine();
         }
 
         int seq() {
-            return report.seq();
-        }
-
-        boolean fix() {
-            return answered != null && answered.action() == Action.FIX;
+            return report().seq();
         }
 
         Memory memory() {
-            return report.memory() == null ? Memory.UNKNOWN : report.memory();
+            return report().memory() == null ? Memory.UNKNOWN : report().memory();
         }
     }
 
@@ -58,17 +55,17 @@ final class ReportHistory {
                 c.ints(e -> e.report().at()),
                 c.of(e -> e.report().command() == 0 ? null : e.report().command(), Long[]::new),
                 c.ints(e -> e.report().outcome().ordinal()),
-                c.of(Entry::fix, Boolean[]::new),
+                c.of(e -> e.applied().fix(), Boolean[]::new),
                 c.of(e -> e.report().kb(), String[]::new),
-                c.of(e -> e.answered() == null ? null : e.answered().reason().code(), String[]::new),
+                c.of(e -> e.applied().reason(), String[]::new),
                 c.of(e -> e.report().state(), String[]::new),
-                c.ints(e -> e.answered() == null ? 0 : e.answered().drainRoles()),
+                c.ints(e -> e.applied().drainRoles()),
                 c.ints(e -> e.report().drainSeconds()),
                 c.ints(e -> e.report().installSeconds()),
                 c.ints(e -> e.report().downSeconds()),
-                c.of(e -> TrackColumns.of(e.after().track()).baseline(), String[]::new),
-                c.of(e -> TrackColumns.of(e.after().track()).onTrack(), Boolean[]::new),
-                c.of(e -> !e.before().track().equals(e.after().track()), Boolean[]::new),
+                c.of(e -> TrackColumns.of(e.applied().after().track()).baseline(), String[]::new),
+                c.of(e -> TrackColumns.of(e.applied().after().track()).onTrack(), Boolean[]::new),
+                c.of(e -> e.applied().movedTrack(), Boolean[]::new),
                 c.ints(e -> e.memory().hooks()),
                 c.ints(e -> e.memory().patchKib()),
                 c.ints(e -> e.memory().retainedKib()));

@@ -5,10 +5,15 @@ import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
 import io.hotfleet.patch.fleet.FleetRow;
+import io.hotfleet.patch.planner.store.StateWriter;
 import io.hotfleet.planner.Unit;
-import io.hotfleet.planner.UnitSnapshot;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.postgres.Transaction;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
 /// What only fleets with more than one ring ask the database.
@@ -22,6 +27,20 @@ final class RingTables {
     private static final String WAITING = """
             select not exists (select from unit where fleet = $1 and command is not null)
                and exists (select from unit where fleet = $1 and due < $2)""";
+
+    private static final String READ =
+            "select product, offer, ring, unsettled, settled_at from ring_progress where fleet = $1";
+
+    private static final String WRITE = """
+            insert into ring_progress (fleet, product, offer, ring, unsettled, settled_at)
+            select $1, n.* from unnest($2::text[], $3::int[], $4::int[], $5::int[], $6::int[]) n
+            on conflict (fleet, product, offer, ring) do update
+            set unsettled = excluded.unsettled, settled_at = excluded.settled_at""";
+
+    private static final String SETTLED = "select unit, settled from unit where fleet = $1 and settled > 0";
+
+    private static final String WAKE =
+            "update unit set due = least(due, $3) where fleet = $1 and ring = $2 and command is null";
 
     private RingTables() {}
 
@@ -52,25 +71,45 @@ final class RingTables {
         return true;
     }
 
+    static Map<RingProgress.Key, RingProgress.Tally> tallies(Transaction transaction, int fleet) {
+        Map<RingProgress.Key, RingProgress.Tally> tallies = new HashMap<>();
+        transaction.rows(READ, fleet).forEach(row -> tallies.put(
+                new RingProgress.Key(row.getString(0), row.getInteger(1), row.getInteger(2)),
+                new RingProgress.Tally(row.getInteger(3), row.getInteger(4))));
+        return tallies;
+    }
+
+    static void write(Transaction transaction, int fleet, Map<RingProgress.Key, RingProgress.Tally> tallies) {
+        StateWriter.Columns<RingProgress.Key> c = new StateWriter.Columns<>(List.copyOf(tallies.keySet()));
+        transaction.write(
+                WRITE,
+                fleet,
+                c.of(RingProgress.Key::product, String[]::new),
+                c.ints(RingProgress.Key::offer),
+                c.ints(RingProgress.Key::ring),
+                c.ints(key -> tallies.get(key).unsettled()),
+                c.ints(key -> tallies.get(key).settledAt()));
+    }
+
+    /// The number of settled offers by unit.
+    static Map<Integer, Integer> settled(Transaction transaction, int fleet) {
+        Map<Integer, Integer> settled = new HashMap<>();
+        transaction.rows(SETTLED, fleet).forEach(row -> settled.put(row.getInteger(0), row.getInteger(1)));
+        return settled;
+    }
+
+    static void wake(Transaction transaction, int fleet, int ring, long minute) {
+        transaction.write(WAKE, fleet, ring, (int) minute);
+    }
+
     /// The lowest ring that has an open command or something due before a minute.
-    static int active(Transaction transaction, int fleet, WorkingSet inHand, long until) {
-        int lowest = inHand.snapshots().stream()
-                .filter(snapshot ->
-                        snapshot.state().open() != null || snapshot.state().next() < until)
-                .mapToInt(snapshot -> snapshot.unit().ring())
-                .min()
-                .orElse(Integer.MAX_VALUE);
-        Integer[] numbers = inHand.snapshots().stream()
-                .map(UnitSnapshot::unit)
-                .map(Unit::number)
-                .toArray(Integer[]::new);
-        Short others = transaction
-                .rows(ACTIVE, fleet, (int) until, numbers)
+    static OptionalInt active(Transaction transaction, int fleet, Set<Integer> skipped, long until) {
+        Short lowest = transaction
+                .rows(ACTIVE, fleet, (int) until, skipped.toArray(Integer[]::new))
                 .iterator()
                 .next()
                 .getShort(0);
-        int active = Math.min(lowest, others == null ? Integer.MAX_VALUE : others);
-        return active == Integer.MAX_VALUE ? 0 : active;
+        return lowest == null ? OptionalInt.empty() : OptionalInt.of(lowest);
     }
 
     /// Whether nothing is open and yet something is due: the next ring's turn.

@@ -1,7 +1,6 @@
 package io.hotfleet.patch.agent;
 
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.patch.agent.Sync.Result;
 import io.hotfleet.patch.agent.changes.CommandView;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.Fleets;
@@ -79,18 +78,15 @@ public class SyncService {
             if (known.plan().definition().live()) {
                 throw new ProblemException(ProblemType.LIVE, "Fleet '%s' is live: its leader decides.".formatted(id));
             }
-            long until = until(Minutes.of(request.until()), fleet, known.plan().end());
+            
             List<NodeReport> resolved = resolved(bodies, known.topology());
             StateTables tables = new StateTables(transaction, fleet.number());
-            Result result = measured(new Sync(transaction, fleet, known, until).run(resolved));
+            FleetState state = new PostgresFleetState(transaction, fleet, known.topology());
+            StepResult result = measured(Scheduler.step(state, known.model(), Minutes.of(request.until()), resolved));
             List<Command> open =
-                    after >= fleet.cursor() ? result.commands() : read(tables, tables.unitsOpen(after, Sync.UNITS_MAX));
-            return answer(result, open, known, until);
+                    after >= fleet.cursor() ? result.commands() : read(tables, tables.unitsOpen(after, WorkingSet.UNITS_MAX));
+            return answer(result, open, known);
         }));
-    }
-
-    private static long until(long asked, FleetRow fleet, long end) {
-        return Math.min(Math.max(asked, fleet.clock()), Math.min(end, Minutes.NEVER - 1));
     }
 
     ReportCount count(FleetId id) {
@@ -120,11 +116,11 @@ public class SyncService {
         return open;
     }
 
-    private static SyncAnswer answer(Result result, List<Command> open, KnownFleet known, long until) {
+    private static SyncAnswer answer(StepResult result, List<Command> open, KnownFleet known) {
         boolean cut = !open.isEmpty()
-                && open.size() == Sync.UNITS_MAX
+                && open.size() == WorkingSet.UNITS_MAX
                 && open.getLast().id() < result.cursor();
-        long barrier = known.plan().nextBarrier(until, known.topology().products().stream());
+        long barrier = known.plan().nextBarrier(result.until(), known.topology().products());
         return new SyncAnswer(
                 cut ? open.getLast().id() : result.cursor(),
                 cut || result.more(),
@@ -138,7 +134,7 @@ public class SyncService {
                 .toList();
     }
 
-    private Result measured(Result result) {
+    private StepResult measured(StepResult result) {
         reports.increment(result.applied());
         commands.increment(result.commands().size());
         return result;

@@ -1,153 +1,117 @@
 package io.hotfleet.patch.outcome;
 
-import io.hotfleet.patch.fleet.FleetRow;
-import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.outcome.FleetSummary.Cluster;
+import io.hotfleet.planner.ClusterState;
 import io.hotfleet.planner.Member;
 import io.hotfleet.planner.Unit;
-import io.hotfleet.postgres.Transaction;
-import io.vertx.sqlclient.Row;
+import io.hotfleet.planner.topology.FleetModel;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /// Figures of the clusters: moves of roles, minutes without service, further windows.
 final class ClusterFigures {
     private static final int SECONDS_A_MINUTE = 60;
-    /// A drain that was followed by a failed install moved the roles, too.
-    private static final String CYCLES = """
-            select machine, count(*) filter (where outcome = 1), sum(down_seconds), sum(roles) filter (where moved),
-              count(*) filter (where moved)
-            from (select machine, outcome, down_seconds, roles,
-                    roles > 0 and (outcome = 1 or (outcome = 2 and drain_seconds > 0)) moved
-                  from history where fleet = $1 and machine = any($2) and outcome in (0, 1, 2)) h
-            group by machine""";
-    private static final String STATES = """
-            select unit, lost_since, lost_minutes, losses, down_max, overruns from cluster_state where fleet = $1""";
-
-    private final KnownFleet known;
+    private final FleetModel known;
     private final DepartedFigures gone;
     private final long clock;
-    private final Map<Integer, Cycles> cycles = new HashMap<>();
-    private final Map<Integer, State> states = new HashMap<>();
+    private final Map<Integer, ClusterState> states = new HashMap<>();
+    private final CycleTotals cycles;
+    /// The nodes of all clusters, including those that have left, in ascending order.
+    private final int[] machines;
 
-    private record Cycles(int restarts, long downSeconds, int roles, int drains) {
-        static final Cycles NONE = new Cycles(0, 0, 0, 0);
-    }
+    private final List<Cluster> all = new ArrayList<>();
+    private long interruptionSeconds;
+    private long serviceDownSeconds;
 
-    private record State(long lostMinutes, int losses, int downMax, int overruns) {}
-
-    private ClusterFigures(KnownFleet known, DepartedFigures gone, long clock) {
+    private ClusterFigures(SummarySource source, FleetModel known, long clock, DepartedFigures gone) {
         this.known = known;
         this.gone = gone;
         this.clock = clock;
+        this.machines = IntStream.concat(
+                        known.topology().clusteredMachines(),
+                        gone.clustered().stream().mapToInt(DepartedFigures.Machine::number))
+                .sorted()
+                .toArray();
+        this.cycles = machines.length == 0 ? new CycleTotals() : source.cycles(machines);
     }
 
-    static ClusterFigures read(Transaction transaction, FleetRow fleet, KnownFleet known, DepartedFigures gone) {
-        ClusterFigures figures = new ClusterFigures(
-                known, gone, Math.min(fleet.clock(), known.plan().periodEnd()));
-        Integer[] machines = Stream.concat(
-                        figures.members().stream().map(Member::number),
-                        gone.clustered().stream().map(DepartedFigures.Machine::number))
-                .sorted()
-                .toArray(Integer[]::new);
-        if (machines.length > 0) {
-            transaction.rows(CYCLES, fleet.number(), machines).forEach(figures::cycles);
-            transaction.rows(STATES, fleet.number()).forEach(figures::state);
+    static ClusterFigures read(SummarySource source, FleetModel known, long clock, DepartedFigures gone) {
+        ClusterFigures figures = new ClusterFigures(source, known, Math.min(clock, known.plan().periodEnd()), gone);
+        if (figures.machines.length > 0) {
+            source.clusters((state, unit) -> figures.states.put(unit, state));
+            known.topology().clusters().forEach(figures::add);
+            figures.all.sort(Comparator.comparing(Cluster::name));
         }
         return figures;
     }
 
     /// In order of name.
     List<Cluster> all() {
-        return known.topology()
-                .clusters()
-                .sorted(Comparator.comparing(Unit::name))
-                .map(this::cluster)
-                .toList();
+        return all;
     }
 
     int roleMoves() {
-        return 2 * cycles.values().stream().mapToInt(Cycles::roles).sum();
+        return 2 * Arrays.stream(machines).map(cycles::roles).sum();
     }
 
     long roleInterruptionSeconds() {
-        long here = members().stream()
-                .mapToLong(member -> of(member.number()).drains()
-                        * known.topology()
-                                .interruptionSeconds(
-                                        member, known.plan().definition().assumptions()))
-                .sum();
         long elsewhere = gone.clustered().stream()
-                .mapToLong(machine -> (long) of(machine.number()).drains() * machine.interruptionSeconds())
+                .mapToLong(machine -> (long) cycles.drains(machine.number()) * machine.interruptionSeconds())
                 .sum();
-        return 2 * (here + elsewhere);
+        return 2 * (interruptionSeconds + elsewhere);
     }
 
     long serviceDownSeconds() {
-        return known.topology().clusters().mapToLong(this::serviceDownSeconds).sum();
+        return serviceDownSeconds;
     }
 
     int quorumLosses() {
-        return states.values().stream().mapToInt(State::losses).sum();
+        return states.values().stream().mapToInt(ClusterState::losses).sum();
     }
 
     int maxNodesDown() {
-        return states.values().stream().mapToInt(State::downMax).max().orElse(0);
+        return states.values().stream().mapToInt(ClusterState::downMax).max().orElse(0);
     }
 
-    private List<Member> members() {
-        return known.topology()
-                .clusters()
-                .flatMap(unit -> unit.members().stream())
-                .sorted(Comparator.comparingInt(Member::number))
-                .toList();
-    }
-
-    private void cycles(Row row) {
-        Long roles = row.getLong(3);
-        cycles.put(
-                row.getInteger(0),
-                new Cycles(
-                        row.getInteger(1), row.getLong(2), roles == null ? 0 : (int) (long) roles, row.getInteger(4)));
-    }
-
-    private void state(Row row) {
-        long since = row.getInteger(1);
-        long open = since < 0 ? 0 : Math.max(0, clock - since);
-        states.put(
-                row.getInteger(0),
-                new State(row.getInteger(2) + open, row.getInteger(3), row.getInteger(4), row.getInteger(5)));
-    }
-
-    private Cycles of(int machine) {
-        return cycles.getOrDefault(machine, Cycles.NONE);
-    }
-
-    private Cluster cluster(Unit unit) {
-        List<Cycles> own = Stream.concat(
-                        unit.members().stream().map(Member::number),
-                        gone.of(unit.number()).stream().map(DepartedFigures.Machine::number))
-                .map(this::of)
-                .toList();
-        State state = states.get(unit.number());
-        return new Cluster(
+    private void add(Unit unit) {
+        List<Integer> own = new ArrayList<>();
+        for (Member member : unit.members()) {
+            own.add(member.number());
+            interruptionSeconds += cycles.drains(member.number())
+                    * known.topology().interruptionSeconds(member, known.plan().definition().assumptions());
+        }
+        gone.of(unit.number()).forEach(machine -> own.add(machine.number()));
+        int restarts = 0;
+        int roles = 0;
+        long downSeconds = 0;
+        for (int machine : own) {
+            restarts += cycles.restarts(machine);
+            roles += cycles.roles(machine);
+            downSeconds += cycles.downSeconds(machine);
+        }
+        ClusterState state = states.get(unit.number());
+        long unserved = serviceDownSeconds(unit, state);
+        serviceDownSeconds += unserved;
+        all.add(new Cluster(
                 unit.name(),
                 unit.members().size(),
-                own.stream().mapToInt(Cycles::restarts).sum(),
-                2 * own.stream().mapToInt(Cycles::roles).sum(),
-                Rounding.minutes(own.stream().mapToLong(Cycles::downSeconds).sum()),
-                Rounding.minutes(serviceDownSeconds(unit)),
+                restarts,
+                2 * roles,
+                Rounding.minutes(downSeconds),
+                Rounding.minutes(unserved),
                 state.overruns(),
-                state.losses());
+                state.losses()));
     }
 
     /// A cluster of one node serves nothing while that one restarts.
-    private long serviceDownSeconds(Unit unit) {
+    private long serviceDownSeconds(Unit unit, ClusterState state) {
         Member first = unit.members().getFirst();
-        long alone = unit.members().size() == 1 ? of(first.number()).downSeconds() : 0;
-        return alone + states.get(unit.number()).lostMinutes() * SECONDS_A_MINUTE;
+        long alone = unit.members().size() == 1 ? cycles.downSeconds(first.number()) : 0;
+        return alone + state.lostMinutesUntil(clock) * SECONDS_A_MINUTE;
     }
 }

@@ -3,10 +3,10 @@ package io.hotfleet.patch.outcome;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.catalog.Release.Kind;
 import io.hotfleet.planner.policy.Strategy;
-import io.hotfleet.rest.FleetId;
 import java.math.BigDecimal;
 import java.time.YearMonth;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// A fleet's figures, as they are told.
 ///
@@ -15,7 +15,7 @@ import java.util.List;
 /// @param exposureDays null without any installation
 @JsonInclude(JsonInclude.Include.ALWAYS)
 record FleetSummary(
-        FleetId fleet,
+        @Schema(ref = "FleetId") String fleet,
         Strategy strategy,
         String catalogue,
         int restarts,

@@ -1,8 +1,5 @@
 package io.hotfleet.patch.outcome;
 
-import io.hotfleet.patch.outcome.OfferLines.Membership;
-import io.hotfleet.postgres.Transaction;
-import io.vertx.sqlclient.Row;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,26 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// What was installed, by line; counted by the database, where the history lies.
+/// What was installed, by line.
 final class InstallationFigures {
-    private static final String INSTALLED = """
-            select r.line, h.machine, h.outcome, h.kb, h.down_seconds, greatest(h.at - r.appears, 0) exposure, m.here
-            from history h
-            join (select machine, product, true here from machine where fleet = $1
-                  union all
-                  select machine, product, false from departed_machine where fleet = $1) m using (machine)
-            join unnest($2::text[], $3::text[], $4::int[], $5::int[]) r (product, kb, line, appears)
-              on r.product = m.product and r.kb = h.kb
-            where h.fleet = $1 and h.outcome in (0, 1) and not h.fix""";
-
-    /// Machines share few minutes: grouping by these spares the database a sort of all installations.
-    private static final String COUNTS = "with i as (" + INSTALLED + """
-            ) select line, exposure, count(*), outcome = 0, sum(down_seconds), kb from i group by line, exposure, outcome, kb""";
-
-    private static final String FIRSTS = "with i as (" + INSTALLED + """
-            ), firsts as (select line, min(exposure) exposure, here from i group by line, machine, here)
-            select line, exposure, count(*), count(*) filter (where here) from firsts group by line, exposure""";
-
     private static final int PERCENT = 100;
     private static final int MEDIAN = 50;
     private static final int P90 = 90;
@@ -65,19 +44,18 @@ final class InstallationFigures {
         private int machines;
         private int here;
 
-        void installed(Row row) {
-            int count = row.getInteger(2);
-            all.merge(row.getInteger(1), count, Integer::sum);
-            installations += count;
-            hotpatched += row.getBoolean(3) ? count : 0;
-            downSeconds += row.getLong(4);
-            kbs.add(row.getString(5));
+        void installed(SummarySource.Installations row) {
+            all.merge(row.exposure(), row.count(), Integer::sum);
+            installations += row.count();
+            hotpatched += row.hotpatched() ? row.count() : 0;
+            downSeconds += row.downSeconds();
+            kbs.add(row.kb());
         }
 
-        void first(Row row) {
-            firsts.put(row.getInteger(1), row.getInteger(2));
-            machines += row.getInteger(2);
-            here += row.getInteger(3);
+        void first(SummarySource.FirstInstallations row) {
+            firsts.put(row.exposure(), row.machines());
+            machines += row.machines();
+            here += row.here();
         }
 
         Count count() {
@@ -103,21 +81,13 @@ final class InstallationFigures {
 
     private InstallationFigures() {}
 
-    static InstallationFigures read(Transaction transaction, int fleet, List<Membership> releases) {
-        Object[] parameters = {
-            fleet,
-            releases.stream().map(Membership::product).toArray(String[]::new),
-            releases.stream().map(m -> m.row().release().kb()).toArray(String[]::new),
-            releases.stream().map(Membership::line).toArray(Integer[]::new),
-            releases.stream().map(m -> (int) m.row().appears()).toArray(Integer[]::new)
-        };
+    static InstallationFigures read(SummarySource source, OfferLines lines) {
         InstallationFigures figures = new InstallationFigures();
-        for (Row row : transaction.rows(COUNTS, parameters)) {
-            figures.line(row.getInteger(0)).installed(row);
+        source.installations(lines, row -> {
+            figures.line(row.line()).installed(row);
             figures.total.installed(row);
-        }
-        transaction.rows(FIRSTS, parameters).forEach(row -> figures.line(row.getInteger(0))
-                .first(row));
+        });
+        source.firstInstallations(lines, row -> figures.line(row.line()).first(row));
         return figures;
     }
 

@@ -1,18 +1,14 @@
 package io.hotfleet.patch.outcome;
 
 import io.hotfleet.domain.track.Track;
-import io.hotfleet.patch.fleet.FleetRow;
-import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.outcome.FleetSummary.Spread;
-import io.hotfleet.patch.track.TrackColumns;
 import io.hotfleet.planner.Member;
 import io.hotfleet.planner.Node;
 import io.hotfleet.planner.RingGate;
 import io.hotfleet.planner.SelectedUpdate;
 import io.hotfleet.planner.UpdateSelector;
 import io.hotfleet.planner.policy.Offer.Dated;
-import io.hotfleet.postgres.Transaction;
-import io.vertx.sqlclient.Row;
+import io.hotfleet.planner.topology.FleetModel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,12 +17,7 @@ import java.util.TreeMap;
 
 /// Figures of the machines as they stand: restarts, downtime, and what they still lack.
 final class MachineFigures {
-    private static final int CHUNK = 5_000;
-    private static final String NODES = """
-            select machine, kb, baseline, on_track, failed_kb, restarts, down_seconds, fix from node
-            where fleet = $1 and machine > $2 and machine <= $3 order by machine""";
-
-    private final KnownFleet known;
+    private final FleetModel known;
     private final List<OfferLine> lines;
     private final DepartedFigures gone;
     private final UpdateSelector selector;
@@ -41,7 +32,7 @@ final class MachineFigures {
     private long downSeconds;
     private long standAloneDownSeconds;
 
-    private MachineFigures(KnownFleet known, List<OfferLine> lines, long clock, DepartedFigures gone) {
+    private MachineFigures(FleetModel known, List<OfferLine> lines, long clock, DepartedFigures gone) {
         this.gone = gone;
         this.known = known;
         this.lines = lines;
@@ -56,11 +47,9 @@ final class MachineFigures {
     }
 
     static MachineFigures read(
-            Transaction transaction, FleetRow fleet, KnownFleet known, List<OfferLine> lines, DepartedFigures gone) {
-        MachineFigures machines = new MachineFigures(known, lines, fleet.clock(), gone);
-        for (int from = 0; from < fleet.machines(); from += CHUNK) {
-            transaction.rows(NODES, fleet.number(), from, from + CHUNK).forEach(machines::add);
-        }
+            SummarySource source, FleetModel known, long clock, List<OfferLine> lines, DepartedFigures gone) {
+        MachineFigures machines = new MachineFigures(known, lines, clock, gone);
+        source.machines(machines::add);
         gone.machines().forEach(machines::add);
         return machines;
     }
@@ -118,24 +107,24 @@ final class MachineFigures {
         fixes += machine.fixed() ? 1 : 0;
     }
 
-    private void add(Row row) {
-        Member member = known.topology().machine((int) row.getInteger(0));
+    private void add(SummarySource.MachineRow row) {
+        Member member = known.topology().machine(row.machine());
         if (member == null) {
             // joined since the topology was read
             return;
         }
-        int seconds = row.getInteger(6);
-        byRestarts.merge(row.getInteger(5), 1, Integer::sum);
+        int seconds = row.downSeconds();
+        byRestarts.merge(row.restarts(), 1, Integer::sum);
         downSeconds += seconds;
-        standAloneDownSeconds += known.topology().unitOf(member.number()).cluster() ? 0 : seconds;
-        fixes += row.getInteger(7) == Node.Fix.DONE.ordinal() ? 1 : 0;
-        Track track = new TrackColumns(row.getBoolean(3), row.getString(2)).track();
+        standAloneDownSeconds += known.topology().isClustered(member.number()) ? 0 : seconds;
+        fixes += row.fixed() ? 1 : 0;
+        Track track = row.track();
         unknownTracks += track.answer() == Track.Answer.UNKNOWN ? 1 : 0;
-        String failedKb = row.getString(4);
-        Dated installed = known.plan().row(member.product(), row.getString(1));
-        unknownKbs += installed == null && row.getString(1) != null ? 1 : 0;
+        String failedKb = row.failedKb();
+        Dated installed = known.plan().row(member.product(), row.kb());
+        unknownKbs += installed == null && row.kb() != null ? 1 : 0;
         lacking(member, installed, failedKb);
-        Node node = Node.fresh(member.number(), row.getString(1), track);
+        Node node = Node.fresh(member.number(), row.kb(), track);
         selector.choose(node, member, 0, end).ifPresent(next -> lackingOutOfBand(member, next, failedKb));
     }
 
@@ -143,7 +132,7 @@ final class MachineFigures {
         long has = installed == null ? Long.MIN_VALUE : installed.appears();
         for (int line : linesOf.getOrDefault(member.product(), List.of())) {
             OfferLine one = lines.get(line);
-            if (one.regular() && one.appears() > has && one.appears() <= end) {
+            if (one.regular() && one.offer().appears() > has && one.offer().appears() <= end) {
                 (failedKb != null && one.has(failedKb) ? failed : pending).merge(line, 1, Integer::sum);
             }
         }

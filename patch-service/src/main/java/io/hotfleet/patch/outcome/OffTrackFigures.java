@@ -2,12 +2,8 @@ package io.hotfleet.patch.outcome;
 
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.track.Track;
-import io.hotfleet.patch.fleet.FleetRow;
-import io.hotfleet.patch.fleet.KnownFleet;
-import io.hotfleet.patch.track.TrackColumns;
 import io.hotfleet.planner.Member;
-import io.hotfleet.postgres.Transaction;
-import io.vertx.sqlclient.Row;
+import io.hotfleet.planner.topology.FleetModel;
 import java.time.YearMonth;
 import java.util.HashMap;
 import java.util.List;
@@ -17,94 +13,84 @@ import java.util.Map;
 ///
 /// Taken from the history, so that it is exact also where a command crossed the month's end.
 final class OffTrackFigures {
-    private static final int CHUNK = 5_000;
-    private static final String TRACKS = """
-            select machine, -1 at, 0 seq, baseline, on_track, null reason, null kb from machine
-            where fleet = $1 and machine > $2 and machine <= $3
-            union all
-            select machine, at, seq, baseline, on_track, case when not on_track then reason end,
-              case when not on_track then kb end
-            from history
-            where fleet = $1 and machine > $2 and machine <= $3 and track_moved
-            order by machine, seq""";
-
-    private final KnownFleet known;
+    private final FleetModel known;
     private final List<YearMonth> months;
-    private final Map<Month, Integer> counts = new HashMap<>();
+    private final long[] monthEnds;
+    /// By product and month.
+    private final Map<String, int[]> counts = new HashMap<>();
     private final MissedBaselines missed;
-    private final Map<Standing, Boolean> current = new HashMap<>();
+    /// Whether a track is the current one at each month's end.
+    private final Map<Standing, boolean[]> current = new HashMap<>();
+
     private Member machine;
     private Track track;
     private int month;
 
-    private record Month(String product, YearMonth month) {}
+    private record Standing(String product, Track track) {}
 
-    private record Standing(String product, Track track, YearMonth month) {}
-
-    private OffTrackFigures(KnownFleet known) {
+    private OffTrackFigures(FleetModel known) {
         this.known = known;
         this.months = known.plan().months();
+        this.monthEnds = known.plan().monthEnds();
         this.missed = new MissedBaselines(known.plan());
     }
 
-    static OffTrackFigures read(Transaction transaction, FleetRow fleet, KnownFleet known) {
+    static OffTrackFigures read(SummarySource source, FleetModel known) {
         OffTrackFigures offTracks = new OffTrackFigures(known);
         if (known.plan().definition().strategy().hotpatches()) {
-            for (int from = 0; from < fleet.machines(); from += CHUNK) {
-                transaction.rows(TRACKS, fleet.number(), from, from + CHUNK).forEach(offTracks::add);
-            }
+            source.tracks(offTracks::add);
             offTracks.countUntil(Minutes.NEVER);
         }
         return offTracks;
     }
 
     int of(String product, YearMonth month) {
-        return counts.getOrDefault(new Month(product, month), 0);
+        int index = months.indexOf(month);
+        return index < 0 ? 0 : counts(product)[index];
     }
 
     List<MissedBaselines.Line> missedBaselines() {
         return missed.lines();
     }
 
-    private void add(Row row) {
-        if (machine == null || machine.number() != row.getInteger(0)) {
+    private void add(SummarySource.TrackRow row) {
+        if (machine == null || machine.number() != row.machine()) {
             countUntil(Minutes.NEVER);
-            machine = known.topology().machine((int) row.getInteger(0));
+            machine = known.topology().machine(row.machine());
             month = 0;
         } else {
-            countUntil(row.getInteger(1));
+            countUntil(row.at());
         }
-        Track now = new TrackColumns(row.getBoolean(4), row.getString(3)).track();
-        if (machine != null && row.getInteger(2) > 0) {
-            missed.moved(machine, track, now, row.getString(5), row.getString(6));
+        if (machine != null && !row.initial()) {
+            missed.moved(machine, track, row.track(), row.reason(), row.kb());
         }
-        track = now;
+        track = row.track();
     }
 
     /// Judges the track held until now at all month ends before a minute.
     private void countUntil(long minute) {
-        while (machine != null && month < months.size() && end(months.get(month)) < minute) {
-            if (isOff(months.get(month))) {
-                counts.merge(new Month(machine.product(), months.get(month)), 1, Integer::sum);
+        if (machine == null) {
+            return;
+        }
+        boolean[] isCurrent = current.computeIfAbsent(new Standing(machine.product(), track), this::current);
+        int[] off = counts(machine.product());
+        for (; month < monthEnds.length && monthEnds[month] < minute; month++) {
+            if (!isCurrent[month] || !known.entitlements().gates(machine.number(), monthEnds[month] - 1).isEmpty()) {
+                off[month]++;
             }
-            month++;
         }
     }
 
-    private boolean isOff(YearMonth of) {
-        return !known.entitlements().gates(machine.number(), end(of) - 1).isEmpty()
-                || !current.computeIfAbsent(new Standing(machine.product(), track, of), this::current);
+    private int[] counts(String product) {
+        return counts.computeIfAbsent(product, key -> new int[monthEnds.length]);
     }
 
-    private boolean current(Standing standing) {
-        return Track.current(
-                standing.track(),
-                standing.product(),
-                Minutes.instant(end(standing.month())),
-                known.plan().catalogue());
-    }
-
-    private static long end(YearMonth month) {
-        return Minutes.firstOf(month.plusMonths(1));
+    private boolean[] current(Standing standing) {
+        boolean[] byMonth = new boolean[monthEnds.length];
+        for (int i = 0; i < byMonth.length; i++) {
+            byMonth[i] = Track.current(
+                    standing.track(), standing.product(), Minutes.instant(monthEnds[i]), known.plan().catalogue());
+        }
+        return byMonth;
     }
 }

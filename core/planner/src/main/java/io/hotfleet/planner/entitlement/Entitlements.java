@@ -53,6 +53,7 @@ public final class Entitlements {
             byMachine[machine] = shared.computeIfAbsent(List.of(all), unused -> all);
         }
 
+        /// The result shares the table instead of copying it: do not use it after a further [#add].
         public Entitlements result(int revision) {
             return new Entitlements(byMachine, revision);
         }

@@ -4,6 +4,8 @@ import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.RegularOffer;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.domain.track.Standing;
+import io.hotfleet.domain.track.Track;
 import io.hotfleet.planner.policy.Offer.Dated;
 import io.hotfleet.planner.policy.Offer.OutOfBand;
 import io.hotfleet.planner.policy.Offer.Regular;
@@ -13,7 +15,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// Everything about a fleet that no report changes: what it was told, and what the catalogue offers it.
@@ -34,6 +35,7 @@ public final class FleetPlan {
     private final Map<String, long[]> wakings = new HashMap<>();
     private final long start;
     private final long periodEnd;
+    private final long[] monthEnds;
 
     public FleetPlan(FleetDefinition definition, Catalogue catalogue) {
         this(definition, catalogue, catalogue);
@@ -48,6 +50,7 @@ public final class FleetPlan {
         this.periodEnd = definition.live()
                 ? Minutes.NEVER
                 : Minutes.firstOf(definition.to().plusMonths(1));
+        this.monthEnds = months().stream().mapToLong(month -> Minutes.firstOf(month.plusMonths(1))).toArray();
         for (String product : catalogue.products()) {
             offers.put(product, offersOf(product));
             rows.put(product, rowsOf(product));
@@ -97,25 +100,33 @@ public final class FleetPlan {
         return kb == null ? null : rows.getOrDefault(product, Map.of()).get(kb);
     }
 
+    /// Where a machine with this release and track stands. A release without a date counts as unknown.
+    public Standing standing(String product, String kb, Track track) {
+        Dated installed = row(product, kb);
+        return new Standing(installed == null ? null : installed.release(), track);
+    }
+
     /// When the next offer of the product appears after the minute, or NEVER.
     public long nextOffer(String product, long after) {
-        for (long minute : wakings.getOrDefault(product, NEVER_ANY)) {
+        return firstAfter(wakings.getOrDefault(product, NEVER_ANY), after);
+    }
+
+    /// The first moment after `until` that the whole fleet shares, or NEVER after the last one.
+    public long nextBarrier(long until, List<String> products) {
+        long next = Math.min(firstAfter(monthEnds, until), end() > until ? end() : Minutes.NEVER);
+        for (String product : products) {
+            next = Math.min(next, firstAfter(appearances.getOrDefault(product, NEVER_ANY), until));
+        }
+        return next;
+    }
+
+    private static long firstAfter(long[] ascending, long after) {
+        for (long minute : ascending) {
             if (minute > after) {
                 return minute;
             }
         }
         return Minutes.NEVER;
-    }
-
-    /// The first moment after `until` that the whole fleet shares, or NEVER after the last one.
-    public long nextBarrier(long until, Stream<String> products) {
-        LongStream appearing =
-                products.flatMapToLong(product -> LongStream.of(appearances.getOrDefault(product, NEVER_ANY)));
-        LongStream calendar = LongStream.concat(LongStream.of(monthEnds()), LongStream.of(periodEnd, end()));
-        return LongStream.concat(appearing, calendar)
-                .filter(minute -> minute > until)
-                .min()
-                .orElse(Minutes.NEVER);
     }
 
     /// The months of the period, in order; none for a live fleet.
@@ -126,10 +137,9 @@ public final class FleetPlan {
                         .toList();
     }
 
-    private long[] monthEnds() {
-        return months().stream()
-                .mapToLong(month -> Minutes.firstOf(month.plusMonths(1)))
-                .toArray();
+    /// The first minute after each of the [#months].
+    public long[] monthEnds() {
+        return monthEnds.clone();
     }
 
     private List<Offer> offersOf(String product) {

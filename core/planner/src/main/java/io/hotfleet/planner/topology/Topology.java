@@ -129,18 +129,38 @@ public final class Topology {
         }
         int from = units.starts()[number];
         int to = units.starts()[number + 1];
-        List<Member> members = to - from == 1
-                ? List.of(machines.member(units.members()[from]))
-                : IntStream.range(from, to)
-                        .mapToObj(i -> machines.member(units.members()[i]))
-                        .toList();
+        Member[] members = new Member[to - from];
+        for (int i = 0; i < members.length; i++) {
+            members[i] = machines.member(units.members()[from + i]);
+        }
+        boolean cluster = units.clusters().has(number);
         return new Unit(
                 number,
-                units.name(number, machines),
-                units.clusters().has(number),
+                cluster ? units.clusters().of(number) : members[0].name(),
+                cluster,
                 units.windows().get(units.windowOf()[number]),
                 units.ringOf()[number],
-                members);
+                List.of(members));
+    }
+
+    /// Whether the unit has a machine.
+    public boolean hasUnit(int number) {
+        return units.has(number);
+    }
+
+    /// The ring of a unit, without building the unit; 0 if it has no machine.
+    public int ring(int unit) {
+        return units.has(unit) ? units.ringOf()[unit] : 0;
+    }
+
+    /// The product of a machine that the fleet has.
+    public String product(int machine) {
+        return machines.kind(machine).product();
+    }
+
+    /// Whether the machine's unit is a cluster.
+    public boolean isClustered(int machine) {
+        return units.clusters().has(unitNumberOf(machine));
     }
 
     /// Null if there is no such machine.
@@ -172,6 +192,11 @@ public final class Topology {
     /// In order of name.
     public List<String> products() {
         return products;
+    }
+
+    /// The numbers of the machines whose unit is a cluster, in ascending order.
+    public IntStream clusteredMachines() {
+        return IntStream.rangeClosed(1, machines.names().last()).filter(this::isClustered);
     }
 
     public Stream<Unit> clusters() {

@@ -26,17 +26,16 @@ public final class TopologyBuilder {
 
     private final Names names = new Names();
     private final Names clusterNames = new Names();
-    private final int[] unitOf;
-    private final int[] kindOf;
-    private final int[] windowOf;
+    private int[] unitOf;
+    private int[] kindOf;
+    private int[] windowOf;
     private final List<Kind> kinds = new ArrayList<>();
     private final Map<Kind, Integer> placeOfKind = new HashMap<>();
     private final List<MaintenanceWindow> windows = new ArrayList<>();
     private final Map<String, Integer> placeOfWindow = new HashMap<>();
     private final Map<String, Set<String>> roleSets = new HashMap<>();
 
-    /// @param machinesMax the greatest number of a machine
-    /// @param unitsMax the greatest number of a unit
+    /// @param machinesMax the greatest number of a machine, and `unitsMax` of a unit, if known; the tables grow beyond
     public TopologyBuilder(int machinesMax, int unitsMax) {
 
         unitOf = new int[machinesMax + 1];
@@ -49,9 +48,17 @@ public final class TopologyBuilder {
     /// @param roles joined by commas
     public void machine(int number, String name, int unit, String product, String roles) {
         names.add(number, name);
+        unitOf = holding(unitOf, number);
+        kindOf = holding(kindOf, number);
+        windowOf = holding(windowOf, unit);
         unitOf[number] = unit;
         Set<String> own = roleSets.computeIfAbsent(roles, TopologyBuilder::roleSet);
         kindOf[number] = place(new Kind(product, own, 0, List.of(), null, Minutes.NEVER));
+    }
+
+    /// Whether a machine of this name was added.
+    public boolean has(String name) {
+        return names.find(name) != 0;
     }
 
     /// After the machine, before its cluster.
@@ -81,6 +88,7 @@ public final class TopologyBuilder {
 
     /// @param window null for any time
     public void window(int unit, String window) {
+        windowOf = holding(windowOf, unit);
         windowOf[unit] = window == null ? 0 : placeOfWindow.computeIfAbsent(window, this::parsed);
     }
 
@@ -123,6 +131,10 @@ public final class TopologyBuilder {
                 .mapToObj(unit -> new Place(machines.kind(units.first(unit)).product(), units.ringOf()[unit]))
                 .forEach(place -> sizes.merge(place, 1, Integer::sum));
         return new Topology(revision, machines, units, sizes);
+    }
+
+    private static int[] holding(int[] table, int index) {
+        return index < table.length ? table : Arrays.copyOf(table, index + index / 4 + 1);
     }
 
     private int place(Kind kind) {

@@ -1,6 +1,7 @@
 package io.hotfleet.patch.fleet.registry;
 
 import io.hotfleet.planner.Quorum;
+import io.hotfleet.planner.topology.ClusterSpec;
 import io.hotfleet.postgres.audit.AuditedItem;
 import io.hotfleet.rest.BodyRules;
 import io.hotfleet.rest.Faults;
@@ -33,16 +34,11 @@ record ClusterBody(
         implements BodyRules, AuditedItem {
     private static final List<String> WITNESSES = List.of("none", "disk", "file-share", "cloud");
     private static final int ROLES_MAX = 10_000;
-    private static final String GENERIC = "generic";
+    
 
     record RoleBody(
             @Schema(required = true) String type,
             @Schema(minimum = "0", maximum = "" + ROLES_MAX) int count) {
-        /// The form in which it is stored.
-        String text() {
-            return type + ":" + count;
-        }
-
         static RoleBody parse(String text) {
             int colon = text.lastIndexOf(':');
             return new RoleBody(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
@@ -57,8 +53,9 @@ record ClusterBody(
             faults.add("/witness", "'%s' is not one of %s".formatted(witness, String.join(", ", WITNESSES)));
         }
         checkNodes(faults, "/nodes");
-        if (roles().stream().anyMatch(role -> role == null || role.type() == null || role.count() < 0)
-                || roles().stream().mapToLong(RoleBody::count).sum() > ROLES_MAX) {
+        List<RoleBody> roles = clusteredRoles == null ? List.of() : clusteredRoles;
+        if (roles.stream().anyMatch(role -> role == null || role.type() == null || role.count() < 0)
+                || roles.stream().mapToLong(RoleBody::count).sum() > ROLES_MAX) {
             faults.add("/clusteredRoles", "each has a type and a count; %,d at most".formatted(ROLES_MAX));
         }
     }
@@ -77,25 +74,17 @@ record ClusterBody(
         }
     }
 
-    boolean hasWitness() {
-        return witness != null && !witness.equals(WITNESSES.getFirst());
-    }
-
-    /// A bit for each, by its place among the names.
-    long voteless() {
-        List<String> inOrder = nodes.stream().sorted().toList();
-        return withoutVote == null
-                ? 0
-                : withoutVote.stream()
-                        .distinct()
-                        .mapToLong(node -> 1L << inOrder.indexOf(node))
-                        .sum();
-    }
-
-    List<RoleBody> roles() {
-        return clusteredRoles == null
-                ? List.of(new RoleBody(GENERIC, nodes == null ? 0 : nodes.size()))
-                : clusteredRoles;
+    /// Only for a body that has passed its check.
+    ClusterSpec spec() {
+        return new ClusterSpec(
+                cluster,
+                witness != null && !witness.equals(WITNESSES.getFirst()),
+                clusteredRoles == null
+                        ? null
+                        : clusteredRoles.stream().map(role -> new ClusterSpec.Roles(role.type(), role.count())).toList(),
+                WindowBody.window(window),
+                nodes,
+                withoutVote == null ? List.of() : withoutVote);
     }
 
     @Override

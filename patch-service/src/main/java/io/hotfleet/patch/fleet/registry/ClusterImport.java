@@ -1,7 +1,10 @@
 package io.hotfleet.patch.fleet.registry;
 
 import io.hotfleet.patch.fleet.FleetRow;
-import io.hotfleet.planner.Quorum;
+import io.hotfleet.patch.planner.store.StateWriter;
+import io.hotfleet.planner.ClusterState;
+import io.hotfleet.planner.policy.FleetPlan;
+import io.hotfleet.planner.topology.Registration;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
@@ -9,6 +12,8 @@ import io.vertx.sqlclient.Row;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// Enters clusters: a known one again is a no-op, a changed one a conflict. Known is what it was entered with, also
 /// after nodes have joined and left.
@@ -17,29 +22,25 @@ final class ClusterImport {
     private static final String ADD = """
             insert into cluster (fleet, unit, name, witness, roles, nodes, window_text, fingerprint)
             values ($1, $2, $3, $4, $5, $6, $7, $8)""";
-    private static final String ADD_STATE = """
-            insert into cluster_state (fleet, unit, nodes, witness, up, votes, witness_votes, basis, basis_witness, changed,
-              running, lost_since, lost_minutes, losses, down_max, work, work_window, overruns, restart_position,
-              restart_from, restart_to, voteless)
-            values ($1, $2, $3, $4, $5, $6, $7, $8, $9, 0, true, -1, 0, 0, 0, 0, 0, 0, 0, 0, 0, $10)""";
-
     private ClusterImport() {}
 
-    static ImportResult enter(Transaction transaction, FleetRow fleet, boolean live, List<ClusterBody> bodies) {
+    static ImportResult enter(Transaction transaction, FleetRow fleet, FleetPlan plan, List<ClusterBody> bodies) {
         Map<String, String> known = known(transaction, fleet, bodies);
-        if (live) {
+        if (plan.definition().live()) {
             new ListedNodes(transaction, fleet)
                     .requireNoMachineOf(bodies.stream()
                             .filter(body -> !known.containsKey(body.cluster()))
                             .flatMap(body -> body.nodes().stream())
                             .toList());
         }
-        int created = 0;
+        Registration registration = new Registration(plan, fleet.clock(), fleet.units(), fleet.machines());
+        SortedMap<Integer, ClusterState> states = new TreeMap<>();
         for (ClusterBody body : bodies) {
             String before = known.putIfAbsent(body.cluster(), body.toString());
             if (before == null) {
-                created++;
-                add(transaction, fleet, fleet.units() + created, body, WindowBody.stored(body.window()));
+                int unit = registration.cluster();
+                add(transaction, fleet, unit, body);
+                states.put(unit, body.spec().initialState());
             } else if (!Fingerprints.sameCluster(before, body.toString())) {
                 throw new ProblemException(
                         ProblemType.CLUSTER_DIFFERS,
@@ -47,7 +48,9 @@ final class ClusterImport {
                                 .formatted(body.cluster()));
             }
         }
+        int created = states.size();
         if (created > 0) {
+            new StateWriter(transaction, fleet.number()).clusters(states);
             FleetTables.entered(transaction, fleet, created, 0);
         }
         return new ImportResult(bodies.size(), created, bodies.size() - created);
@@ -62,29 +65,16 @@ final class ClusterImport {
         return known;
     }
 
-    private static void add(Transaction transaction, FleetRow fleet, int unit, ClusterBody body, String window) {
+    private static void add(Transaction transaction, FleetRow fleet, int unit, ClusterBody body) {
         transaction.write(
                 ADD,
                 fleet.number(),
                 unit,
                 body.cluster(),
                 body.witness() == null ? "none" : body.witness(),
-                body.roles().stream().map(ClusterBody.RoleBody::text).toArray(String[]::new),
+                body.spec().typesAndCounts(),
                 body.nodes().toArray(String[]::new),
-                window,
+                WindowBody.stored(body.window()),
                 body.toString());
-        Quorum quorum = Quorum.of(body.nodes().size(), body.hasWitness(), body.voteless());
-        transaction.write(
-                ADD_STATE,
-                fleet.number(),
-                unit,
-                quorum.nodes(),
-                quorum.witness(),
-                quorum.up(),
-                quorum.votes(),
-                quorum.witnessVotes(),
-                quorum.basis(),
-                quorum.basisWitness(),
-                quorum.voteless());
-    }
+        }
 }

@@ -1,8 +1,9 @@
 package io.hotfleet.patch.fleet.registry;
 
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.patch.entitlement.Claims;
+import io.hotfleet.patch.agent.Scheduler;
 import io.hotfleet.patch.entitlement.Claims.Item;
+import io.hotfleet.patch.entitlement.Claims;
 import io.hotfleet.patch.entitlement.EntitlementTables;
 import io.hotfleet.patch.fleet.DepartedMachines;
 import io.hotfleet.patch.fleet.FleetRow;
@@ -149,7 +150,7 @@ public class EntitlementService {
         List<Integer> changed = add(transaction, fleet, entries);
         List<Listed> waking = changed.stream()
                 .map(listed::get)
-                .filter(one -> one.entry().entitlement().from() >= fleet.started())
+                .filter(one -> Scheduler.wakes(one.entry().entitlement(), fleet.started()))
                 .toList();
         wake(transaction, fleet, waking, fleet.started());
         return changed.size();

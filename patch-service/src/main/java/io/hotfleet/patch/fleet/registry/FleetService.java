@@ -102,8 +102,7 @@ class FleetService {
     ImportResult clusters(FleetId id, List<ClusterBody> bodies) {
         return database.inTransaction(transaction -> {
             FleetRow fleet = fleets.lock(transaction, id);
-            boolean live = fleets.plan(transaction, fleet).definition().live();
-            return ClusterImport.enter(transaction, fleet, live, bodies);
+            return ClusterImport.enter(transaction, fleet, fleets.plan(transaction, fleet), bodies);
         });
     }
 

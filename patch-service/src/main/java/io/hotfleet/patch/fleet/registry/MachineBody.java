@@ -7,7 +7,6 @@ import io.hotfleet.rest.BodyRules;
 import io.hotfleet.rest.Faults;
 import io.hotfleet.rest.JsonBody;
 import io.hotfleet.windows.HostName;
-import io.hotfleet.windows.MachineRole;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -71,11 +70,10 @@ record MachineBody(
         return text;
     }
 
-    /// Each under the name that releases know.
     List<String> rolesOrNone() {
         return roles == null
                 ? List.of()
-                : roles.stream().map(MachineRole::named).distinct().toList();
+                : roles;
     }
 
     @Override

@@ -1,10 +1,6 @@
 package io.hotfleet.patch.fleet.registry;
 
-import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.domain.track.Horizon;
-import io.hotfleet.domain.track.Standing;
-import io.hotfleet.domain.track.Standing.Told;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.membership.ClusterMembership;
 import io.hotfleet.patch.planner.store.NodeTallies;
@@ -12,11 +8,11 @@ import io.hotfleet.patch.track.TrackColumns;
 import io.hotfleet.planner.Node;
 import io.hotfleet.planner.Quorum;
 import io.hotfleet.planner.policy.FleetPlan;
+import io.hotfleet.planner.topology.Registration;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import io.vertx.sqlclient.Row;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,24 +45,36 @@ final class MachineImport {
     private final Transaction transaction;
     private final FleetRow fleet;
     private final FleetPlan plan;
-    private final Map<Told, Start> starts = new HashMap<>();
-    private final Map<String, Catalogue> untilNow = new HashMap<>();
+    private final Registration registration;
     private final List<Entered> entered = new ArrayList<>();
     private final Map<Integer, List<String>> joining = new HashMap<>();
     private final List<String> unlisted = new ArrayList<>();
-    private int units;
+    
+private record Cluster(int unit, Set<String> nodes, String window) {}
 
-    /// What a machine has at the start.
-    private record Start(String kb, TrackColumns track) {}
+    private record Entered(MachineBody body, Registration.Entry entry) {
+        int number() {
+            return entry.machine();
+        }
 
-    private record Cluster(int unit, Set<String> nodes, String window) {}
+        int unit() {
+            return entry.unit();
+        }
 
-    private record Entered(int number, int unit, MachineBody body, String window, Start start) {}
+        Registration.Start start() {
+            return entry.start();
+        }
+
+        TrackColumns track() {
+            return TrackColumns.of(start().track());
+        }
+    }
 
     private MachineImport(Transaction transaction, FleetRow fleet, FleetPlan plan) {
         this.transaction = transaction;
         this.fleet = fleet;
         this.plan = plan;
+        this.registration = new Registration(plan, fleet.clock(), fleet.units(), fleet.machines());
     }
 
     static ImportResult enter(Transaction transaction, FleetRow fleet, FleetPlan plan, List<MachineBody> bodies) {
@@ -117,13 +125,9 @@ final class MachineImport {
     }
 
     private void one(MachineBody body, Map<String, Cluster> clusters, String pointer) {
-        Catalogue catalogue = plan.catalogue();
-        if (!catalogue.products().contains(body.product())) {
-            throw refused(
-                    pointer + "/product",
-                    "the catalogue knows no product '%s'; it knows %s"
-                            .formatted(body.product(), String.join(", ", catalogue.products())));
-        }
+        registration.refusal(body.product()).ifPresent(refusal -> {
+            throw refused(pointer + "/product", refusal);
+        });
         if (plan.definition().live()
                 && plan.definition().clock() == null
                 && !body.told().tells()) {
@@ -131,19 +135,13 @@ final class MachineImport {
                     pointer + "/kb",
                     "what a real machine has installed is not guessed: tell kb or installed, or \"kb\": \"unknown\"");
         }
-        boolean together = plan.definition().policy().coordinated();
-        int unit;
-        String window;
         if (body.cluster() == null) {
-            unit = fleet.units() + ++units;
-            window = WindowBody.stored(body.window());
             unlisted.add(body.machine());
+            entered.add(new Entered(body, registration.standAlone(body.told(), WindowBody.stored(body.window()))));
         } else {
             Cluster cluster = cluster(body, clusters, pointer + "/cluster");
-            unit = together ? cluster.unit() : fleet.units() + ++units;
-            window = together ? null : cluster.window();
+            entered.add(new Entered(body, registration.node(body.told(), cluster.unit(), cluster.window())));
         }
-        entered.add(new Entered(fleet.machines() + entered.size() + 1, unit, body, window, start(body)));
     }
 
     /// In a live fleet a cluster takes in a node that it does not list.
@@ -174,22 +172,6 @@ final class MachineImport {
         return new ProblemException(ProblemType.MACHINE_REFUSED, pointer + ": " + detail);
     }
 
-    /// Machines share few starts: one for each product, history and eligibility.
-    private Start start(MachineBody body) {
-        return starts.computeIfAbsent(body.told(), this::start);
-    }
-
-    /// Beyond the catalogue's end the planned baselines count for what is told, not for what is guessed.
-    private Start start(Told told) {
-        Instant at = Minutes.instant(plan.definition().live() ? fleet.clock() : plan.start());
-        Catalogue catalogue = told.tells()
-                ? untilNow.computeIfAbsent(told.product(), product -> Horizon.until(plan.catalogue(), product, at))
-                : plan.catalogue();
-        Standing standing = Standing.of(told, at, catalogue);
-        String kb = standing.last() == null ? told.firstKb() : standing.last().kb();
-        return new Start(kb, TrackColumns.of(standing.track()));
-    }
-
     private void write() {
         transaction.write(
                 ADD_MACHINES,
@@ -198,56 +180,47 @@ final class MachineImport {
                 column(Entered::unit, Integer[]::new),
                 column(e -> e.body().machine(), String[]::new),
                 column(e -> e.body().product(), String[]::new),
-                column(e -> String.join(",", e.body().rolesOrNone()), String[]::new),
-                column(Entered::window, String[]::new),
-                column(e -> e.start().track().baseline(), String[]::new),
-                column(e -> e.start().track().onTrack(), Boolean[]::new),
+                column(e -> Registration.roles(e.body().rolesOrNone()), String[]::new),
+                column(e -> e.entry().window(), String[]::new),
+                column(e -> e.track().baseline(), String[]::new),
+                column(e -> e.track().onTrack(), Boolean[]::new),
                 column(e -> e.body().fingerprint(), String[]::new),
                 column(
                         e -> e.body().updateSource() == null
                                 ? null
                                 : e.body().updateSource().text(),
                         String[]::new),
-                column(this::unknownSince, Integer[]::new));
+                column(e -> minute(e.start().unknownSince()), Integer[]::new));
         transaction.write(
                 ADD_NODES,
                 fleet.number(),
                 column(Entered::number, Integer[]::new),
                 column(e -> e.start().kb(), String[]::new),
-                column(e -> e.start().track().baseline(), String[]::new),
-                column(e -> e.start().track().onTrack(), Boolean[]::new));
+                column(e -> e.track().baseline(), String[]::new),
+                column(e -> e.track().onTrack(), Boolean[]::new));
         transaction.write(
                 ADD_UNITS,
                 fleet.number(),
                 column(Entered::unit, Integer[]::new),
-                column(this::due, Integer[]::new),
+                column(e -> minute(e.start().due()), Integer[]::new),
                 plan.definition().live());
         new ClusterMembership(transaction, fleet, fleet.clock()).join(joining);
-        FleetTables.entered(transaction, fleet, units, entered.size());
+        FleetTables.entered(transaction, fleet, registration.units() - fleet.units(), entered.size());
     }
 
     private void count() {
         NodeTallies tallies = new NodeTallies();
         for (Entered one : entered) {
             Node node = Node.fresh(
-                    one.number(), one.start().kb(), one.start().track().track());
+                    one.number(), one.start().kb(), one.start().track());
             tallies.enter(fleet.number(), one.body().product(), node);
         }
         tallies.writeUnderLock(transaction);
     }
 
-    /// Null unless the catalogue lacks what a live machine has installed.
-    private Integer unknownSince(Entered machine) {
-        String kb = machine.start().kb();
-        boolean known = kb != null
-                && plan.catalogue().find(machine.body().product(), kb).isPresent();
-        return known || !plan.definition().live() ? null : (Integer) Math.toIntExact(fleet.clock());
-    }
-
-    /// Nothing happens before the product's first offer; null if there is none.
-    private Integer due(Entered machine) {
-        long first = plan.nextOffer(machine.body().product(), Long.MIN_VALUE);
-        return first == Minutes.NEVER ? null : (int) Math.max(first, fleet.clock());
+    /// NEVER is stored as null.
+    private static Integer minute(long minute) {
+        return minute == Minutes.NEVER ? null : (Integer) Math.toIntExact(minute);
     }
 
     private <T> T[] column(Function<Entered, T> value, IntFunction<T[]> array) {

@@ -11,7 +11,6 @@ import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.Fleets;
 import io.hotfleet.patch.track.TrackColumns;
 import io.hotfleet.planner.policy.FleetPlan;
-import io.hotfleet.planner.policy.Offer.Dated;
 import io.hotfleet.postgres.Database;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.FleetId;
@@ -70,9 +69,7 @@ class MachineQuestions {
     private static WhatIfView whatIf(Row row, String kb, FleetPlan plan, long clock) {
         String product = row.getString(0);
         Release release = plan.catalogue().find(product, kb).orElseThrow(() -> new ReleaseNotFound(product, kb));
-        Dated has = plan.row(product, row.getString(2));
-        Standing machine = new Standing(
-                has == null ? null : has.release(), new TrackColumns(row.getBoolean(4), row.getString(3)).track());
+        Standing machine = plan.standing(product, row.getString(2), new TrackColumns(row.getBoolean(4), row.getString(3)).track());
         WhatIf question = new WhatIf(
                         plan.catalogue(),
                         product,

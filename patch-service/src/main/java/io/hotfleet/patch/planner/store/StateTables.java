@@ -3,15 +3,15 @@ package io.hotfleet.patch.planner.store;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.track.Track;
 import io.hotfleet.patch.track.TrackColumns;
-import io.hotfleet.planner.ClusterState;
 import io.hotfleet.planner.ClusterState.Restart;
-import io.hotfleet.planner.Command;
+import io.hotfleet.planner.ClusterState;
 import io.hotfleet.planner.Command.Action;
 import io.hotfleet.planner.Command.Contents;
-import io.hotfleet.planner.Node;
+import io.hotfleet.planner.Command;
 import io.hotfleet.planner.Node.Failure;
 import io.hotfleet.planner.Node.Fix;
 import io.hotfleet.planner.Node.Memory;
+import io.hotfleet.planner.Node;
 import io.hotfleet.planner.Quorum;
 import io.hotfleet.planner.Reason;
 import io.hotfleet.planner.UnitState;
@@ -22,6 +22,7 @@ import io.vertx.sqlclient.RowSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.ObjIntConsumer;
 
 /// Reads what reports change: units, nodes, clusters. Columns are read by place, rows by the thousand.
 public final class StateTables {
@@ -42,11 +43,13 @@ public final class StateTables {
             select machine, seq, kb, baseline, on_track, online, fix, failed_kb, failures, retry_at, restarts, hotpatches,
               down_seconds, vbs, hooks, patch_kib, retained_kib from node where fleet = $1 and machine = any($2)""";
     private static final String NODES_LOCKED = NODES + " order by machine for no key update";
-    private static final String CLUSTERS = """
+    private static final String ALL_CLUSTERS = """
             select unit, nodes, witness, up, votes, witness_votes, basis, basis_witness, changed, running,
               lost_since, lost_minutes, losses, down_max, work, work_window, overruns, restart_position, restart_from,
               restart_to, voteless
-            from cluster_state where fleet = $1 and unit = any($2)""";
+            from cluster_state where fleet = $1""";
+
+    private static final String CLUSTERS = ALL_CLUSTERS + " and unit = any($2)";
 
     private static final Fix[] FIXES = Fix.values();
 
@@ -98,6 +101,11 @@ public final class StateTables {
 
     public Future<RowSet<Row>> clusters(Collection<Integer> units) {
         return transaction.send(CLUSTERS, fleet, units.toArray(Integer[]::new));
+    }
+
+    /// Reads the state of every cluster, with the number of its unit.
+    public void allClusters(ObjIntConsumer<ClusterState> reader) {
+        transaction.read(ALL_CLUSTERS, row -> reader.accept(cluster(row), row.getInteger(0)), fleet);
     }
 
     /// The open command of a row whose columns begin with a unit's.

@@ -1,0 +1,43 @@
+package io.hotfleet.planner.topology;
+
+import io.hotfleet.planner.ClusterState;
+import io.hotfleet.planner.Quorum;
+import io.hotfleet.planner.policy.MaintenanceWindow;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// A failover cluster as it is registered.
+///
+/// @param clusteredRoles null for one generic role per node
+/// @param window null for any time
+/// @param withoutVote the nodes whose NodeWeight is 0
+@NullMarked
+public record ClusterSpec(
+        String name,
+        boolean witness,
+        @Nullable List<Roles> clusteredRoles,
+        @Nullable MaintenanceWindow window,
+        List<String> nodes,
+        List<String> withoutVote) {
+
+    private static final String GENERIC = "generic";
+
+    /// A number of clustered roles of one type, such as `sql-fci`.
+    public record Roles(String type, int count) {}
+
+    /// The clustered roles in the form that is stored and that [RolePlacement] reads: `generic:2`.
+    public String[] typesAndCounts() {
+        List<Roles> roles = clusteredRoles == null ? List.of(new Roles(GENERIC, nodes.size())) : clusteredRoles;
+        return roles.stream().map(role -> role.type() + ":" + role.count()).toArray(String[]::new);
+    }
+
+    /// All nodes are up. A node's bit in the votes is its position among the sorted names.
+    public ClusterState initialState() {
+        long voteless = 0;
+        for (String node : withoutVote) {
+            voteless |= 1L << nodes.stream().filter(other -> other.compareTo(node) < 0).count();
+        }
+        return ClusterState.fresh(Quorum.of(nodes.size(), witness, voteless));
+    }
+}

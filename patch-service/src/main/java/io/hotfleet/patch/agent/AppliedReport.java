@@ -1,0 +1,33 @@
+package io.hotfleet.patch.agent;
+
+import io.hotfleet.planner.Command;
+import io.hotfleet.planner.Node;
+import io.hotfleet.planner.NodeReport;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// A report and its effect on the machine: one entry of a fleet's history.
+///
+/// @param answered the command that the report refers to; null if none
+@NullMarked
+public record AppliedReport(NodeReport report, @Nullable Command answered, Node before, Node after) {
+
+    /// Whether it belongs to a restart for fixes, which installs no release.
+    public boolean fix() {
+        return answered != null && answered.action() == Command.Action.FIX;
+    }
+
+    /// The number of clustered roles that the machine had to move away first.
+    public int drainRoles() {
+        return answered == null ? 0 : answered.drainRoles();
+    }
+
+    /// The code of the command's reason; null without a command.
+    public @Nullable String reason() {
+        return answered == null ? null : answered.reason().code();
+    }
+
+    public boolean movedTrack() {
+        return !before.track().equals(after.track());
+    }
+}

@@ -1,0 +1,77 @@
+package io.hotfleet.patch.agent;
+
+import io.hotfleet.planner.UnitSnapshot;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/// The stored state of one fleet: everything that reports and decisions change.
+///
+/// An implementation holds no rules. The caller has exclusive access for the duration of a step, and reads what it has
+/// written. Units and machines are identified by their numbers in the fleet's [Topology]. `FleetStateContract`, in the
+/// test jar of this module, specifies the behaviour for all implementations.
+@NullMarked
+public interface FleetState {
+
+    /// How far the fleet has been scheduled.
+    ///
+    /// @param clock the `until` of the last step
+    /// @param cursor the id of the last command
+    /// @param swept no unit up to this number is due before `clock`; whatever wakes a unit between steps resets it to 0
+    record Position(long clock, long cursor, int swept) {}
+
+    /// @param more whether further units are due that did not fit
+    record Due(List<UnitSnapshot> units, boolean more) {}
+
+    /// A unit as it was loaded and as it is now.
+    record Change(UnitSnapshot before, UnitSnapshot after) {}
+
+    Position position();
+
+    void savePosition(Position position);
+
+    /// @param units distinct and in ascending order
+    List<UnitSnapshot> load(int[] units);
+
+    /// Loads the units of a ring that are due before a minute, in order of number.
+    ///
+    /// @param after only units with a higher number are loaded
+    /// @param skipped units that the caller has loaded already
+    /// @param limit may be 0, to find out whether any unit is due
+    Due loadDue(long before, int ring, int after, Set<Integer> skipped, int limit);
+
+    /// Stores the unit and cluster states, but not the nodes.
+    ///
+    /// @param changes in order of unit number
+    void saveUnits(List<Change> changes);
+
+    /// Stores the resulting nodes and appends the reports to the history.
+    ///
+    /// @param reports those of each machine in order of their sequence numbers
+    void saveReports(List<AppliedReport> reports);
+
+    /// Stores the ring of each unit, unless that was done for the current topology. Returns whether it was done now.
+    /// A fleet with several rings calls this before any query by ring.
+    boolean assignRings();
+
+    /// The number of offers that each unit has settled, by unit; units that have settled none are omitted.
+    Map<Integer, Integer> settledOffers();
+
+    Map<RingProgress.Key, RingProgress.Tally> ringTallies();
+
+    /// Adds or replaces these tallies.
+    void saveRingTallies(Map<RingProgress.Key, RingProgress.Tally> changed);
+
+    /// Makes every unit of a ring that has no open command due at a minute, unless it is due earlier.
+    void wakeRing(int ring, long minute);
+
+    /// The lowest ring in which a unit has an open command or is due before a minute.
+    ///
+    /// @param skipped units that do not count
+    OptionalInt lowestActiveRing(long before, Set<Integer> skipped);
+
+    /// Whether no command is open and yet a unit is due before a minute.
+    boolean isIdleWithUnitsDue(long before);
+}

@@ -1,0 +1,175 @@
+package io.hotfleet.patch.agent;
+
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.Command;
+import io.hotfleet.planner.Decision;
+import io.hotfleet.planner.Node;
+import io.hotfleet.planner.NodeReport;
+import io.hotfleet.planner.ReportApplier;
+import io.hotfleet.planner.UnitPlanner;
+import io.hotfleet.planner.UnitSnapshot;
+import io.hotfleet.planner.UnitState;
+import io.hotfleet.planner.UpdateSelector;
+import io.hotfleet.planner.entitlement.Entitlement;
+import io.hotfleet.planner.topology.FleetModel;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/// Advances a rehearsed fleet by one step: reports go in and commands come out. It reads no clock and knows no
+/// database; all state is in a [FleetState].
+///
+/// ## Algorithm
+///
+/// A *unit* is a cluster or a stand-alone machine. Each unit has its own time and a *due* minute for its next
+/// decision, so a step only touches units that have reported or are due. For a step to the minute `until`:
+///
+/// 1. **Apply reports** in order of time ([ReportApplier]). A report whose sequence number is not above the machine's
+///    last one is stale and is skipped. A report that ends a command makes its unit due.
+/// 2. **Pick the ring**: the lowest one with an open command or a decision due before `until`.
+/// 3. **Load the due units** of that ring in order of number, until [WorkingSet#UNITS_MAX] units are in hand.
+/// 4. **Decide** them in order of name ([UnitPlanner]). A unit moves from one due minute to the next until it issues a
+///    command or reaches `until`. A unit that has nothing left to do *settles* the offers that are open to it. When the
+///    last unit of a ring settles an offer, the next ring is woken for the end of the soak time ([RingProgress]).
+/// 5. **Save** the changes and the fleet's position.
+///
+/// The caller carries out the commands and repeats the step with their reports, until there are neither reports nor
+/// [StepResult#more]. Everything before `until` is then decided.
+///
+/// ## Guarantees
+///
+/// - A unit has at most one open command, so the nodes of a cluster are updated one at a time.
+/// - Every command starts before `until`, and command ids are consecutive.
+/// - The same fleet and the same steps give the same commands with the same ids, in every [FleetState].
+/// - What opens for a ring does not depend on the order in which units report, because a ring is decided only after
+///   the lower ones have reached `until`.
+/// - Sending a report again changes nothing. If a report is refused, nothing of the step is saved, apart from the
+///   assignment of rings.
+/// - The number of units that a step loads is bounded, whatever the size of the fleet.
+///
+/// A live fleet runs the same [ReportApplier] and [UnitPlanner] on the same [WorkingSet] and [FleetState]. Its driver,
+/// in patch-service, adds what only real machines need: heartbeats, holds, rollouts and the withdrawal of commands.
+@NullMarked
+public final class Scheduler {
+    /// The most decisions that one unit takes in one step or round.
+    public static final int DECISIONS_MAX = 1_000;
+
+    private static final Comparator<UnitSnapshot> BY_NAME =
+            (one, other) -> one.unit().name().compareTo(other.unit().name());
+
+    private final FleetState state;
+    private final FleetModel fleet;
+    private final FleetState.Position start;
+    private final long until;
+    private final WorkingSet units;
+    private final Rings rings;
+    private final UnitPlanner planner;
+    private final List<Command> commands = new ArrayList<>();
+
+    private Scheduler(FleetState state, FleetModel fleet, long requested) {
+        this.state = state;
+        this.fleet = fleet;
+        this.start = state.position();
+        this.until = Math.min(Math.max(requested, start.clock()), Math.min(fleet.plan().end(), Minutes.NEVER - 1));
+        this.units = new WorkingSet(state, fleet.topology());
+        this.rings = Rings.load(state, fleet, until);
+        this.planner = new UnitPlanner(new UpdateSelector(fleet.plan(), fleet.entitlements(), rings.gate()));
+    }
+
+    /// @param reports of machines that the fleet has, in any order
+    /// @throws ReportRefused if a report contradicts the commands that were issued
+    /// @throws IllegalArgumentException for a live fleet, whose commands need the checks of its own driver
+    public static StepResult step(FleetState state, FleetModel fleet, long until, List<NodeReport> reports) {
+        if (fleet.plan().definition().live()) {
+            throw new IllegalArgumentException("A live fleet cannot be stepped");
+        }
+        return new Scheduler(state, fleet, until).run(reports);
+    }
+
+    /// Whether a new or changed entitlement makes its machine's unit decide again. One that begins before the
+    /// rehearsal does not, because no decision was taken without it.
+    public static boolean wakes(Entitlement entitlement, long started) {
+        return entitlement.from() >= started;
+    }
+
+    private StepResult run(List<NodeReport> reports) {
+        List<AppliedReport> applied = apply(reports);
+
+        int ring = rings.active(units, until);
+        int after = until > start.clock() ? 0 : rings.resumeAfter(start.swept());
+        FleetState.Due due = state.loadDue(until, ring, after, units.numbers(), units.room());
+        units.add(due.units());
+        boolean finished = decide(ring);
+
+        state.saveReports(applied);
+        units.save();
+        rings.save();
+        long cursor = start.cursor() + commands.size();
+        state.savePosition(new FleetState.Position(until, cursor, finished ? swept(due, after) : 0));
+
+        boolean more = due.more() || !finished || rings.isNextRingWaiting(until);
+        return new StepResult(commands, cursor, more, applied.size(), reports.size() - applied.size(), until);
+    }
+
+    private static int swept(FleetState.Due due, int after) {
+        if (!due.more()) {
+            return Integer.MAX_VALUE;
+        }
+        return due.units().isEmpty() ? after : due.units().getLast().unit().number();
+    }
+
+    private List<AppliedReport> apply(List<NodeReport> reports) {
+        int[] reporting = new int[reports.size()];
+        Arrays.setAll(reporting, i -> fleet.topology().unitNumberOf(reports.get(i).machine()));
+        units.load(reporting);
+        ReportApplier applier = new ReportApplier(fleet.plan());
+        List<AppliedReport> applied = new ArrayList<>(reports.size());
+        for (NodeReport report : NodeReport.inTime(reports)) {
+            UnitSnapshot before = units.ofMachine(report.machine());
+            Node node = before.node(report.machine());
+            if (report.seq() > node.seq()) {
+                UnitSnapshot after = applier.apply(before, report);
+                units.put(after);
+                Command open = before.state().open();
+                Command answered = open != null && open.id() == report.command() ? open : null;
+                applied.add(new AppliedReport(report, answered, node, after.node(report.machine())));
+            }
+        }
+        return applied;
+    }
+
+    /// Returns whether every loaded unit of the ring has issued a command or reached `until`.
+    private boolean decide(int ring) {
+        List<UnitSnapshot> ofRing = new ArrayList<>(units.snapshots());
+        ofRing.removeIf(snapshot -> snapshot.unit().ring() != ring);
+        ofRing.sort(BY_NAME);
+        boolean finished = true;
+        for (UnitSnapshot snapshot : ofRing) {
+            UnitSnapshot decided = decide(snapshot);
+            finished &= !isUndecided(decided.state());
+            units.put(decided.overtaken());
+        }
+        return finished;
+    }
+
+    private UnitSnapshot decide(UnitSnapshot snapshot) {
+        UnitSnapshot now = snapshot;
+        for (int i = 0; i < DECISIONS_MAX && isUndecided(now.state()); i++) {
+            long minute = now.state().next();
+            Decision decision = planner.decide(now, minute);
+            now = now.after(decision, start.cursor() + commands.size() + 1);
+            if (decision instanceof Decision.Act) {
+                commands.add(now.state().open());
+            } else if (!(decision instanceof Decision.Wait)) {
+                now = rings.settle(now, minute);
+            }
+        }
+        return now;
+    }
+
+    private boolean isUndecided(UnitState unit) {
+        return unit.open() == null && unit.next() < until;
+    }
+}
