@@ -13,6 +13,7 @@ import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.ReportApplier;
 import io.hotfleet.planner.ReportRefused;
 import io.hotfleet.planner.policy.FleetPlan;
+import io.hotfleet.planner.scheduler.AppliedReport;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;

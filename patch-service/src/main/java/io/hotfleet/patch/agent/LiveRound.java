@@ -16,6 +16,8 @@ import io.hotfleet.planner.ReportApplier;
 import io.hotfleet.planner.RolloutGates;
 import io.hotfleet.planner.Unit;
 import io.hotfleet.planner.UnitSnapshot;
+import io.hotfleet.planner.scheduler.FleetState;
+import io.hotfleet.planner.scheduler.WorkingSet;
 import io.hotfleet.postgres.Transaction;
 import io.micrometer.core.instrument.Counter;
 import java.time.Instant;

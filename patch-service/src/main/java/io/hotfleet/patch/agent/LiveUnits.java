@@ -7,6 +7,7 @@ import io.hotfleet.planner.Command;
 import io.hotfleet.planner.RingGate;
 import io.hotfleet.planner.Unit;
 import io.hotfleet.planner.UnitSnapshot;
+import io.hotfleet.planner.scheduler.RingProgress;
 import io.hotfleet.postgres.Transaction;
 import java.util.List;
 import java.util.Map;

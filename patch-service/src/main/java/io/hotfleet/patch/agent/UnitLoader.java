@@ -7,6 +7,7 @@ import io.hotfleet.planner.Node;
 import io.hotfleet.planner.Unit;
 import io.hotfleet.planner.UnitSnapshot;
 import io.hotfleet.planner.UnitState;
+import io.hotfleet.planner.scheduler.FleetState;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.postgres.Transaction;
 import io.vertx.core.Future;

@@ -5,6 +5,7 @@ import io.hotfleet.domain.track.Horizon;
 import io.hotfleet.domain.track.Track;
 import io.hotfleet.patch.planner.store.NodeTallies.Group;
 import io.hotfleet.patch.planner.store.NodeTallies.Sums;
+import io.hotfleet.planner.summary.Rounding;
 import io.hotfleet.rest.FleetId;
 import java.time.Instant;
 import java.util.ArrayList;

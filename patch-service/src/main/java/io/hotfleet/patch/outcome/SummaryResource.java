@@ -1,5 +1,6 @@
 package io.hotfleet.patch.outcome;
 
+import io.hotfleet.planner.summary.FleetSummary;
 import io.hotfleet.rest.FleetId;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;

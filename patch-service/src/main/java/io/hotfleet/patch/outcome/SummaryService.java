@@ -6,6 +6,8 @@ import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.Fleets;
 import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.planner.store.NodeTallies;
+import io.hotfleet.planner.summary.FleetSummary;
+import io.hotfleet.planner.summary.Summarizer;
 import io.hotfleet.planner.topology.FleetModel;
 import io.hotfleet.postgres.Database;
 import io.hotfleet.rest.FleetId;

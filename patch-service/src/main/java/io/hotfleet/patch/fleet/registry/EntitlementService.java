@@ -1,9 +1,8 @@
 package io.hotfleet.patch.fleet.registry;
 
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.patch.agent.Scheduler;
-import io.hotfleet.patch.entitlement.Claims.Item;
 import io.hotfleet.patch.entitlement.Claims;
+import io.hotfleet.patch.entitlement.Claims.Item;
 import io.hotfleet.patch.entitlement.EntitlementTables;
 import io.hotfleet.patch.fleet.DepartedMachines;
 import io.hotfleet.patch.fleet.FleetRow;
@@ -14,6 +13,7 @@ import io.hotfleet.patch.fleet.registry.MachineIndex.Place;
 import io.hotfleet.planner.entitlement.Entitlement;
 import io.hotfleet.planner.entitlement.Entitlements.Entry;
 import io.hotfleet.planner.entitlement.Gate;
+import io.hotfleet.planner.scheduler.Scheduler;
 import io.hotfleet.postgres.Database;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.Batch;

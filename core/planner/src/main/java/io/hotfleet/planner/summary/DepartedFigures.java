@@ -1,12 +1,12 @@
-package io.hotfleet.patch.outcome;
+package io.hotfleet.planner.summary;
 
 import java.util.List;
 import java.util.stream.Stream;
 
 /// Machines that left the fleet for good: what happened to them has happened to the fleet. They lack nothing any more.
-record DepartedFigures(List<Machine> machines) {
+public record DepartedFigures(List<Machine> machines) {
     /// @param clustered whether its unit is a cluster
-    record Machine(
+    public record Machine(
             int number,
             String product,
             int unit,

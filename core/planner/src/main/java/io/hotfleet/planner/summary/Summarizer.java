@@ -1,11 +1,11 @@
-package io.hotfleet.patch.outcome;
+package io.hotfleet.planner.summary;
 
-import io.hotfleet.patch.outcome.FleetSummary.Cluster;
-import io.hotfleet.patch.outcome.FleetSummary.Month;
-import io.hotfleet.patch.outcome.FleetSummary.Quantiles;
-import io.hotfleet.patch.outcome.InstallationFigures.Count;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.policy.FleetPlan;
+import io.hotfleet.planner.summary.FleetSummary.Cluster;
+import io.hotfleet.planner.summary.FleetSummary.Month;
+import io.hotfleet.planner.summary.FleetSummary.Quantiles;
+import io.hotfleet.planner.summary.InstallationFigures.Count;
 import io.hotfleet.planner.topology.FleetModel;
 import java.math.BigDecimal;
 import java.util.ArrayList;

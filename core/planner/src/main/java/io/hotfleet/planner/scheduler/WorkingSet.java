@@ -1,4 +1,4 @@
-package io.hotfleet.patch.agent;
+package io.hotfleet.planner.scheduler;
 
 import io.hotfleet.planner.Unit;
 import io.hotfleet.planner.UnitSnapshot;

@@ -1,4 +1,4 @@
-package io.hotfleet.patch.agent;
+package io.hotfleet.planner.scheduler;
 
 import io.hotfleet.planner.UnitSnapshot;
 import java.util.List;

@@ -1,15 +1,15 @@
-package io.hotfleet.patch.outcome;
+package io.hotfleet.planner.summary;
 
 import io.hotfleet.domain.catalog.KnownIssue;
 import io.hotfleet.domain.catalog.RegularOffer;
 import io.hotfleet.domain.catalog.Release.Kind;
-import io.hotfleet.patch.outcome.FleetSummary.Cluster;
-import io.hotfleet.patch.outcome.FleetSummary.Warning;
 import io.hotfleet.planner.Member;
 import io.hotfleet.planner.Unit;
 import io.hotfleet.planner.policy.Assumptions;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.policy.Offer.Dated;
+import io.hotfleet.planner.summary.FleetSummary.Cluster;
+import io.hotfleet.planner.summary.FleetSummary.Warning;
 import io.hotfleet.planner.topology.Topology;
 import java.time.YearMonth;
 import java.util.ArrayList;

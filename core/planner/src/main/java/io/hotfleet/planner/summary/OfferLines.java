@@ -1,4 +1,4 @@
-package io.hotfleet.patch.outcome;
+package io.hotfleet.planner.summary;
 
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.Release.Kind;
@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Map;
 
 /// All rows that a summary may have, and to which one each release of a product counts.
-final class OfferLines {
+public final class OfferLines {
     private final List<OfferLine> all = new ArrayList<>();
     private final List<Membership> memberships = new ArrayList<>();
     private final Map<YearMonth, Integer> regular = new HashMap<>();
 
     /// A release counts to the line of this number.
-    record Membership(String product, Dated row, int line) {}
+    public record Membership(String product, Dated row, int line) {}
 
     static OfferLines of(FleetPlan plan, List<String> products) {
         OfferLines lines = new OfferLines();
@@ -32,7 +32,7 @@ final class OfferLines {
         return all;
     }
 
-    List<Membership> memberships() {
+    public List<Membership> memberships() {
         return memberships;
     }
 

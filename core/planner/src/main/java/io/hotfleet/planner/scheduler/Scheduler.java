@@ -1,4 +1,4 @@
-package io.hotfleet.patch.agent;
+package io.hotfleet.planner.scheduler;
 
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.Command;

@@ -1,9 +1,9 @@
-package io.hotfleet.patch.outcome;
+package io.hotfleet.planner.summary;
 
-import io.hotfleet.patch.outcome.FleetSummary.Cluster;
 import io.hotfleet.planner.ClusterState;
 import io.hotfleet.planner.Member;
 import io.hotfleet.planner.Unit;
+import io.hotfleet.planner.summary.FleetSummary.Cluster;
 import io.hotfleet.planner.topology.FleetModel;
 import java.util.ArrayList;
 import java.util.Arrays;

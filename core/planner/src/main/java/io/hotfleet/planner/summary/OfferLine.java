@@ -1,4 +1,4 @@
-package io.hotfleet.patch.outcome;
+package io.hotfleet.planner.summary;
 
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.Release.Kind;
@@ -52,7 +52,8 @@ record OfferLine(String product, YearMonth month, Offer offer, List<Dated> rows)
             case Regular regular
             when regular.cumulative() != null && !definition.strategy().hotpatches() ->
                 regular.cumulative().release();
-            case Regular _, OutOfBand _ -> first();
+            case Regular unused -> first();
+            case OutOfBand unused -> first();
             case null -> first();
         };
     }

@@ -1,4 +1,4 @@
-package io.hotfleet.patch.outcome;
+package io.hotfleet.planner.summary;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -7,14 +7,14 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 
 /// Rounds a figure, once, half up.
-final class Rounding {
+public final class Rounding {
     private static final int SECONDS_A_MINUTE = 60;
     private static final int MINUTES_AN_HOUR = 60;
     private static final int MINUTES_A_DAY = 1_440;
 
     private Rounding() {}
 
-    static long minutes(long seconds) {
+    public static long minutes(long seconds) {
         return BigDecimal.valueOf(seconds)
                 .divide(BigDecimal.valueOf(SECONDS_A_MINUTE), 0, RoundingMode.HALF_UP)
                 .longValueExact();

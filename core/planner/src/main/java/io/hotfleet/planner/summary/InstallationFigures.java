@@ -1,4 +1,4 @@
-package io.hotfleet.patch.outcome;
+package io.hotfleet.planner.summary;
 
 import java.util.HashMap;
 import java.util.List;
@@ -92,7 +92,7 @@ final class InstallationFigures {
     }
 
     private Sum line(int line) {
-        return byLine.computeIfAbsent(line, _ -> new Sum());
+        return byLine.computeIfAbsent(line, unused -> new Sum());
     }
 
     Count of(int line) {

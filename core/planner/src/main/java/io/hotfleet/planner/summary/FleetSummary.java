@@ -1,4 +1,4 @@
-package io.hotfleet.patch.outcome;
+package io.hotfleet.planner.summary;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.catalog.Release.Kind;
@@ -14,7 +14,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 /// @param unknownTracks machines of which nobody knows whether they are on track, as they stand
 /// @param exposureDays null without any installation
 @JsonInclude(JsonInclude.Include.ALWAYS)
-record FleetSummary(
+public record FleetSummary(
         @Schema(ref = "FleetId") String fleet,
         Strategy strategy,
         String catalogue,
@@ -34,15 +34,15 @@ record FleetSummary(
         List<MissedBaselines.Line> missedBaselines,
         List<Warning> warnings) {
     /// The median is nearest-rank.
-    record Spread(int min, int median, int max) {}
+    public record Spread(int min, int median, int max) {}
 
-    record Quantiles(BigDecimal median, BigDecimal p90, BigDecimal max) {}
+    public record Quantiles(BigDecimal median, BigDecimal p90, BigDecimal max) {}
 
     /// One offer of one product in one month; an out-of-band release has a row of its own.
     ///
     /// @param offTrack machines that would not get a hotpatch at the month's end; the same on all rows of a month
     /// @param hoursTo95Percent null if 95 % of the machines it was offered to never had it
-    record Month(
+    public record Month(
             YearMonth month,
             String product,
             List<String> releases,
@@ -57,7 +57,7 @@ record FleetSummary(
             BigDecimal hoursTo95Percent,
             Quantiles exposureDays) {}
 
-    record Cluster(
+    public record Cluster(
             String name,
             int nodes,
             int restarts,
@@ -67,5 +67,5 @@ record FleetSummary(
             int windowOverruns,
             int quorumLosses) {}
 
-    record Warning(String code, String text) {}
+    public record Warning(String code, String text) {}
 }

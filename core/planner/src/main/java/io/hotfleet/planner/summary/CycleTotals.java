@@ -1,4 +1,4 @@
-package io.hotfleet.patch.outcome;
+package io.hotfleet.planner.summary;
 
 import io.hotfleet.planner.NodeReport;
 import java.util.Arrays;

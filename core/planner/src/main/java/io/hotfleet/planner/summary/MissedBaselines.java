@@ -1,4 +1,4 @@
-package io.hotfleet.patch.outcome;
+package io.hotfleet.planner.summary;
 
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.RegularOffer;
@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /// Machines that took cumulative updates because they had missed a baseline: installed by hand before that, it would
 /// have
 /// spared them these restarts.
-final class MissedBaselines {
+public final class MissedBaselines {
     private static final int NAMES_MAX = 20;
     private static final String TRACK_ALONE = "BASELINE";
 
@@ -31,7 +31,7 @@ final class MissedBaselines {
     /// @param next month of the next one
     /// @param restarts by cumulative updates before the next one
     /// @param names the first ones; `machines` counts all
-    record Line(
+    public record Line(
             String product,
             String kb,
             YearMonth month,
@@ -56,7 +56,7 @@ final class MissedBaselines {
                 .findFirst()
                 .ifPresent(baseline -> machines.computeIfAbsent(
                                 new Missed(machine.product(), baseline.kb(), baseline.month(), taken.month()),
-                                _ -> new ArrayList<>())
+                                unused -> new ArrayList<>())
                         .add(machine.name()));
     }
 

@@ -1,13 +1,13 @@
-package io.hotfleet.patch.outcome;
+package io.hotfleet.planner.summary;
 
 import io.hotfleet.domain.track.Track;
-import io.hotfleet.patch.outcome.FleetSummary.Spread;
 import io.hotfleet.planner.Member;
 import io.hotfleet.planner.Node;
 import io.hotfleet.planner.RingGate;
 import io.hotfleet.planner.SelectedUpdate;
 import io.hotfleet.planner.UpdateSelector;
 import io.hotfleet.planner.policy.Offer.Dated;
+import io.hotfleet.planner.summary.FleetSummary.Spread;
 import io.hotfleet.planner.topology.FleetModel;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +40,7 @@ final class MachineFigures {
         this.selector = new UpdateSelector(known.plan(), known.entitlements(), RingGate.ALL);
         for (int line = 0; line < lines.size(); line++) {
             if (lines.get(line).offer() != null) {
-                linesOf.computeIfAbsent(lines.get(line).product(), _ -> new ArrayList<>())
+                linesOf.computeIfAbsent(lines.get(line).product(), unused -> new ArrayList<>())
                         .add(line);
             }
         }
