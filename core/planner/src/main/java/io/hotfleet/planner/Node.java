@@ -74,7 +74,7 @@ public record Node(
         return new Node(machine, now, kb, track, online, fix, failure, restarts, hotpatches, downSeconds, told);
     }
 
-    Node withFix(Fix now) {
+    public Node withFix(Fix now) {
         return new Node(machine, seq, kb, track, online, now, failure, restarts, hotpatches, downSeconds, memory);
     }
 

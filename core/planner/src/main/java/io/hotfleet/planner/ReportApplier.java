@@ -1,7 +1,7 @@
 package io.hotfleet.planner;
 
-import io.hotfleet.domain.catalog.Release.TrackEffect;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.Release.TrackEffect;
 import io.hotfleet.domain.track.Standing;
 import io.hotfleet.domain.track.Track;
 import io.hotfleet.planner.Command.Action;

@@ -158,9 +158,9 @@ public final class UnitPlanner {
             return new Obstacle(cluster.quorum().downCount() > 0 ? WaitCode.NODE_DOWN : WaitCode.QUORUM, refusal.get());
         }
         return restraints
-                        .fence(unit, member.number(), minute, plan.definition())
-                        .map(reason -> new Obstacle(WaitCode.WITHDRAWN_COMMAND, reason))
-                        .orElse(null);
+                .fence(unit, member.number(), minute, plan.definition())
+                .map(reason -> new Obstacle(WaitCode.WITHDRAWN_COMMAND, reason))
+                .orElse(null);
     }
 
     /// Where others install, a slot is the work going on, not something in its way.

@@ -107,8 +107,7 @@ final class LiveDecisions {
                 .filter(unit -> unit.state().due() > minute
                         && !deferred.contains(unit.unit().number()))
                 .forEach(unit -> units.put(unit.due(minute)));
-        List<Unit> sleeping =
-                swept.stream().filter(unit -> units.of(unit) == null).toList();
+        List<Unit> sleeping = swept.stream().filter(unit -> !units.has(unit)).toList();
         units.load(sleeping);
         liveness.check(units.snapshots());
         Map<Integer, UnitState> asleep = wake(sleeping);

@@ -29,7 +29,6 @@ import java.util.Map;
 ///
 /// A call is taken as a whole or not at all. What follows for a unit is the leader's to decide.
 final class LiveReports {
-    
 
     private final Transaction transaction;
     private final Fleets fleets;

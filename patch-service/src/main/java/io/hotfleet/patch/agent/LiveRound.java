@@ -155,7 +155,7 @@ public final class LiveRound {
         NodeTallies tallies = new NodeTallies();
         units.load(changes.stream()
                 .map(change -> known.topology().unitOf(change.machine()))
-                .filter(unit -> unit != null && units.of(unit) == null)
+                .filter(unit -> unit != null && !units.has(unit))
                 .toList());
         ReportApplier reporting = new ReportApplier(known.plan());
         for (Heartbeats.Change change : changes) {

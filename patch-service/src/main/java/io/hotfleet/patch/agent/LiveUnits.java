@@ -21,8 +21,9 @@ public final class LiveUnits {
     public static Map<Integer, UnitSnapshot> read(
             Transaction transaction, int fleet, KnownFleet known, List<Unit> units) {
         List<Unit> distinct = units.stream().distinct().toList();
-        return new UnitLoader(new StateTables(transaction, fleet), known.topology()).load(distinct).stream()
-                .collect(Collectors.toMap(each -> each.unit().number(), each -> each));
+        return new UnitLoader(new StateTables(transaction, fleet), known.topology())
+                .load(distinct).stream()
+                        .collect(Collectors.toMap(each -> each.unit().number(), each -> each));
     }
 
     /// The minute by which a command should have been answered.

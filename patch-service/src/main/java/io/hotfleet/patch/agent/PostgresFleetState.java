@@ -83,7 +83,8 @@ final class PostgresFleetState implements FleetState {
             if (!after.state().equals(change.before().state())) {
                 units.add(after);
             }
-            if (after.cluster() != null && !after.cluster().equals(change.before().cluster())) {
+            if (after.cluster() != null
+                    && !after.cluster().equals(change.before().cluster())) {
                 clusters.put(after.unit().number(), after.cluster());
             }
         }

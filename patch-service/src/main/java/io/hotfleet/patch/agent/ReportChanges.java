@@ -3,13 +3,13 @@ package io.hotfleet.patch.agent;
 import io.hotfleet.patch.fleet.Heartbeats;
 import io.hotfleet.patch.planner.store.NodeTallies;
 import io.hotfleet.patch.planner.store.PendingReports;
+import io.hotfleet.patch.planner.store.StateWriter;
 import io.hotfleet.patch.planner.store.StateWriter.Columns;
 import io.hotfleet.patch.planner.store.StateWriter.OfFleet;
-import io.hotfleet.patch.planner.store.StateWriter;
 import io.hotfleet.planner.Command;
 import io.hotfleet.planner.Node;
-import io.hotfleet.planner.NodeReport.Outcome;
 import io.hotfleet.planner.NodeReport;
+import io.hotfleet.planner.NodeReport.Outcome;
 import io.hotfleet.postgres.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -74,7 +74,11 @@ final class ReportChanges {
             answers.add(new Answer(entry.fleet(), entry.applied().answered().id()));
         }
         if (entry.report().outcome() != Outcome.PROGRESS) {
-            tallies.move(entry.fleet(), product, entry.applied().before(), entry.applied().after());
+            tallies.move(
+                    entry.fleet(),
+                    product,
+                    entry.applied().before(),
+                    entry.applied().after());
         }
         history.add(entry);
     }
@@ -129,7 +133,8 @@ final class ReportChanges {
         return entry.report().outcome() != Outcome.PROGRESS
                 || (entry.report().command() != 0
                         && NodeReport.ROLLED_BACK.equals(entry.report().state()))
-                || entry.applied().before().memory().deniesVbs() != entry.applied().after().memory().deniesVbs();
+                || entry.applied().before().memory().deniesVbs()
+                        != entry.applied().after().memory().deniesVbs();
     }
 
     private void pending(Transaction transaction) {

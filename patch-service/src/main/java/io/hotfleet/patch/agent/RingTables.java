@@ -74,9 +74,11 @@ final class RingTables {
 
     static Map<RingProgress.Key, RingProgress.Tally> tallies(Transaction transaction, int fleet) {
         Map<RingProgress.Key, RingProgress.Tally> tallies = new HashMap<>();
-        transaction.rows(READ, fleet).forEach(row -> tallies.put(
-                new RingProgress.Key(row.getString(0), row.getInteger(1), row.getInteger(2)),
-                new RingProgress.Tally(row.getInteger(3), row.getInteger(4))));
+        transaction
+                .rows(READ, fleet)
+                .forEach(row -> tallies.put(
+                        new RingProgress.Key(row.getString(0), row.getInteger(1), row.getInteger(2)),
+                        new RingProgress.Tally(row.getInteger(3), row.getInteger(4))));
         return tallies;
     }
 

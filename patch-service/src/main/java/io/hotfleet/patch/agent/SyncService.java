@@ -82,13 +82,14 @@ public class SyncService {
             if (known.plan().definition().live()) {
                 throw new ProblemException(ProblemType.LIVE, "Fleet '%s' is live: its leader decides.".formatted(id));
             }
-            
+
             List<NodeReport> resolved = resolved(bodies, known.topology());
             StateTables tables = new StateTables(transaction, fleet.number());
             FleetState state = new PostgresFleetState(transaction, fleet, known.topology());
             StepResult result = measured(Scheduler.step(state, known.model(), Minutes.of(request.until()), resolved));
-            List<Command> open =
-                    after >= fleet.cursor() ? result.commands() : read(tables, tables.unitsOpen(after, WorkingSet.UNITS_MAX));
+            List<Command> open = after >= fleet.cursor()
+                    ? result.commands()
+                    : read(tables, tables.unitsOpen(after, WorkingSet.UNITS_MAX));
             return answer(result, open, known);
         }));
     }

@@ -32,7 +32,8 @@ record UnitLoader(StateTables tables, Topology topology) {
         if (units.isEmpty()) {
             return List.of();
         }
-        Future<RowSet<Row>> unitRows = tables.units(units.stream().map(Unit::number).sorted().toList());
+        Future<RowSet<Row>> unitRows =
+                tables.units(units.stream().map(Unit::number).sorted().toList());
         return assemble(units, () -> states(unitRows));
     }
 
@@ -41,7 +42,8 @@ record UnitLoader(StateTables tables, Topology topology) {
         List<UnitState> due = states(unitRows);
         due.removeIf(state -> skipped.contains(state.unit()));
         List<UnitState> taken = due.subList(0, Math.min(limit, due.size()));
-        List<Unit> units = taken.stream().map(state -> topology.unit(state.unit())).toList();
+        List<Unit> units =
+                taken.stream().map(state -> topology.unit(state.unit())).toList();
         return new FleetState.Due(units.isEmpty() ? List.of() : assemble(units, () -> taken), due.size() > limit);
     }
 
@@ -58,7 +60,8 @@ record UnitLoader(StateTables tables, Topology topology) {
                 .map(Member::number)
                 .sorted()
                 .toList());
-        List<Integer> clustered = units.stream().filter(Unit::cluster).map(Unit::number).sorted().toList();
+        List<Integer> clustered =
+                units.stream().filter(Unit::cluster).map(Unit::number).sorted().toList();
         Future<RowSet<Row>> clusterRows = clustered.isEmpty() ? null : tables.clusters(clustered);
 
         Map<Integer, UnitState> states = new HashMap<>();

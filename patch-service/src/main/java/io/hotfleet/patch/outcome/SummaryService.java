@@ -41,5 +41,4 @@ class SummaryService {
                     id, Minutes.instant(fleet.clock()), NodeTallies.read(transaction, fleet.number()), catalogue);
         });
     }
-
 }

@@ -102,8 +102,8 @@ public record SummaryTables(Transaction transaction, FleetRow fleet) implements 
     @Override
     public void firstInstallations(OfferLines lines, Consumer<FirstInstallations> rows) {
         for (Row row : transaction.rows(FIRSTS, parameters(lines))) {
-            rows.accept(new FirstInstallations(
-                    row.getInteger(0), row.getInteger(1), row.getInteger(2), row.getInteger(3)));
+            rows.accept(
+                    new FirstInstallations(row.getInteger(0), row.getInteger(1), row.getInteger(2), row.getInteger(3)));
         }
     }
 

@@ -50,7 +50,9 @@ public final class FleetPlan {
         this.periodEnd = definition.live()
                 ? Minutes.NEVER
                 : Minutes.firstOf(definition.to().plusMonths(1));
-        this.monthEnds = months().stream().mapToLong(month -> Minutes.firstOf(month.plusMonths(1))).toArray();
+        this.monthEnds = months().stream()
+                .mapToLong(month -> Minutes.firstOf(month.plusMonths(1)))
+                .toArray();
         for (String product : catalogue.products()) {
             offers.put(product, offersOf(product));
             rows.put(product, rowsOf(product));

@@ -85,7 +85,8 @@ public final class RingProgress implements RingGate {
             if (tally.unsettled() > 0) {
                 break;
             }
-            byRing[before + 1] = Math.max(byRing[before], tally.settledAt()) + rings.get(before).soakMinutes();
+            byRing[before + 1] = Math.max(byRing[before], tally.settledAt())
+                    + rings.get(before).soakMinutes();
         }
         return byRing;
     }
@@ -128,7 +129,7 @@ public final class RingProgress implements RingGate {
     }
 
     private void put(Key key, Tally tally) {
-        
+
         changed.put(key, tally);
     }
 

@@ -72,7 +72,8 @@ public final class Scheduler {
         this.state = state;
         this.fleet = fleet;
         this.start = state.position();
-        this.until = Math.min(Math.max(requested, start.clock()), Math.min(fleet.plan().end(), Minutes.NEVER - 1));
+        this.until = Math.min(
+                Math.max(requested, start.clock()), Math.min(fleet.plan().end(), Minutes.NEVER - 1));
         this.units = new WorkingSet(state, fleet.topology());
         this.rings = Rings.load(state, fleet, until);
         this.planner = new UnitPlanner(new UpdateSelector(fleet.plan(), fleet.entitlements(), rings.gate()));
@@ -122,7 +123,8 @@ public final class Scheduler {
 
     private List<AppliedReport> apply(List<NodeReport> reports) {
         int[] reporting = new int[reports.size()];
-        Arrays.setAll(reporting, i -> fleet.topology().unitNumberOf(reports.get(i).machine()));
+        Arrays.setAll(
+                reporting, i -> fleet.topology().unitNumberOf(reports.get(i).machine()));
         units.load(reporting);
         ReportApplier applier = new ReportApplier(fleet.plan());
         List<AppliedReport> applied = new ArrayList<>(reports.size());

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /// The units that one step or round has in hand, and which of them it has changed.
 @NullMarked
@@ -44,10 +43,13 @@ public final class WorkingSet {
         this.topology = topology;
     }
 
-    /// Null unless the unit is in hand.
-    public @Nullable UnitSnapshot of(Unit unit) {
-        Slot slot = byNumber.get(unit.number());
-        return slot == null ? null : slot.now;
+    public boolean has(Unit unit) {
+        return byNumber.containsKey(unit.number());
+    }
+
+    /// A unit that is in hand.
+    public UnitSnapshot of(Unit unit) {
+        return slot(unit.number()).now;
     }
 
     /// The unit of a machine whose unit is in hand.

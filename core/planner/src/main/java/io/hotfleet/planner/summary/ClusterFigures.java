@@ -41,7 +41,8 @@ final class ClusterFigures {
     }
 
     static ClusterFigures read(SummarySource source, FleetModel known, long clock, DepartedFigures gone) {
-        ClusterFigures figures = new ClusterFigures(source, known, Math.min(clock, known.plan().periodEnd()), gone);
+        ClusterFigures figures =
+                new ClusterFigures(source, known, Math.min(clock, known.plan().periodEnd()), gone);
         if (figures.machines.length > 0) {
             source.clusters((state, unit) -> figures.states.put(unit, state));
             known.topology().clusters().forEach(figures::add);
@@ -83,7 +84,9 @@ final class ClusterFigures {
         for (Member member : unit.members()) {
             own.add(member.number());
             interruptionSeconds += cycles.drains(member.number())
-                    * known.topology().interruptionSeconds(member, known.plan().definition().assumptions());
+                    * known.topology()
+                            .interruptionSeconds(
+                                    member, known.plan().definition().assumptions());
         }
         gone.of(unit.number()).forEach(machine -> own.add(machine.number()));
         int restarts = 0;

@@ -75,7 +75,10 @@ final class OffTrackFigures {
         boolean[] isCurrent = current.computeIfAbsent(new Standing(machine.product(), track), this::current);
         int[] off = counts(machine.product());
         for (; month < monthEnds.length && monthEnds[month] < minute; month++) {
-            if (!isCurrent[month] || !known.entitlements().gates(machine.number(), monthEnds[month] - 1).isEmpty()) {
+            if (!isCurrent[month]
+                    || !known.entitlements()
+                            .gates(machine.number(), monthEnds[month] - 1)
+                            .isEmpty()) {
                 off[month]++;
             }
         }
@@ -89,7 +92,10 @@ final class OffTrackFigures {
         boolean[] byMonth = new boolean[monthEnds.length];
         for (int i = 0; i < byMonth.length; i++) {
             byMonth[i] = Track.current(
-                    standing.track(), standing.product(), Minutes.instant(monthEnds[i]), known.plan().catalogue());
+                    standing.track(),
+                    standing.product(),
+                    Minutes.instant(monthEnds[i]),
+                    known.plan().catalogue());
         }
         return byMonth;
     }

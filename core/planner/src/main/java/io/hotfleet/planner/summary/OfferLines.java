@@ -22,7 +22,7 @@ public final class OfferLines {
     /// A release counts to the line of this number.
     public record Membership(String product, Dated row, int line) {}
 
-    static OfferLines of(FleetPlan plan, List<String> products) {
+    public static OfferLines of(FleetPlan plan, List<String> products) {
         OfferLines lines = new OfferLines();
         products.forEach(product -> lines.add(plan, product));
         return lines;

@@ -116,7 +116,10 @@ public final class Summarizer {
     }
 
     private int countMachines(String product) {
-        return (int) known.topology().machines().filter(member -> member.product().equals(product)).count();
+        return (int) known.topology()
+                .machines()
+                .filter(member -> member.product().equals(product))
+                .count();
     }
 
     private Month month(int line, @Nullable Integer minutesToMost) {

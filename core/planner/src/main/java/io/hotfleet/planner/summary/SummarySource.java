@@ -43,7 +43,12 @@ public interface SummarySource {
     /// @param reason the code of the command that took the machine off the track, and `kb` its release; both may be
     ///     null for other rows
     record TrackRow(
-            int machine, boolean initial, long at, Track track, @Nullable String reason, @Nullable String kb) {}
+            int machine,
+            boolean initial,
+            long at,
+            Track track,
+            @Nullable String reason,
+            @Nullable String kb) {}
 
     /// The machines that have left the fleet, in order of number.
     List<DepartedFigures.Machine> departed();

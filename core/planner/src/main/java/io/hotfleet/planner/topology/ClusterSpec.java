@@ -36,7 +36,8 @@ public record ClusterSpec(
     public ClusterState initialState() {
         long voteless = 0;
         for (String node : withoutVote) {
-            voteless |= 1L << nodes.stream().filter(other -> other.compareTo(node) < 0).count();
+            voteless |= 1L
+                    << nodes.stream().filter(other -> other.compareTo(node) < 0).count();
         }
         return ClusterState.fresh(Quorum.of(nodes.size(), witness, voteless));
     }

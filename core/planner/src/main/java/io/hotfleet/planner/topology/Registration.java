@@ -49,7 +49,9 @@ public final class Registration {
 
     /// The names under which releases and known issues refer to these roles, joined by commas.
     public static String roles(List<String> roles) {
-        return roles.isEmpty() ? "" : roles.stream().map(MachineRole::named).distinct().collect(Collectors.joining(","));
+        return roles.isEmpty()
+                ? ""
+                : roles.stream().map(MachineRole::named).distinct().collect(Collectors.joining(","));
     }
 
     /// Why a machine of this product cannot be registered; empty if it can.

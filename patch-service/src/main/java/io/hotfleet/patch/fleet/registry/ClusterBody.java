@@ -34,7 +34,6 @@ record ClusterBody(
         implements BodyRules, AuditedItem {
     private static final List<String> WITNESSES = List.of("none", "disk", "file-share", "cloud");
     private static final int ROLES_MAX = 10_000;
-    
 
     record RoleBody(
             @Schema(required = true) String type,
@@ -81,7 +80,9 @@ record ClusterBody(
                 witness != null && !witness.equals(WITNESSES.getFirst()),
                 clusteredRoles == null
                         ? null
-                        : clusteredRoles.stream().map(role -> new ClusterSpec.Roles(role.type(), role.count())).toList(),
+                        : clusteredRoles.stream()
+                                .map(role -> new ClusterSpec.Roles(role.type(), role.count()))
+                                .toList(),
                 WindowBody.window(window),
                 nodes,
                 withoutVote == null ? List.of() : withoutVote);

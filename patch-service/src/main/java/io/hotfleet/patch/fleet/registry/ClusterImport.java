@@ -22,6 +22,7 @@ final class ClusterImport {
     private static final String ADD = """
             insert into cluster (fleet, unit, name, witness, roles, nodes, window_text, fingerprint)
             values ($1, $2, $3, $4, $5, $6, $7, $8)""";
+
     private ClusterImport() {}
 
     static ImportResult enter(Transaction transaction, FleetRow fleet, FleetPlan plan, List<ClusterBody> bodies) {
@@ -76,5 +77,5 @@ final class ClusterImport {
                 body.nodes().toArray(String[]::new),
                 WindowBody.stored(body.window()),
                 body.toString());
-        }
+    }
 }

@@ -71,9 +71,7 @@ record MachineBody(
     }
 
     List<String> rolesOrNone() {
-        return roles == null
-                ? List.of()
-                : roles;
+        return roles == null ? List.of() : roles;
     }
 
     @Override

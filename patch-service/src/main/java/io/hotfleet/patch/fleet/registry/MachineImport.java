@@ -49,8 +49,8 @@ final class MachineImport {
     private final List<Entered> entered = new ArrayList<>();
     private final Map<Integer, List<String>> joining = new HashMap<>();
     private final List<String> unlisted = new ArrayList<>();
-    
-private record Cluster(int unit, Set<String> nodes, String window) {}
+
+    private record Cluster(int unit, Set<String> nodes, String window) {}
 
     private record Entered(MachineBody body, Registration.Entry entry) {
         int number() {
@@ -211,8 +211,7 @@ private record Cluster(int unit, Set<String> nodes, String window) {}
     private void count() {
         NodeTallies tallies = new NodeTallies();
         for (Entered one : entered) {
-            Node node = Node.fresh(
-                    one.number(), one.start().kb(), one.start().track());
+            Node node = Node.fresh(one.number(), one.start().kb(), one.start().track());
             tallies.enter(fleet.number(), one.body().product(), node);
         }
         tallies.writeUnderLock(transaction);

@@ -69,7 +69,8 @@ class MachineQuestions {
     private static WhatIfView whatIf(Row row, String kb, FleetPlan plan, long clock) {
         String product = row.getString(0);
         Release release = plan.catalogue().find(product, kb).orElseThrow(() -> new ReleaseNotFound(product, kb));
-        Standing machine = plan.standing(product, row.getString(2), new TrackColumns(row.getBoolean(4), row.getString(3)).track());
+        Standing machine =
+                plan.standing(product, row.getString(2), new TrackColumns(row.getBoolean(4), row.getString(3)).track());
         WhatIf question = new WhatIf(
                         plan.catalogue(),
                         product,

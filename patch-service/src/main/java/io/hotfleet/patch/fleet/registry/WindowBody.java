@@ -1,10 +1,10 @@
 package io.hotfleet.patch.fleet.registry;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.hotfleet.planner.policy.MaintenanceWindow;
 import io.hotfleet.planner.policy.MaintenanceWindow.AfterPatchTuesday;
 import io.hotfleet.planner.policy.MaintenanceWindow.Recurrence;
 import io.hotfleet.planner.policy.MaintenanceWindow.Weekly;
-import io.hotfleet.planner.policy.MaintenanceWindow;
 import io.hotfleet.rest.Faults;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
@@ -45,7 +45,8 @@ record WindowBody(
     static MaintenanceWindow window(WindowBody body) {
         return body == null
                 ? null
-                : new MaintenanceWindow(body.recurrence(), LocalTime.parse(body.start), body.hours, ZoneId.of(body.zone));
+                : new MaintenanceWindow(
+                        body.recurrence(), LocalTime.parse(body.start), body.hours, ZoneId.of(body.zone));
     }
 
     private Recurrence recurrence() {

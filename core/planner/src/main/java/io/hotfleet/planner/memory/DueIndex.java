@@ -1,0 +1,54 @@
+package io.hotfleet.planner.memory;
+
+import io.hotfleet.domain.time.Minutes;
+import java.util.Arrays;
+
+/// The due minute of each position, with a search for the next position that is due. It is a binary tree in an array,
+/// in which every inner node holds the minimum of its children, so both operations take logarithmic time.
+final class DueIndex {
+    private final int leaves;
+    private final int[] tree;
+
+    /// Nothing is due at first.
+    DueIndex(int positions) {
+        leaves = Integer.highestOneBit(Math.max(1, 2 * positions - 1));
+        tree = new int[2 * leaves];
+        Arrays.fill(tree, (int) Minutes.NEVER);
+    }
+
+    long get(int position) {
+        return tree[leaves + position];
+    }
+
+    void set(int position, long due) {
+        int node = leaves + position;
+        int minimum = Math.toIntExact(due);
+        while (node > 0 && tree[node] != minimum) {
+            tree[node] = minimum;
+            minimum = Math.min(minimum, tree[node ^ 1]);
+            node /= 2;
+        }
+    }
+
+    /// The first position from this one on that is due before a minute; Integer.MAX_VALUE if there is none.
+    int next(int from, long before) {
+        if (from >= leaves) {
+            return Integer.MAX_VALUE;
+        }
+        int node = leaves + from;
+        while (tree[node] >= before) {
+            // Climb while this is a right child, then continue with the subtree to the right.
+            while (node % 2 == 1) {
+                node /= 2;
+            }
+            if (node == 0) {
+                return Integer.MAX_VALUE;
+            }
+            node++;
+        }
+        while (node < leaves) {
+            node = tree[2 * node] < before ? 2 * node : 2 * node + 1;
+        }
+        return node - leaves;
+    }
+}

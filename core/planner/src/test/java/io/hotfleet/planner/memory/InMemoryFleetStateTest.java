@@ -1,0 +1,61 @@
+package io.hotfleet.planner.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.ShippedReleases;
+import io.hotfleet.planner.Node;
+import io.hotfleet.planner.scheduler.FleetStateContract;
+import io.hotfleet.planner.scheduler.RandomRehearsal;
+import io.hotfleet.planner.scheduler.StepResult;
+import io.hotfleet.planner.scheduler.StoredFleet;
+import io.hotfleet.planner.scheduler.WorkingSet;
+import io.hotfleet.planner.summary.FleetSummary;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class InMemoryFleetStateTest extends FleetStateContract {
+    private static final Catalogue CATALOGUE = ShippedReleases.catalogue();
+
+    @Override
+    protected StoredFleet create(StoredFleet.Spec spec) {
+        return InMemoryStoredFleet.create(spec, CATALOGUE);
+    }
+
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, 40);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void randomRehearsalKeepsTheGuaranteesAndCountsEveryRestart(long seed) {
+        RandomRehearsal.Trace trace = RandomRehearsal.run(seed, 20, 8, this::create);
+
+        assertThat(trace.steps().getLast().cursor()).isPositive();
+        assertThat(trace.summary().restarts())
+                .isEqualTo(trace.units().stream()
+                        .flatMap(unit -> unit.nodes().stream())
+                        .mapToInt(Node::restarts)
+                        .sum());
+        assertThat(trace.summary().clusters().stream()
+                        .mapToInt(FleetSummary.Cluster::restarts)
+                        .sum())
+                .isEqualTo(trace.units().stream()
+                        .filter(unit -> unit.unit().cluster())
+                        .flatMap(unit -> unit.nodes().stream())
+                        .mapToInt(Node::restarts)
+                        .sum());
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {1, 2})
+    void largeFleetIsDecidedInBoundedSteps(long seed) {
+        RandomRehearsal.Trace trace = RandomRehearsal.run(seed, 2_500, 2, this::create);
+
+        assertThat(trace.steps())
+                .anyMatch(StepResult::more)
+                .allMatch(step -> step.commands().size() <= WorkingSet.UNITS_MAX);
+    }
+}
