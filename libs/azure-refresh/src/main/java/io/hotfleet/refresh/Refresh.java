@@ -1,4 +1,4 @@
-package io.hotfleet.simulator.azure;
+package io.hotfleet.refresh;
 
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.FactChanges;

@@ -1,4 +1,4 @@
-package io.hotfleet.simulator.azure;
+package io.hotfleet.refresh;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package io.hotfleet.simulator.azure;
+package io.hotfleet.refresh;
 
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
