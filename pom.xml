@@ -18,6 +18,7 @@
     <module>libs/rest-conventions</module>
     <module>libs/rest-client</module>
     <module>libs/postgres</module>
+    <module>libs/azure-refresh</module>
     <module>libs/local-stack</module>
     <module>patch-service</module>
     <module>node-simulator</module>
@@ -155,6 +156,11 @@
         <artifactId>hotpatch-package</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.hotfleet</groupId>
+        <artifactId>azure-refresh</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.hotfleet</groupId>

@@ -13,6 +13,10 @@
   <dependencies>
     <dependency>
       <groupId>io.hotfleet</groupId>
+      <artifactId>azure-refresh</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotfleet</groupId>
       <artifactId>postgres</artifactId>
     </dependency>
     <dependency>

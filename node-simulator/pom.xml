@@ -97,7 +97,7 @@
     </dependency>
     <dependency>
       <groupId>io.hotfleet</groupId>
-      <artifactId>azure</artifactId>
+      <artifactId>azure-refresh</artifactId>
     </dependency>
     <dependency>
       <groupId>io.hotfleet</groupId>

@@ -57,7 +57,7 @@ spec:
             - {name: access, mountPath: /access, readOnly: true}
       volumes:
         - name: tmp
-          emptyDir: {sizeLimit: 64Mi}
+          emptyDir: {sizeLimit: 1Gi}   # a refresh from Azure saves about 4 KiB for each machine
         - name: access
           secret:
             secretName: hotfleet-access

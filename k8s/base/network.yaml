@@ -24,6 +24,7 @@ spec:
       ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]
 ---
 # The API server is no pod and has no label: its port is all that can be said everywhere.
+# licensing-service and patch-service also reach Azure through port 443.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: kubernetes-api}

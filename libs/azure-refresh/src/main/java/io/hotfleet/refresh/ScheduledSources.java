@@ -6,14 +6,9 @@ import io.hotfleet.azure.Retries;
 import io.hotfleet.azure.Subscriptions;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.Source;
+import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ServiceThread;
-import io.hotfleet.rest.client.CallRefused;
-import io.hotfleet.simulator.client.Batches;
-import io.hotfleet.simulator.client.Licensing;
-import io.hotfleet.simulator.client.Licensing.KnownMachine;
-import io.hotfleet.simulator.fleet.sharding.PresentShard;
-import io.hotfleet.simulator.upload.Uploads;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.logging.Log;
@@ -25,35 +20,32 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
-import org.eclipse.microprofile.rest.client.inject.RestClient;
+import java.util.function.Consumer;
 
 /// Keeps live fleets of licensing-service as Azure tells them. Nothing is remembered here: each refresh compares
-/// anew, so the next one completes what a crash has left undone. Of several simulators the first does it.
+/// anew, so the next one completes what a crash has left undone. Of several replicas only one does it.
 @Singleton
 class ScheduledSources {
-    private static final int PAGES_MAX = 1_000;
+    private static final String REFRESHED = "hotfleet_azure_refreshed_timestamp_seconds";
+    /// How soon a replica notices that the responsible one has gone.
+    private static final Duration STANDBY_MAX = Duration.ofSeconds(30);
 
     private final SourceConfig config;
-    private final Licensing licensing;
-    private final PresentShard shard;
+    private final FollowedFleets fleets;
     private final Clock clock;
     private final MeterRegistry metrics;
     private final List<Thread> threads = new ArrayList<>();
 
-    ScheduledSources(
-            SourceConfig config,
-            @RestClient Licensing licensing,
-            PresentShard shard,
-            Clock clock,
-            MeterRegistry metrics) {
+    ScheduledSources(SourceConfig config, FollowedFleets fleets, Clock clock, MeterRegistry metrics) {
         this.config = config;
-        this.licensing = licensing;
-        this.shard = shard;
+        this.fleets = fleets;
         this.clock = clock;
         this.metrics = metrics;
     }
@@ -69,10 +61,7 @@ class ScheduledSources {
             sources.computeIfAbsent(new FleetId(parts[0]), _ -> new ArrayList<>())
                     .add(parts[1]);
         }
-        if (!sources.isEmpty() && shard.present().ordinal() == 0) {
-            sources.forEach(
-                    (fleet, ids) -> threads.add(ServiceThread.start("azure-" + fleet, () -> follow(fleet, ids))));
-        }
+        sources.forEach((fleet, ids) -> threads.add(ServiceThread.start("azure-" + fleet, () -> follow(fleet, ids))));
     }
 
     void stop(@Observes ShutdownEvent event) {
@@ -81,18 +70,25 @@ class ScheduledSources {
 
     private void follow(FleetId fleet, List<String> subscriptions) {
         AtomicLong refreshed = new AtomicLong();
-        Gauge.builder("hotfleet_azure_refreshed_timestamp_seconds", refreshed::get)
-                .tag("fleet", fleet.value())
-                .register(metrics);
+        Gauge.Builder<?> gauge = Gauge.builder(REFRESHED, refreshed::get).tag("fleet", fleet.value());
+        Duration standby = config.refreshEvery().compareTo(STANDBY_MAX) < 0 ? config.refreshEvery() : STANDBY_MAX;
         while (!Thread.currentThread().isInterrupted()) {
+            Duration pause = standby;
             try {
-                apply(fleet, Refresh.of(inAzure(subscriptions), inFleet(fleet)));
-                refreshed.set(clock.instant().getEpochSecond());
+                if (fleets.isResponsible()) {
+                    pause = config.refreshEvery();
+                    gauge.register(metrics);
+                    apply(fleet, Refresh.of(inAzure(subscriptions), fleets.open(fleet)));
+                    refreshed.set(clock.instant().getEpochSecond());
+                } else {
+                    // its last success would look like a refresh that has stopped
+                    metrics.find(REFRESHED).tag("fleet", fleet.value()).meters().forEach(metrics::remove);
+                }
             } catch (IOException | RuntimeException e) {
                 Log.warnf("Fleet %s is not refreshed from Azure: %s", fleet, e.getMessage());
             }
             try {
-                Thread.sleep(config.refreshEvery());
+                Thread.sleep(pause);
             } catch (InterruptedException e) {
                 return;
             }
@@ -104,43 +100,38 @@ class ScheduledSources {
         Path rows = Files.createTempFile("azure", ".json");
         try (ArmClient arm = new ArmClient(System.getenv(), clock, Retries.DEFAULT)) {
             Subscriptions.of(arm, subscriptions).export(InventoryQuery.MACHINES, rows);
-            return Uploads.fleet(List.of(new Source("Resource Graph", () -> Files.newInputStream(rows))), false)
-                    .machines();
+            List<Machine> machines = read(new Source("Resource Graph", () -> Files.newInputStream(rows)));
+            if (machines.isEmpty()) {
+                throw new IllegalStateException("Azure lists no machine in these subscriptions");
+            }
+            return machines;
         } finally {
             Files.deleteIfExists(rows);
         }
     }
 
-    private List<KnownMachine> inFleet(FleetId fleet) {
-        try {
-            return allPages(fleet);
-        } catch (CallRefused refusal) {
-            if (refusal.status() != 404) {
-                throw refusal;
-            }
-            licensing.putFleet(fleet, new Licensing.Lifetime(null, null));
-            return List.of();
-        }
+    /// One fleet is read at a time, because reading takes more memory than anything that follows.
+    private synchronized List<Machine> read(Source rows) {
+        return FleetReader.read(List.of(rows), false, fleets.images()).machines();
     }
 
-    private List<KnownMachine> allPages(FleetId fleet) {
-        List<KnownMachine> machines = new ArrayList<>();
-        String after = null;
-        for (int pages = 0; pages < PAGES_MAX; pages++) {
-            Licensing.KnownMachines page = licensing.machines(fleet, after);
-            // The verdicts, with their commands, are most of a page.
-            page.items().forEach(one -> machines.add(new KnownMachine(one.machine(), null, null, one.facts(), null)));
-            after = page.next();
-            if (after == null) {
-                return machines;
+    static <T> void inBatches(Map<String, T> machines, Consumer<Map<String, T>> write) {
+        Map<String, T> batch = new TreeMap<>();
+        for (Map.Entry<String, T> machine : machines.entrySet()) {
+            batch.put(machine.getKey(), machine.getValue());
+            if (batch.size() == FollowedFleets.BATCH_MAX) {
+                write.accept(batch);
+                batch = new TreeMap<>();
             }
         }
-        throw new IllegalStateException("it has more than " + PAGES_MAX + " pages of machines");
+        if (!batch.isEmpty()) {
+            write.accept(batch);
+        }
     }
 
     private void apply(FleetId fleet, Refresh refresh) {
-        Batches.of(refresh.added(), Licensing.BATCH_MAX).forEach(batch -> licensing.putMachines(fleet, batch));
-        Batches.of(refresh.changed(), Licensing.BATCH_MAX).forEach(batch -> licensing.patchMachines(fleet, batch));
+        inBatches(refresh.added(), batch -> fleets.add(fleet, batch));
+        inBatches(refresh.changed(), batch -> fleets.change(fleet, batch));
         if (!refresh.added().isEmpty() || !refresh.changed().isEmpty()) {
             Log.infof(
                     "Fleet %s follows Azure: %d machines added, %d changed",

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /// Which fleets of licensing-service follow which subscriptions.
 @ConfigMapping(prefix = "hotfleet.azure")
-interface SourceConfig {
+public interface SourceConfig {
     /// Pairs such as `contoso=SUBSCRIPTION`; a fleet may stand in several.
     Optional<List<String>> sources();
 

@@ -3,13 +3,18 @@ package io.hotfleet.refresh;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.fixtures.SettingsPage;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.reader.FleetReader;
-import io.hotfleet.simulator.client.Licensing.KnownMachine;
 import java.io.ByteArrayInputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -21,13 +26,13 @@ class RefreshTest {
 
     @Test
     void whatOnlyTheMachineKnowsStays() {
-        KnownMachine known =
+        Map<String, Facts> known =
                 known("WEB-1", Map.of("vbs", "running", "cores", 8, "build", "26100.32230", "licence", "enabled"));
 
-        Refresh refresh = Refresh.of(inAzure("web-1.a.example"), List.of(known));
+        Refresh refresh = Refresh.of(inAzure("web-1.a.example"), known);
 
         assertThat(refresh.added()).isEmpty();
-        assertThat(refresh.changed().getFirst().facts().json())
+        assertThat(refresh.changed().get("WEB-1").json())
                 .containsEntry("arc", "connected")
                 .containsEntry("licence", "unknown")
                 .doesNotContainKeys("vbs", "cores", "build");
@@ -36,27 +41,43 @@ class RefreshTest {
     @Test
     void aSecondLookChangesNothing() {
         List<Machine> machines = inAzure("web-1.a.example");
-        Map<String, Object> facts = Refresh.of(machines, List.of(known("web-1", Map.of())))
+        Map<String, Object> facts = Refresh.of(machines, known("web-1", Map.of()))
                 .changed()
-                .getFirst()
-                .facts()
+                .get("web-1")
                 .json();
 
-        assertThat(Refresh.of(machines, List.of(known("web-1", facts))).changed())
-                .isEmpty();
+        assertThat(Refresh.of(machines, known("web-1", facts)).changed()).isEmpty();
     }
 
     @Test
     void aNameThatFitsTwoMachinesIsNeither() {
-        Refresh refresh = Refresh.of(
-                inAzure("web-1.a.example", "web-1.b.example"), List.of(known("web-1", Map.of("arc", "connected"))));
+        Refresh refresh =
+                Refresh.of(inAzure("web-1.a.example", "web-1.b.example"), known("web-1", Map.of("arc", "connected")));
 
         assertThat(refresh.ambiguous()).hasSize(2);
-        assertThat(refresh.changed().getFirst().facts().json()).isEqualTo(Map.of("arc", "unknown"));
+        assertThat(refresh.changed().get("web-1").json()).isEqualTo(Map.of("arc", "unknown"));
     }
 
-    private static KnownMachine known(String name, Map<String, Object> facts) {
-        return new KnownMachine(name, null, null, facts, null);
+    @Test
+    void everyMachineIsWrittenOnceInBatchesOfLimitedSize() {
+        Map<String, Integer> machines =
+                IntStream.range(0, 2_001).boxed().collect(Collectors.toMap(i -> "web-" + i, i -> i));
+        List<Map<String, Integer>> batches = new ArrayList<>();
+
+        ScheduledSources.inBatches(machines, batches::add);
+
+        assertThat(batches).map(Map::size).containsExactly(1_000, 1_000, 1);
+        assertThat(batches.stream().flatMap(batch -> batch.keySet().stream()).distinct())
+                .hasSize(2_001);
+    }
+
+    @Test
+    void everySettingIsDocumentedWithItsDefault() {
+        SettingsPage.requireEachSettingOf(SourceConfig.class, Path.of("../../docs/integrations/azure.md"));
+    }
+
+    private static Map<String, Facts> known(String name, Map<String, Object> facts) {
+        return Map.of(name, Facts.fromJson(facts));
     }
 
     private static List<Machine> inAzure(String... names) {

@@ -13,6 +13,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 @ApplicationScoped
 public class FleetStore {
     private static final String FIND = "select id, at, until, real_ms, fleet_ms, factor from fleet where id = $1";
+    private static final String CREATE_LIVE =
+            "insert into fleet (id, real_ms, fleet_ms, factor) values ($1, 0, 0, 1) on conflict do nothing";
 
     private final Pool pool;
 
@@ -27,6 +29,11 @@ public class FleetStore {
     public Uni<Fleet> require(SqlClient client, FleetId id) {
         return Sql.list(client, FleetStore::fleet, FIND, id.value())
                 .map(found -> found.stream().findFirst().orElseThrow(() -> new FleetNotFound(id)));
+    }
+
+    /// Creates a live fleet on the wall clock, unless a fleet has that name.
+    public Uni<Void> createLive(SqlClient client, FleetId id) {
+        return Sql.run(client, CREATE_LIVE, id.value()).replaceWithVoid();
     }
 
     private static Fleet fleet(Row row) {

@@ -21,12 +21,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// What told facts do to the machines of a fleet. Pure: what is stored and what is told in, what to write out.
-final class Inventory {
+public final class Inventory {
     /// A machine as it is told whole.
-    record Told(MachineId machine, String cluster, String hardwareId, Facts facts) {}
+    public record Told(MachineId machine, String cluster, String hardwareId, Facts facts) {}
 
     /// Facts of a machine that change at a minute; without a minute, at the fleet's present.
-    record Change(MachineId machine, Instant at, Map<Fact, String> facts) {}
+    public record Change(MachineId machine, Instant at, Map<Fact, String> facts) {}
 
     private final Fleet fleet;
     private final Instant start;

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /// Writes what is told of machines: read and locked, worked out, written, all in one transaction.
 @ApplicationScoped
-class Machines {
+public class Machines {
     private final FleetStore fleets;
     private final MachineStore store;
     private final Clock clock;
@@ -33,28 +33,46 @@ class Machines {
     }
 
     Uni<Counts> put(FleetId fleet, List<Inventory.Told> told) {
+        return write(client -> put(client, fleet, told));
+    }
+
+    /// One step of [#write].
+    public Uni<Batch> put(SqlClient client, FleetId fleet, List<Inventory.Told> told) {
         List<MachineId> names = told.stream().map(Inventory.Told::machine).toList();
         List<String> hardware = told.stream()
                 .map(Inventory.Told::hardwareId)
                 .filter(Objects::nonNull)
                 .toList();
-        return revise(fleet, names, hardware, inventory -> inventory.put(told));
+        return revise(client, fleet, names, hardware, inventory -> inventory.put(told));
     }
 
     Uni<Counts> patch(FleetId fleet, List<Inventory.Change> changes) {
-        List<MachineId> names = changes.stream().map(Inventory.Change::machine).toList();
-        return revise(fleet, names, List.of(), inventory -> inventory.patch(changes));
+        return write(client -> patch(client, fleet, changes));
     }
 
-    private Uni<Counts> revise(
-            FleetId fleet, List<MachineId> names, List<String> hardware, Function<Inventory, Batch> decision) {
-        return store.inTransaction(client -> fleets.require(client, fleet)
-                        .flatMap(found -> inventory(client, found, names, hardware))
-                        .map(decision)
-                        .flatMap(batch ->
-                                store.save(client, fleet, batch.changed()).replaceWith(batch)))
+    /// One step of [#write].
+    public Uni<Batch> patch(SqlClient client, FleetId fleet, List<Inventory.Change> changes) {
+        List<MachineId> names = changes.stream().map(Inventory.Change::machine).toList();
+        return revise(client, fleet, names, List.of(), inventory -> inventory.patch(changes));
+    }
+
+    /// Runs the work in a transaction, and counts its machines after the commit.
+    public Uni<Counts> write(Function<SqlClient, Uni<Batch>> work) {
+        return store.inTransaction(work)
                 .invoke(batch -> written.increment(batch.changed().size()))
                 .map(Batch::counts);
+    }
+
+    private Uni<Batch> revise(
+            SqlClient client,
+            FleetId fleet,
+            List<MachineId> names,
+            List<String> hardware,
+            Function<Inventory, Batch> decision) {
+        return fleets.require(client, fleet)
+                .flatMap(found -> inventory(client, found, names, hardware))
+                .map(decision)
+                .flatMap(batch -> store.save(client, fleet, batch.changed()).replaceWith(batch));
     }
 
     private Uni<Inventory> inventory(SqlClient client, Fleet fleet, List<MachineId> names, List<String> hardware) {

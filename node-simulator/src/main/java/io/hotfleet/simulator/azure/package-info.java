@@ -1,3 +1,3 @@
-/// Fleets that lie in Azure: their machines with facts and resource ids, for the command line. Subscriptions are read
-/// by schedule into live fleets of licensing-service.
+/// Fleets that lie in Azure: their machines with facts and resource ids, for the command line. Also the deprecated way
+/// of following a subscription, for deployments that still configure it on this service.
 package io.hotfleet.simulator.azure;

@@ -62,7 +62,7 @@ record ServiceLaunch(Home home, PortPlan ports, Path records) {
             }
         }
         if (service == Service.PATCH
-                || service == Service.SIMULATOR && System.getenv("HOTFLEET_AZURE_SOURCES") != null) {
+                || service == Service.LICENSING && System.getenv("HOTFLEET_AZURE_SOURCES") != null) {
             System.getenv().keySet().stream()
                     .filter(name -> name.matches(FOR_AZURE))
                     .forEach(name -> environment.put(name, System.getenv(name)));
