@@ -1,5 +1,6 @@
 package io.hotfleet.windows;
 
+import java.util.regex.Pattern;
 import java.util.Locale;
 
 /// When two names mean one host: compared without case, without the domain where one of them tells none, and with what
@@ -14,7 +15,26 @@ public final class HostName {
     public static final String ACCEPTED = "a name of Latin letters, digits, -, . and _, at most 255 characters";
     public static final int NETBIOS_CHARS = 15;
 
+    private static final int CHARS_MAX = 255;
+    private static final Pattern PATTERN = Pattern.compile(SPELLING);
+
     private HostName() {}
+
+    /// Whether the name matches [#SPELLING]. ASCII names are accepted without the regular expression, because a fleet
+    /// may have a million of them.
+    public static boolean isValid(String name) {
+        if (name.isEmpty() || name.length() > CHARS_MAX) {
+            return false;
+        }
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            boolean alphanumeric = c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9';
+            if (!alphanumeric && (i == 0 || c != '-' && c != '.' && c != '_')) {
+                return PATTERN.matcher(name).matches();
+            }
+        }
+        return true;
+    }
 
     /// Whether the host's name is what NetBIOS leaves of the longer one.
     public static boolean isCutOff(String host, String longer) {

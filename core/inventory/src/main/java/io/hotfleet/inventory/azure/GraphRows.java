@@ -70,13 +70,13 @@ public final class GraphRows {
             String full = row.text(field);
             if (full != null
                     && full.indexOf('.') > 0
-                    && !InventoryFile.ADDRESS.matcher(full).matches()) {
+                    && !InventoryFile.isAddress(full)) {
                 String label = full.substring(0, full.indexOf('.'));
                 return label.equalsIgnoreCase(host) ? host + full.substring(full.indexOf('.')) : full;
             }
         }
         String resource = row.row().text("name");
-        if (host == null || InventoryFile.ADDRESS.matcher(host).matches()) {
+        if (host == null || InventoryFile.isAddress(host)) {
             return resource;
         }
         return resource != null && HostName.isCutOff(host, resource) ? resource : host;

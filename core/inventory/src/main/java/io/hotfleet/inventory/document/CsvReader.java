@@ -23,7 +23,7 @@ public final class CsvReader implements AutoCloseable {
             if (head.startsWith("sep=")) {
                 file.reader().readLine();
             }
-            parser = Parsers.CSV.createParser(file.reader());
+            parser = Parsers.Csv.FACTORY.createParser(file.reader());
             parser.enable(CsvParser.Feature.TRIM_SPACES);
             parser.enable(CsvParser.Feature.SKIP_EMPTY_LINES);
             parser.setSchema(CsvSchema.emptySchema().withColumnSeparator(separator(head)));
@@ -56,7 +56,7 @@ public final class CsvReader implements AutoCloseable {
     public List<String> next() {
         try {
             List<String> cells = row();
-            while (cells != null && cells.stream().allMatch(String::isBlank)) {
+            while (cells != null && isBlank(cells)) {
                 cells = row();
             }
             return cells;
@@ -65,6 +65,10 @@ public final class CsvReader implements AutoCloseable {
         } catch (IOException e) {
             throw TextFile.unreadable(file, e);
         }
+    }
+
+    private static boolean isBlank(List<String> cells) {
+        return cells.isEmpty() || cells.getFirst().isBlank() && cells.stream().allMatch(String::isBlank);
     }
 
     private List<String> row() throws IOException {

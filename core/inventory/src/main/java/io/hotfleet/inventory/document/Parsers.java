@@ -27,14 +27,25 @@ final class Parsers {
 
     static final JsonFactory JSON =
             JsonFactory.builder().streamReadConstraints(LIMITS).build();
-    static final CsvFactory CSV =
-            CsvFactory.builder().streamReadConstraints(LIMITS).build();
-    static final YAMLFactory YAML = yaml();
+    
 
     /// What a parser says of its own settings means nothing to the reader of the message.
     private static final Pattern OWN_SETTINGS = Pattern.compile(" \\(start marker.*|, from `[^`]*`");
 
     private Parsers() {}
+
+    /// Each format has a holder, so that a command loads only the parsers of the files that it reads.
+    static final class Csv {
+        static final CsvFactory FACTORY = CsvFactory.builder().streamReadConstraints(LIMITS).build();
+
+        private Csv() {}
+    }
+
+    static final class Yaml {
+        static final YAMLFactory FACTORY = yaml();
+
+        private Yaml() {}
+    }
 
     private static YAMLFactory yaml() {
         LoaderOptions options = new LoaderOptions();

@@ -28,7 +28,13 @@ public final class PlainText {
 
     /// With ü as one letter, which some systems write as u and two dots.
     static String composed(String text) {
-        return Normalizer.normalize(text, Normalizer.Form.NFC);
+        // Loading the normalizer's tables is a noticeable part of a short command.
+        for (int index = 0; index < text.length(); index++) {
+            if (text.charAt(index) > LAST_OF_ASCII) {
+                return Normalizer.normalize(text, Normalizer.Form.NFC);
+            }
+        }
+        return text;
     }
 
     /// Nearly all texts are, and there are millions of them.

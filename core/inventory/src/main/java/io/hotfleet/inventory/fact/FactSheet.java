@@ -69,7 +69,7 @@ public final class FactSheet {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof FactSheet sheet && Arrays.equals(values, sheet.values);
+        return this == other || other instanceof FactSheet sheet && Arrays.equals(values, sheet.values);
     }
 
     @Override

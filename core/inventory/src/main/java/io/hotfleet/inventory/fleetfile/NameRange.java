@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.fleetfile;
 
+import io.hotfleet.windows.HostName;
 import io.hotfleet.inventory.document.Value;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.merge.SizeLimit;
@@ -18,6 +19,9 @@ final class NameRange {
     private NameRange() {}
 
     static List<String> names(Value value) {
+        if (value instanceof Value.Scalar scalar && scalar.content() instanceof String name && HostName.isValid(name)) {
+            return List.of(name);
+        }
         String spelling = value.text(NAME_OR_RANGE, ACCEPTED);
         Matcher range = SPELLING.matcher(spelling);
         if (!range.matches()) {
@@ -38,7 +42,7 @@ final class NameRange {
             throw value.notAccepted("a range of at most " + SizeLimit.MACHINES_MAX + " names");
         }
         String longest = range.group(1) + last + range.group(4);
-        if (!InventoryFile.NAME.matcher(longest).matches()) {
+        if (!HostName.isValid(longest)) {
             throw value.notAccepted(ACCEPTED);
         }
         return expand(range.group(1), from, to, padded ? first.length() : 1, range.group(4));

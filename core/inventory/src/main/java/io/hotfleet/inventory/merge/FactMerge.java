@@ -60,10 +60,13 @@ final class FactMerge {
             return settle(hearsay.doubted(machine, known), FactSheet.EMPTY, described);
         }
         if (statements.size() == 1) {
-            Single single = new Single(statements.getFirst().facts(), defaults, described);
-            return singles.computeIfAbsent(single, s -> settle(s.told(), s.defaults(), s.described()));
+            return settled(statements.getFirst().facts(), defaults, described);
         }
-        return settle(together(machine, statements), defaults, described);
+        return settled(together(machine, statements), defaults, described);
+    }
+
+    private Facts settled(FactSheet told, FactSheet defaults, boolean described) {
+        return singles.computeIfAbsent(new Single(told, defaults, described), s -> settle(s.told(), s.defaults(), s.described()));
     }
 
     private FactSheet together(String machine, List<Statement> statements) {

@@ -69,7 +69,7 @@ final class Hearsay {
     }
 
     boolean isOf(String machine) {
-        return disputed.containsKey(machine) || byStem.containsKey(HostName.stem(machine));
+        return disputed.containsKey(machine) || !byStem.isEmpty() && byStem.containsKey(HostName.stem(machine));
     }
 
     /// @param known what all that surely speaks of the machine tells

@@ -20,7 +20,7 @@ public final class InventoryFile {
     public static final Pattern NAME = Pattern.compile(HostName.SPELLING);
 
     /// Addresses change hands and are never names.
-    public static final Pattern ADDRESS = Pattern.compile("[0-9]{1,3}([.][0-9]{1,3}){3}|[0-9A-Fa-f]*:[0-9A-Fa-f:.%]*");
+    private static final Pattern ADDRESS = Pattern.compile("[0-9]{1,3}([.][0-9]{1,3}){3}|[0-9A-Fa-f]*:[0-9A-Fa-f:.%]*");
 
     public static final String NAME_ACCEPTED = HostName.ACCEPTED;
 
@@ -43,7 +43,8 @@ public final class InventoryFile {
     final Conflicts notes;
     final RowTally tally = new RowTally();
     private final Map<FactSheet, FactSheet> sheets = new HashMap<>();
-    private final SizeLimit limit;
+    private final Map<Window, Window> windows = new HashMap<>();
+ private final SizeLimit limit;
     private final ImageList images;
 
     public InventoryFile(String name, Kind kind, ReadOptions options) {
@@ -77,7 +78,8 @@ public final class InventoryFile {
     }
 
     public void machine(String name, FactSheet facts, String cluster, Window window, int line) {
-        machine(new MachineRecord(name, facts, cluster, window, line, false, null, false));
+        Window shared = window == null ? null : windows.computeIfAbsent(window, same -> same);
+ machine(new MachineRecord(name, facts, cluster, shared, line, false, null, false));
     }
 
     /// What a command on a machine tells of it.
@@ -102,8 +104,13 @@ public final class InventoryFile {
         tally.joined();
     }
 
+    public static boolean isAddress(String name) {
+        boolean possible = name.indexOf(':') >= 0 || !name.isEmpty() && Character.isDigit(name.charAt(0));
+        return possible && ADDRESS.matcher(name).matches();
+    }
+
     private static String named(String name, Location place) {
-        if (name == null || !NAME.matcher(name).matches()) {
+        if (name == null || !HostName.isValid(name)) {
             throw place.invalid((name == null ? "tells no machine" : "names the machine \"" + name + "\"")
                     + ", accepted is " + NAME_ACCEPTED);
         }
@@ -116,7 +123,7 @@ public final class InventoryFile {
     }
 
     private void machine(MachineRecord machine) {
-        if (ADDRESS.matcher(machine.name()).matches()) {
+        if (isAddress(machine.name())) {
             throw new FleetInvalid(name + ":" + machine.line() + ": \"" + machine.name()
                     + "\" is an address, accepted is the name of the machine");
         }

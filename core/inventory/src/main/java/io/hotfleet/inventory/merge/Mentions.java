@@ -104,7 +104,7 @@ final class Mentions {
                 return mention.machine().name();
             }
         }
-        Mention first = mentions.stream().filter(this::isWhole).findFirst().orElseGet(mentions::getFirst);
+        Mention first = mentions.size() == 1 ? mentions.getFirst() : mentions.stream().filter(this::isWhole).findFirst().orElseGet(mentions::getFirst);
         String name = first.machine().name();
         int dot = name.indexOf('.');
         return dot > 0 && names.shortNameIsEnough(name) ? name.substring(0, dot) : name;
@@ -123,7 +123,12 @@ final class Mentions {
 
     /// Whether only fleet files speak of the machine.
     boolean described() {
-        return mentions.stream().allMatch(m -> m.file().kind == InventoryFile.Kind.FLEET_FILE);
+        for (Mention mention : mentions) {
+            if (mention.file().kind != InventoryFile.Kind.FLEET_FILE) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /// Whether something that was read from the machine itself tells a product.

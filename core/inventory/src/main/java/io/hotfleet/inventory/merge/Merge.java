@@ -227,16 +227,14 @@ public final class Merge {
             boolean described = mentions.described() && !hearsay.isOf(name) && !unheard.has(name);
             List<FactMerge.Statement> statements = mentions.statements();
             Facts facts = factMerge.facts(name, statements, block.facts(), described);
-            boolean told = statements.stream().anyMatch(one -> one.facts().get(Fact.PRODUCT) != null)
-                    || block.facts().get(Fact.PRODUCT) != null;
-            if (!described && !told && Doubts.isProductAssumed(facts)) {
+            if (!described && Doubts.isProductAssumed(facts) && !namesProduct(statements, block)) {
                 productAssumed.add(name);
             }
             if (otherBuilds.has(name, facts)) {
                 leftOut.add(mentions.key);
                 continue;
             }
-            if (asked.stream().anyMatch(one -> HostName.mayBeOne(one, name))) {
+            if (!asked.isEmpty() && asked.stream().anyMatch(one -> HostName.mayBeOne(one, name))) {
                 tellings.put(name, mentions.tellings(block.facts(), facts, described));
             }
             Window window = mentions.window() == null ? block.window() : mentions.window();
@@ -252,6 +250,10 @@ public final class Merge {
                     .about(productAssumed));
         }
         return result;
+    }
+
+    private static boolean namesProduct(List<FactMerge.Statement> statements, Defaults.Block defaults) {
+        return defaults.facts().get(Fact.PRODUCT) != null || statements.stream().anyMatch(one -> one.facts().get(Fact.PRODUCT) != null);
     }
 
     private List<MachineEvent> events() {

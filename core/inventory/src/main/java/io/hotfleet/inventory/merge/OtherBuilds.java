@@ -1,5 +1,7 @@
 package io.hotfleet.inventory.merge;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.diagnostic.DiagnosticGroups;
@@ -11,7 +13,8 @@ import java.util.List;
 final class OtherBuilds {
     private final DiagnosticGroups excluded = new DiagnosticGroups();
 
-    private final Unjudged unjudged;
+    private final Set<Facts> fitting = new HashSet<>();
+ private final Unjudged unjudged;
 
     OtherBuilds(Unjudged unjudged) {
         this.unjudged = unjudged;
@@ -21,8 +24,12 @@ final class OtherBuilds {
         if (facts.build() == null) {
             return false;
         }
+        if (fitting.contains(facts)) {
+            return false;
+        }
         int base = Integer.parseInt(facts.build().split("\\.")[0]);
         if (WindowsBuild.fits(facts.product(), base)) {
+            fitting.add(facts);
             return false;
         }
         Diagnostic reason = Diagnostic.of(

@@ -28,7 +28,7 @@ final class Unheard {
 
     /// @param machine of which fleet files alone speak
     boolean has(String machine) {
-        boolean has = any || stems.contains(HostName.stem(machine));
+        boolean has = any || !stems.isEmpty() && stems.contains(HostName.stem(machine));
         if (has) {
             found.add(machine);
         }

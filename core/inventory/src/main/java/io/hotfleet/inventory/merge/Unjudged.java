@@ -42,8 +42,9 @@ final class Unjudged {
     /// @param fleet names of the machines that the fleet has, by whatever told them
     List<LeftOut> beside(Set<String> fleet) {
         Map<String, Set<String>> byStem = new HashMap<>();
-        fleet.forEach(name -> byStem.computeIfAbsent(HostName.stem(name), unused -> new HashSet<>())
-                .add(name));
+        if (!machines.isEmpty()) {
+            fleet.forEach(name -> byStem.computeIfAbsent(HostName.stem(name), stem -> new HashSet<>()).add(name));
+        }
         return Stream.concat(
                         machines.entrySet().stream()
                                 .filter(one -> byStem.getOrDefault(HostName.stem(one.getKey()), Set.of()).stream()

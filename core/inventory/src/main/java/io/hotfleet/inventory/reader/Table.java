@@ -1,5 +1,7 @@
 package io.hotfleet.inventory.reader;
 
+import java.util.HashMap;
+import io.hotfleet.windows.HostName;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
@@ -35,12 +37,15 @@ import java.util.stream.Collectors;
 public final class Table {
     private static final Map<String, String> COLUMNS = columns();
     private static final Pattern SHORTENED = Pattern.compile("[0-9]{5}[.][0-9]{1,3}");
-    private static final String PATCH_TUESDAY = "patch-tuesday+";
+    private static final int PARSED_PER_COLUMN_MAX = 10_000;
+ private static final String PATCH_TUESDAY = "patch-tuesday+";
     private static final String WINDOW_ACCEPTED =
             "a window such as saturday 22:00 6 Europe/Berlin or patch-tuesday+3d 22:00 6 Europe/Berlin";
 
     private final CsvReader reader;
     private final List<String> header;
+    /// Parsed cells by column and text. A large table repeats the same few values, which are then parsed once.
+    private final Map<String, Map<String, Object>> parsed = new HashMap<>();
 
     private Table(CsvReader reader, List<String> header) {
         this.reader = reader;
@@ -131,8 +136,8 @@ public final class Table {
     private boolean hasAName(List<String> columns, List<String> cells, InventoryFile inventory) {
         String name = nameCell(columns, cells);
         if (name.isEmpty()
-                || InventoryFile.NAME.matcher(name).matches()
-                        && !InventoryFile.ADDRESS.matcher(name).matches()) {
+                || HostName.isValid(name)
+                        && !InventoryFile.isAddress(name)) {
             return true;
         }
         Value cell = new Value.Scalar(reader.place("name"), name);
@@ -187,24 +192,14 @@ public final class Table {
                 }
                 continue;
             }
-            Location place = reader.place(columns.get(i));
-            Value.Scalar cell = new Value.Scalar(place, cells.get(i).strip());
-            switch (columns.get(i)) {
-                case "name" -> name = cell.text(InventoryFile.NAME, InventoryFile.NAME_ACCEPTED);
-                case "cluster" -> cluster = cell.text(InventoryFile.NAME, InventoryFile.NAME_ACCEPTED);
-                case "window" -> window = window(cell);
-                default -> {
-                    Fact fact = Fact.named(columns.get(i));
-                    facts.put(
-                            fact,
-                            FactValues.read(
-                                    fact,
-                                    typed(
-                                            fact,
-                                            fact == Fact.BUILD
-                                                    ? build(cell, nameCell(columns, cells), inventory)
-                                                    : cell)));
-                }
+            String column = columns.get(i);
+            String text = cells.get(i).strip();
+            switch (column) {
+                case "name" -> name = name(column, text);
+                case "cluster" -> cluster = name(column, text);
+                case "window" -> window = (Window) value(column, text);
+                case "build" -> facts.put(Fact.BUILD, value(column, build(text, nameCell(columns, cells), inventory)));
+                default -> facts.put(Fact.named(column), value(column, text));
             }
         }
         if (name == null) {
@@ -214,16 +209,34 @@ public final class Table {
                 name, FactSheet.of(facts), cluster, window, reader.place("").line());
     }
 
+    private String name(String column, String text) {
+        return HostName.isValid(text) ? text : new Value.Scalar(reader.place(column), text).text(InventoryFile.NAME, InventoryFile.NAME_ACCEPTED);
+    }
+
+    /// The window or the fact's value that a cell contains.
+    private Object value(String column, String text) {
+        Map<String, Object> known = parsed.computeIfAbsent(column, key -> new HashMap<>());
+        Object value = known.get(text);
+        if (value == null) {
+            Value.Scalar cell = new Value.Scalar(reader.place(column), text);
+            Fact fact = Fact.named(column);
+            value = fact == null ? window(cell) : FactValues.read(fact, typed(fact, cell));
+            if (known.size() < PARSED_PER_COLUMN_MAX) {
+                known.put(text, value);
+            }
+        }
+        return value;
+    }
+
     /// Spreadsheets take `26100.7840` for a number and drop its last zero: what is left would be that of a preview.
-    private static Value.Scalar build(Value.Scalar cell, String machine, InventoryFile inventory) {
-        String text = (String) cell.content();
-        if (!SHORTENED.matcher(text).matches()) {
-            return cell;
+    private String build(String text, String machine, InventoryFile inventory) {
+ if (!SHORTENED.matcher(text).matches()) {
+ return text;
         }
         inventory.note(Diagnostic.of(DiagnosticCode.BUILD_TRUNCATED, text)
                 .about(machine)
-                .at(inventory.name(), cell.place().line()));
-        return new Value.Scalar(cell.place(), text.substring(0, text.indexOf('.')));
+                .at(inventory.name(), reader.place("").line()));
+ return text.substring(0, text.indexOf('.'));
     }
 
     /// A cell is a text whatever it holds, written by hand: as the fact wants it.

@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.windows;
 
+import io.hotfleet.windows.HostName;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.inventory.Cluster.NodeState;
@@ -36,7 +37,7 @@ public final class ClusterRows {
 
     public void node(Row row) {
         String name = row.machine("NodeName", "Name");
-        if (name == null || !InventoryFile.NAME.matcher(name).matches()) {
+        if (name == null || !HostName.isValid(name)) {
             throw row.place().invalid("names no node, accepted is " + InventoryFile.NAME_ACCEPTED);
         }
         String cluster = cluster(row, "clusternode");
@@ -151,7 +152,7 @@ public final class ClusterRows {
         if (name == null) {
             return FileName.require(inventory.name(), kind, "cluster");
         }
-        if (!InventoryFile.NAME.matcher(name).matches()) {
+        if (!HostName.isValid(name)) {
             throw row.place().invalid("names the cluster \"" + name + "\", accepted is " + InventoryFile.NAME_ACCEPTED);
         }
         return name;

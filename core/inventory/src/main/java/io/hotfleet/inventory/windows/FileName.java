@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.windows;
 
+import io.hotfleet.windows.HostName;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.merge.InventoryFile;
 import java.util.List;
@@ -45,7 +46,7 @@ public final class FileName {
         } else if (lower.equals(kind)) {
             return null;
         }
-        return InventoryFile.NAME.matcher(name).matches() ? name : null;
+        return HostName.isValid(name) ? name : null;
     }
 
     /// @param what machine or cluster

@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.windows;
 
+import io.hotfleet.windows.HostName;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Installed.Update;
 import io.hotfleet.inventory.document.Location;
@@ -44,7 +45,7 @@ public final class HotFixRows {
     ///
     /// @param whole whether the machine's name is known not to be cut off
     void fix(String machine, boolean whole, Row row) {
-        if (!InventoryFile.NAME.matcher(machine).matches()) {
+        if (!HostName.isValid(machine)) {
             throw row.place()
                     .invalid("names the machine \"" + machine + "\", accepted is " + InventoryFile.NAME_ACCEPTED);
         }
