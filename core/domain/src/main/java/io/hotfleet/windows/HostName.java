@@ -1,7 +1,7 @@
 package io.hotfleet.windows;
 
-import java.util.regex.Pattern;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /// When two names mean one host: compared without case, without the domain where one of them tells none, and with what
 /// NetBIOS leaves of a name.

@@ -2,7 +2,9 @@ package io.hotfleet.windows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -56,5 +58,15 @@ class HostNameTest {
     })
     void idsThatManyMachinesTell(String id, boolean nothing) {
         assertThat(HardwareId.identifiesNothing(id)).isEqualTo(nothing);
+    }
+
+    @Test
+    void isValidAgreesWithTheRegularExpression() {
+        for (char c = 0; c < 0x200; c++) {
+            for (String name : List.of("" + c, c + "a", "a" + c, "a".repeat(254) + c, "a".repeat(255) + c)) {
+                assertThat(HostName.isValid(name)).as(name).isEqualTo(name.matches(HostName.SPELLING));
+            }
+        }
+        assertThat(HostName.isValid("")).isFalse();
     }
 }

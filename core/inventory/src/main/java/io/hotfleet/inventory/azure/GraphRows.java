@@ -68,9 +68,7 @@ public final class GraphRows {
         String host = row.text("osProfile", "computerName");
         for (String field : List.of("dnsFqdn", "machineFqdn", "adFqdn")) {
             String full = row.text(field);
-            if (full != null
-                    && full.indexOf('.') > 0
-                    && !InventoryFile.isAddress(full)) {
+            if (full != null && full.indexOf('.') > 0 && !InventoryFile.isAddress(full)) {
                 String label = full.substring(0, full.indexOf('.'));
                 return label.equalsIgnoreCase(host) ? host + full.substring(full.indexOf('.')) : full;
             }

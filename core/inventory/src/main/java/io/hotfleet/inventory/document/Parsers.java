@@ -27,7 +27,6 @@ final class Parsers {
 
     static final JsonFactory JSON =
             JsonFactory.builder().streamReadConstraints(LIMITS).build();
-    
 
     /// What a parser says of its own settings means nothing to the reader of the message.
     private static final Pattern OWN_SETTINGS = Pattern.compile(" \\(start marker.*|, from `[^`]*`");
@@ -36,7 +35,8 @@ final class Parsers {
 
     /// Each format has a holder, so that a command loads only the parsers of the files that it reads.
     static final class Csv {
-        static final CsvFactory FACTORY = CsvFactory.builder().streamReadConstraints(LIMITS).build();
+        static final CsvFactory FACTORY =
+                CsvFactory.builder().streamReadConstraints(LIMITS).build();
 
         private Csv() {}
     }

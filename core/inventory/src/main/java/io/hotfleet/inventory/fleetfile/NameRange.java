@@ -1,9 +1,9 @@
 package io.hotfleet.inventory.fleetfile;
 
-import io.hotfleet.windows.HostName;
 import io.hotfleet.inventory.document.Value;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.merge.SizeLimit;
+import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

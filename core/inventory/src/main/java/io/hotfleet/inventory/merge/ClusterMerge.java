@@ -145,9 +145,9 @@ final class ClusterMerge {
     }
 
     private void votes(Cluster cluster) {
- if (cluster.states().isEmpty()) {
- return;
-}
+        if (cluster.states().isEmpty()) {
+            return;
+        }
         List<String> voters = new ArrayList<>(cluster.nodes());
         cluster.states().stream().filter(node -> !node.vote()).forEach(node -> voters.remove(node.node()));
         if (voters.isEmpty()) {

@@ -66,7 +66,8 @@ final class FactMerge {
     }
 
     private Facts settled(FactSheet told, FactSheet defaults, boolean described) {
-        return singles.computeIfAbsent(new Single(told, defaults, described), s -> settle(s.told(), s.defaults(), s.described()));
+        return singles.computeIfAbsent(
+                new Single(told, defaults, described), s -> settle(s.told(), s.defaults(), s.described()));
     }
 
     private FactSheet together(String machine, List<Statement> statements) {

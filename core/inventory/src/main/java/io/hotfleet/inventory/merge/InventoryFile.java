@@ -44,7 +44,7 @@ public final class InventoryFile {
     final RowTally tally = new RowTally();
     private final Map<FactSheet, FactSheet> sheets = new HashMap<>();
     private final Map<Window, Window> windows = new HashMap<>();
- private final SizeLimit limit;
+    private final SizeLimit limit;
     private final ImageList images;
 
     public InventoryFile(String name, Kind kind, ReadOptions options) {
@@ -79,7 +79,7 @@ public final class InventoryFile {
 
     public void machine(String name, FactSheet facts, String cluster, Window window, int line) {
         Window shared = window == null ? null : windows.computeIfAbsent(window, same -> same);
- machine(new MachineRecord(name, facts, cluster, shared, line, false, null, false));
+        machine(new MachineRecord(name, facts, cluster, shared, line, false, null, false));
     }
 
     /// What a command on a machine tells of it.

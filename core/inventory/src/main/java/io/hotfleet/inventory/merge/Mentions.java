@@ -104,7 +104,9 @@ final class Mentions {
                 return mention.machine().name();
             }
         }
-        Mention first = mentions.size() == 1 ? mentions.getFirst() : mentions.stream().filter(this::isWhole).findFirst().orElseGet(mentions::getFirst);
+        Mention first = mentions.size() == 1
+                ? mentions.getFirst()
+                : mentions.stream().filter(this::isWhole).findFirst().orElseGet(mentions::getFirst);
         String name = first.machine().name();
         int dot = name.indexOf('.');
         return dot > 0 && names.shortNameIsEnough(name) ? name.substring(0, dot) : name;

@@ -253,7 +253,8 @@ public final class Merge {
     }
 
     private static boolean namesProduct(List<FactMerge.Statement> statements, Defaults.Block defaults) {
-        return defaults.facts().get(Fact.PRODUCT) != null || statements.stream().anyMatch(one -> one.facts().get(Fact.PRODUCT) != null);
+        return defaults.facts().get(Fact.PRODUCT) != null
+                || statements.stream().anyMatch(one -> one.facts().get(Fact.PRODUCT) != null);
     }
 
     private List<MachineEvent> events() {

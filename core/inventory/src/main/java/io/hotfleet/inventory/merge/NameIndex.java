@@ -40,7 +40,9 @@ final class NameIndex {
 
     /// Who writes both a name of 15 characters and a longer one that begins with it means two machines.
     void keepApart(Stream<String> names) {
-        Set<String> written = names.filter(name -> name.length() >= HostName.NETBIOS_CHARS).map(NameIndex::lower).collect(Collectors.toSet());
+        Set<String> written = names.filter(name -> name.length() >= HostName.NETBIOS_CHARS)
+                .map(NameIndex::lower)
+                .collect(Collectors.toSet());
         written.stream()
                 .filter(name -> name.length() > HostName.NETBIOS_CHARS)
                 .map(name -> name.substring(0, HostName.NETBIOS_CHARS))

@@ -1,20 +1,20 @@
 package io.hotfleet.inventory.merge;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.diagnostic.DiagnosticGroups;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.windows.WindowsBuild;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /// Machines that are said to be of a product that their build is none of.
 final class OtherBuilds {
     private final DiagnosticGroups excluded = new DiagnosticGroups();
 
     private final Set<Facts> fitting = new HashSet<>();
- private final Unjudged unjudged;
+    private final Unjudged unjudged;
 
     OtherBuilds(Unjudged unjudged) {
         this.unjudged = unjudged;

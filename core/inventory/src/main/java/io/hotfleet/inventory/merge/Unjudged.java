@@ -43,7 +43,8 @@ final class Unjudged {
     List<LeftOut> beside(Set<String> fleet) {
         Map<String, Set<String>> byStem = new HashMap<>();
         if (!machines.isEmpty()) {
-            fleet.forEach(name -> byStem.computeIfAbsent(HostName.stem(name), stem -> new HashSet<>()).add(name));
+            fleet.forEach(name -> byStem.computeIfAbsent(HostName.stem(name), stem -> new HashSet<>())
+                    .add(name));
         }
         return Stream.concat(
                         machines.entrySet().stream()

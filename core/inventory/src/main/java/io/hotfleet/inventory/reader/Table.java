@@ -1,7 +1,5 @@
 package io.hotfleet.inventory.reader;
 
-import java.util.HashMap;
-import io.hotfleet.windows.HostName;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
@@ -20,9 +18,11 @@ import io.hotfleet.inventory.imported.RowImport;
 import io.hotfleet.inventory.imported.RowKind;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.merge.ReadOptions;
+import io.hotfleet.windows.HostName;
 import io.hotfleet.windows.MachineRole;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -38,7 +38,7 @@ public final class Table {
     private static final Map<String, String> COLUMNS = columns();
     private static final Pattern SHORTENED = Pattern.compile("[0-9]{5}[.][0-9]{1,3}");
     private static final int PARSED_PER_COLUMN_MAX = 10_000;
- private static final String PATCH_TUESDAY = "patch-tuesday+";
+    private static final String PATCH_TUESDAY = "patch-tuesday+";
     private static final String WINDOW_ACCEPTED =
             "a window such as saturday 22:00 6 Europe/Berlin or patch-tuesday+3d 22:00 6 Europe/Berlin";
 
@@ -135,9 +135,7 @@ public final class Table {
     /// A machine that is called as none may be leaves the others as they are.
     private boolean hasAName(List<String> columns, List<String> cells, InventoryFile inventory) {
         String name = nameCell(columns, cells);
-        if (name.isEmpty()
-                || HostName.isValid(name)
-                        && !InventoryFile.isAddress(name)) {
+        if (name.isEmpty() || HostName.isValid(name) && !InventoryFile.isAddress(name)) {
             return true;
         }
         Value cell = new Value.Scalar(reader.place("name"), name);
@@ -210,7 +208,9 @@ public final class Table {
     }
 
     private String name(String column, String text) {
-        return HostName.isValid(text) ? text : new Value.Scalar(reader.place(column), text).text(InventoryFile.NAME, InventoryFile.NAME_ACCEPTED);
+        return HostName.isValid(text)
+                ? text
+                : new Value.Scalar(reader.place(column), text).text(InventoryFile.NAME, InventoryFile.NAME_ACCEPTED);
     }
 
     /// The window or the fact's value that a cell contains.
@@ -230,13 +230,13 @@ public final class Table {
 
     /// Spreadsheets take `26100.7840` for a number and drop its last zero: what is left would be that of a preview.
     private String build(String text, String machine, InventoryFile inventory) {
- if (!SHORTENED.matcher(text).matches()) {
- return text;
+        if (!SHORTENED.matcher(text).matches()) {
+            return text;
         }
         inventory.note(Diagnostic.of(DiagnosticCode.BUILD_TRUNCATED, text)
                 .about(machine)
                 .at(inventory.name(), reader.place("").line()));
- return text.substring(0, text.indexOf('.'));
+        return text.substring(0, text.indexOf('.'));
     }
 
     /// A cell is a text whatever it holds, written by hand: as the fact wants it.

@@ -1,6 +1,5 @@
 package io.hotfleet.inventory.windows;
 
-import io.hotfleet.windows.HostName;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.inventory.Cluster.NodeState;
@@ -8,6 +7,7 @@ import io.hotfleet.inventory.document.Row;
 import io.hotfleet.inventory.fact.FactSheet;
 import io.hotfleet.inventory.merge.ClusterRecord;
 import io.hotfleet.inventory.merge.InventoryFile;
+import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,7 @@
 package io.hotfleet.inventory.windows;
 
-import io.hotfleet.windows.HostName;
 import io.hotfleet.inventory.FleetInvalid;
-import io.hotfleet.inventory.merge.InventoryFile;
+import io.hotfleet.windows.HostName;
 import java.util.List;
 import java.util.Locale;
 

@@ -1,12 +1,12 @@
 package io.hotfleet.inventory.windows;
 
-import io.hotfleet.windows.HostName;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Installed.Update;
 import io.hotfleet.inventory.document.Location;
 import io.hotfleet.inventory.document.Row;
 import io.hotfleet.inventory.fact.FactSheet;
 import io.hotfleet.inventory.merge.InventoryFile;
+import io.hotfleet.windows.HostName;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -9,9 +9,13 @@ import static io.hotfleet.inventory.lint.Templates.vm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
+import io.hotfleet.domain.vendor.ImageList;
+import io.hotfleet.inventory.Source;
+import io.hotfleet.inventory.Sources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,5 +141,12 @@ class RuleTest {
 
     private static Arguments broken(String name, String properties, String rule) {
         return argumentSet(name, properties, rule);
+    }
+
+    @Test
+    void imageListDecidesWhichImagesHotpatch() {
+        List<Source> template = List.of(Sources.text("t.json", template(GOOD)));
+
+        assertThat(rules(LintReport.of(template, new ImageList(List.of())))).containsExactly(Rule.HOTPATCH_IMAGE.id());
     }
 }
