@@ -18,16 +18,27 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A supervisor in a process of its own with a real PostgreSQL; stand-ins for the services are real processes, too.
+///
+/// Starting a stack takes most of the time. The tests that leave it healthy therefore run first and share one.
 @Tag("service")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SupervisorTest {
+    private static final int ON_THE_SHARED_STACK = 1;
 
     @TempDir
     private static Path parent;
@@ -40,8 +51,26 @@ class SupervisorTest {
         FakeService.packageInto(home.checkout());
     }
 
+    private final List<StackLease> taken = new ArrayList<>();
+
+    @BeforeEach
+    void shareTheStackOrBeginWithoutOne(TestInfo test) {
+        if (test.getTestMethod().orElseThrow().isAnnotationPresent(Order.class)) {
+            try (StackLease lease = take()) {
+                lease.pin();
+            }
+        } else {
+            stop();
+        }
+    }
+
     @AfterEach
-    void stop() {
+    void closeLeases() {
+        taken.forEach(StackLease::close);
+    }
+
+    @AfterAll
+    static void stop() {
         SupervisorClient.find(home).ifPresent(SupervisorClient::stop);
         OrphanReaper.reap(home);
     }
@@ -64,12 +93,11 @@ class SupervisorTest {
     }
 
     @Test
+    @Order(ON_THE_SHARED_STACK)
     void theConsoleRunsOnceSomebodyWantsToLook() {
         StackStatus forACommand = take().status();
 
-        StackStatus lookedAt = StackLease.take(home.prepare(), PortPlan.anyFree(), true, _ -> {})
-                .awaitReady()
-                .status();
+        StackStatus lookedAt = take(true).status();
 
         assertThat(forACommand.members()).noneMatch(member -> member.name().equals("console"));
         assertThat(lookedAt.member(Service.CONSOLE).state()).isEqualTo("ready");
@@ -93,10 +121,8 @@ class SupervisorTest {
 
     /// A command that is killed does not release its lease: its connection breaks.
     @Test
+    @Order(ON_THE_SHARED_STACK)
     void aLeaseWhoseConnectionBreaksHasEnded() throws Exception {
-        StackLease lease = take();
-        lease.pin();
-        lease.close();
         SupervisorClient supervisor = SupervisorClient.find(home).orElseThrow();
         InputStream killed = supervisor.lease(false).orElseThrow();
 
@@ -106,8 +132,8 @@ class SupervisorTest {
     }
 
     @Test
+    @Order(ON_THE_SHARED_STACK)
     void eachMemberThatDiesIsToldOfAndStartedAgainByTheNextLease() throws Exception {
-        take().pin();
 
         for (String member : List.of("licensing-service", "patch-service", "node-simulator", "postgresql")) {
             StackLease lease = take();
@@ -180,6 +206,7 @@ class SupervisorTest {
     }
 
     @Test
+    @Order(ON_THE_SHARED_STACK)
     void aServiceThatIsLentMakesRoomAtItsPortAndComesBack() throws Exception {
         StackLease lease = take();
         StackStatus.Member before = member(lease, "patch-service");
@@ -202,6 +229,7 @@ class SupervisorTest {
     }
 
     @Test
+    @Order(ON_THE_SHARED_STACK)
     void orphansOfALivingSupervisorAreNone() {
         StackLease lease = take();
 
@@ -210,8 +238,8 @@ class SupervisorTest {
     }
 
     @Test
+    @Order(ON_THE_SHARED_STACK)
     void nobodyIsAnsweredWithoutTheSecret() throws Exception {
-        take();
         int port = SupervisorState.read(home).orElseThrow().port();
         HttpRequest stop = HttpRequest.newBuilder(URI.create("http://127.0.0.1:%d/stop".formatted(port)))
                 .header("Authorization", "Bearer guess")
@@ -267,7 +295,12 @@ class SupervisorTest {
     }
 
     private StackLease take() {
-        return StackLease.take(home.prepare(), PortPlan.anyFree(), _ -> {}).awaitReady();
+        return take(false);
+    }
+
+    private StackLease take(boolean console) {
+        taken.add(StackLease.take(home.prepare(), PortPlan.anyFree(), console, _ -> {}));
+        return taken.getLast().awaitReady();
     }
 
     private static StackStatus.Member member(StackLease lease, String name) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.stack.Service;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.Json;
+import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -94,8 +95,7 @@ class AuditTest {
     void aRehearsalLeavesWhoAskedAndNothingOfItsMachines() throws IOException {
         Api patch = AccessStack.api(Service.PATCH);
 
-        assertThat(AccessStack.CLI
-                        .run("rehearse", AccessStack.STACK.shortFleet())
+        assertThat(SharedStack.rehearseOnServices(AccessStack.CLI, AccessStack.STACK.shortFleet())
                         .exitCode())
                 .isZero();
 

@@ -38,7 +38,7 @@ class ThiefTest {
         Tenant fleet = Tenant.enter("robbed");
         Api node = fleet.node("web-1");
         fleet.report(node, "web-1");
-        AccessStack.CLI.run("rehearse", AccessStack.STACK.shortFleet());
+        SharedStack.rehearseOnServices(AccessStack.CLI, AccessStack.STACK.shortFleet());
         collect(fleet, node);
 
         for (Service service : Service.keepingData()) {

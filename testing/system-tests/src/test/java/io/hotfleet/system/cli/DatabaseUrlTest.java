@@ -9,11 +9,13 @@ import io.hotfleet.stack.process.Child;
 import io.hotfleet.stack.process.Ports;
 import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
+import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,7 +37,7 @@ class DatabaseUrlTest {
         try {
             Cli cli = new Cli(parent.resolve("ours"), url(server.admin()));
 
-            Cli.Result result = cli.run("rehearse", CONTOSO, "--json", "-", "--quiet");
+            Cli.Result result = rehearseOnAStack(cli);
 
             assertThat(result.err()).isEmpty();
             assertThat(result.out()).isEqualTo(documented());
@@ -46,6 +48,15 @@ class DatabaseUrlTest {
         } finally {
             theirs.signal();
             theirs.awaitEnd();
+        }
+    }
+
+    private static Cli.Result rehearseOnAStack(Cli cli) {
+        try {
+            SharedStack.up(cli, Map.of());
+            return SharedStack.rehearseOnServices(cli, CONTOSO, "--json=-", "--quiet");
+        } finally {
+            cli.run("down");
         }
     }
 

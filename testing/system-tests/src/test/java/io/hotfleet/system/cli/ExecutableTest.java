@@ -37,13 +37,12 @@ class ExecutableTest {
         Path checkout = checkoutWithExecutables();
         Cli cli = new Cli(folder.resolve("home"), null, checkout);
 
-        Cli.Result checked =
-                cli.run("check", Cli.ROOT.resolve("examples/contoso.yaml").toString());
+        Cli.Result up = cli.run("up");
+        cli.run("down");
 
-        assertThat(checked.err()).anyMatch(line -> line.contains("licensing-service is started as native executable"));
-        assertThat(checked.exitCode()).as(String.join("\n", checked.err())).isZero();
-        // a command needs no console
-        for (Service service : Service.keepingData()) {
+        assertThat(up.err()).anyMatch(line -> line.contains("licensing-service is started as native executable"));
+        assertThat(up.exitCode()).as(String.join("\n", up.err())).isZero();
+        for (Service service : Service.values()) {
             assertThat(Path.of(executable(checkout, service) + ".arguments"))
                     .content()
                     .startsWith("-Xmx256m\n");
@@ -54,6 +53,7 @@ class ExecutableTest {
         Path checkout = Files.createDirectories(folder.resolve("checkout"));
         Files.copy(Cli.ROOT.resolve("hotfleet"), checkout.resolve("hotfleet"));
         Files.createSymbolicLink(checkout.resolve("cli"), Cli.ROOT.resolve("cli"));
+        Files.createSymbolicLink(checkout.resolve("libs"), Cli.ROOT.resolve("libs"));
         for (Service service : Service.values()) {
             Path executable = executable(checkout, service);
             Files.createDirectories(executable.getParent());

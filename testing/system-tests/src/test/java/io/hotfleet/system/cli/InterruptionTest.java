@@ -31,7 +31,7 @@ class InterruptionTest {
 
     @Test
     void aKilledCommandLeavesNothing() throws Exception {
-        Cli.Running rehearsal = CLI.start("rehearse", STACK.longFleet(), "--quiet");
+        Cli.Running rehearsal = STACK.startLongCommand();
         List<ProcessMark> members = STACK.membersOnceARehearsalRuns();
 
         rehearsal.process().destroyForcibly();
@@ -42,7 +42,7 @@ class InterruptionTest {
 
     @Test
     void ctrlCEndsARehearsalWithItsStackAndSaysNothing() throws Exception {
-        Cli.Running rehearsal = CLI.start("rehearse", STACK.longFleet(), "--quiet");
+        Cli.Running rehearsal = STACK.startLongCommand();
         List<ProcessMark> members = STACK.membersOnceARehearsalRuns();
 
         new ProcessBuilder("kill", "-INT", Long.toString(rehearsal.process().pid()))
@@ -50,7 +50,8 @@ class InterruptionTest {
                 .waitFor();
         Cli.Result result = rehearsal.await();
 
-        assertThat(result).isEqualTo(new Cli.Result(130, "", List.of()));
+        assertThat(result.exitCode()).isEqualTo(130);
+        assertThat(OwnStack.messages(result)).isEmpty();
         assertThat(members).hasSize(4).noneMatch(ProcessMark::alive);
         assertThat(CLI.home().resolve("run")).isEmptyDirectory();
         assertThat(CLI.home().resolve("uploads")).isEmptyDirectory();

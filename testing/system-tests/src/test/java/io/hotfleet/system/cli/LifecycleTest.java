@@ -12,10 +12,14 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /// Stacks of their own that come, are broken, and go.
 @BesideSharedStack
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LifecycleTest {
 
     private static final Cli CLI = Cli.inTarget("own home");
@@ -32,30 +36,31 @@ class LifecycleTest {
     }
 
     @Test
+    @Order(1)
     void aServiceThatDiesEndsTheRehearsalAndNothingStays() throws Exception {
-        Cli.Running rehearsal = CLI.start("rehearse", STACK.longFleet(), "--quiet");
+        Cli.Running rehearsal = STACK.startLongCommand();
         List<ProcessMark> members = STACK.membersOnceARehearsalRuns();
 
         STACK.kill("patch-service");
         Cli.Result result = rehearsal.await();
 
         assertThat(result.exitCode()).isEqualTo(1);
-        assertThat(result.out()).isEmpty();
-        assertThat(result.err())
+        assertThat(result.out()).doesNotContain("stand-alone");
+        assertThat(OwnStack.messages(result))
                 .singleElement()
                 .asString()
                 .startsWith("hotfleet: patch-service")
                 .contains("signal 9", "patch-service.log");
         assertThat(members).hasSize(4).noneMatch(ProcessMark::alive);
-        assertThat(CLI.run("rehearse", STACK.shortFleet(), "--quiet").exitCode())
-                .isZero();
         assertThat(CLI.home().resolve("run")).isEmptyDirectory();
         // read in a folder of this user alone, and removed
         assertThat(CLI.home().resolve("uploads")).isEmptyDirectory();
     }
 
-    /// One stack for all of it: starting one is what takes the time here.
+    /// One stack for all of it: starting one is what takes the time here. Its start also shows that the home is usable
+    /// after the failure above.
     @Test
+    @Order(2)
     void aStackThatIsUpStartsAgainWhatDiedAndKeepsWhatWasImported() throws Exception {
         assertThat(CLI.run("up").exitCode()).isZero();
         assertThat(CLI.run("import", releases(), "--quiet").out()).isEqualTo("1 added, 0 replaced, 0 unchanged\n");
@@ -77,16 +82,16 @@ class LifecycleTest {
 
     private static void startsAgain(String service) throws IOException {
         String address = STACK.member(service).address();
-        Cli.Running rehearsal = CLI.start("rehearse", STACK.longFleet(), "--quiet");
+        Cli.Running rehearsal = STACK.startLongCommand();
         STACK.membersOnceARehearsalRuns();
 
         STACK.kill(service);
         Cli.Result broken = rehearsal.await();
         int statusWhenBroken = CLI.run("status").exitCode();
-        Cli.Result next = CLI.run("rehearse", STACK.shortFleet(), "--quiet");
+        Cli.Result next = STACK.runShortCommand();
 
         assertThat(broken.exitCode()).isEqualTo(1);
-        assertThat(broken.err()).singleElement().asString().startsWith("hotfleet: " + service);
+        assertThat(OwnStack.messages(broken)).singleElement().asString().startsWith("hotfleet: " + service);
         assertThat(statusWhenBroken).isEqualTo(1);
         assertThat(next.exitCode()).as("said: %s", next.err()).isZero();
         assertThat(STACK.member(service).address()).isEqualTo(address);

@@ -81,7 +81,7 @@ class PodInBrowserTest {
 
     private ExtraService pod() throws IOException {
         return ExtraService.start(
-                "cluster-node",
+                "testing/cluster-node",
                 "HOTFLEET_NODE_PORT",
                 Map.of(
                         "HOTFLEET_NODE_NAME", "sql-0",

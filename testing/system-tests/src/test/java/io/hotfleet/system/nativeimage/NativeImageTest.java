@@ -23,6 +23,15 @@ class NativeImageTest {
         return Service.all();
     }
 
+    @Test
+    void everyApplicationIsCheckedWithItsCoreModules() {
+        assertThat(services())
+                .map(Service::name)
+                .contains("licensing-service", "patch-service", "node-simulator", "console", "cluster-node");
+        assertThat(services()).allSatisfy(service -> assertThat(service.sourceFolders())
+                .contains(Service.ROOT.resolve("core/domain/src/main/java")));
+    }
+
     @ParameterizedTest
     @MethodSource("services")
     void everyTypeThatIsReadOrWrittenIsRegistered(Service service) {

@@ -17,12 +17,17 @@ record Service(Path folder) {
     private static final Pattern LIBRARY = Pattern.compile("(?:modified-)?io\\.hotfleet\\.(.+)-\\d.*\\.jar");
 
     static List<Service> all() {
-        try (Stream<Path> folders = Files.list(ROOT)) {
-            return folders.filter(
-                            folder -> Files.isRegularFile(folder.resolve("src/main/resources/application.properties")))
-                    .sorted()
-                    .map(Service::new)
-                    .toList();
+        return Stream.of(ROOT, ROOT.resolve("testing"))
+                .flatMap(Service::children)
+                .filter(folder -> Files.isRegularFile(folder.resolve("src/main/resources/application.properties")))
+                .sorted()
+                .map(Service::new)
+                .toList();
+    }
+
+    private static Stream<Path> children(Path folder) {
+        try (Stream<Path> children = Files.list(folder)) {
+            return children.toList().stream();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -76,7 +81,16 @@ record Service(Path folder) {
         return jars().stream()
                 .map(jar -> LIBRARY.matcher(jar.getFileName().toString()))
                 .filter(Matcher::matches)
-                .map(jar -> ROOT.resolve("libs").resolve(jar.group(1)));
+                .map(jar -> library(jar.group(1)));
+    }
+
+    /// A library that was not found would be left out of every check.
+    private static Path library(String artifact) {
+        return Stream.of("core", "libs")
+                .map(parent -> ROOT.resolve(parent).resolve(artifact))
+                .filter(module -> Files.isRegularFile(module.resolve("pom.xml")))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(artifact + " is neither in core nor in libs"));
     }
 
     private List<Path> jars() {

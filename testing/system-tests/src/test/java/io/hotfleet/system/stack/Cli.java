@@ -66,7 +66,7 @@ public record Cli(Path home, String databaseUrl, Path checkout) {
     /// Ends what an earlier run left and forgets its data.
     public void beginAnew() {
         run("down");
-        for (String name : List.of("database", "secrets.json")) {
+        for (String name : List.of("database", "vendor", "secrets.json")) {
             delete(home.resolve(name));
         }
     }

@@ -17,7 +17,7 @@ public record ExtraService(int port, Process process, Path log) implements AutoC
     public static ExtraService start(String module, String portSetting, Map<String, String> settings)
             throws IOException {
         int port = Ports.free();
-        Path log = Path.of("target", "extra-%s-%d.log".formatted(module, port));
+        Path log = Path.of("target", "extra-%s-%d.log".formatted(Path.of(module).getFileName(), port));
         ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
                 "-XX:TieredStopAtLevel=1",

@@ -59,9 +59,23 @@ public record OwnStack(Cli cli) {
         return members();
     }
 
-    /// A fleet whose rehearsal does not end before the test has broken it.
-    public String longFleet() throws IOException {
-        return file("long.yaml", "fleet: long\nservers: [{name: \"node-[0001-3000]\"}]\n");
+    /// A command that uses the stack, and starts one if none runs, until the test breaks or ends it. The benchmark is
+    // the
+    /// command that rehearses through the services of this machine.
+    public Cli.Running startLongCommand() {
+        return cli.start("bench", "rehearsal", "--sizes=4k");
+    }
+
+    /// A command that needs all three services, and starts those that do not run.
+    public Cli.Result runShortCommand() {
+        return cli.run("audit", "verify");
+    }
+
+    /// What a command wrote to standard error, apart from the progress of a start or a rehearsal.
+    public static List<String> messages(Cli.Result result) {
+        return result.err().stream()
+                .filter(line -> !line.matches("hotfleet: (.* on \\S+ \\([0-9.,]+ s\\)|[0-9]+ %.*|waiting for .*)"))
+                .toList();
     }
 
     public String shortFleet() throws IOException {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.stack.process.Ports;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -33,6 +34,15 @@ public final class SharedStack implements BeforeAllCallback {
     /// A token for whoever asks a service without the command line.
     public static String token(Cli cli) {
         return cli.run("token", "--role=admin").out().strip();
+    }
+
+    /// Rehearses through the services of a stack that is up. Without `--server`, the command would not use them.
+    public static Cli.Result rehearseOnServices(Cli cli, String... arguments) {
+        String server = member(cli, "node-simulator").path("address").asText();
+        String[] command = Stream.concat(Stream.of("rehearse", "--server=" + server), Stream.of(arguments))
+                .toArray(String[]::new);
+        String token = cli.run("token", "--role=admin", "--name=hotfleet").out().strip();
+        return cli.start(Map.of("HOTFLEET_TOKEN", token), command).await();
     }
 
     /// A member as `status` shows it.
