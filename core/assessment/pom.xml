@@ -19,6 +19,12 @@
       <groupId>io.hotfleet</groupId>
       <artifactId>report</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.hotfleet</groupId>
+      <artifactId>inventory</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

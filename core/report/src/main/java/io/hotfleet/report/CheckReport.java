@@ -1,6 +1,7 @@
 package io.hotfleet.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.hotfleet.domain.diagnostic.Diagnostic;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.TreeMap;
 ///
 /// @param at the instant asked for, ISO 8601 in UTC
 /// @param catalogueEnds the last month that the catalogue knows, by product
+/// @param diagnostics the warnings as data
 /// @param inputs what became of each file: one line each
 /// @param machines every machine, in the fleet's order
 /// @param leftOut what was named and is counted nowhere; absent where there is nothing
@@ -22,6 +24,7 @@ public record CheckReport(
         Report.Eligibility eligibility,
         List<Report.WorkItem> workList,
         List<String> warnings,
+        List<Diagnostic> diagnostics,
         List<String> inputs,
         List<MachineLine> machines,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LeftOut> leftOut) {

@@ -1,6 +1,7 @@
 package io.hotfleet.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.hotfleet.domain.diagnostic.Diagnostic;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.TreeMap;
 /// @param at the instant asked for, ISO 8601 in UTC
 /// @param suffices what is enough then, by product
 /// @param warnings what a person should know of the files
+/// @param diagnostics the warnings as data
 /// @param inputs what became of each file: one line each
 /// @param machines every machine, in the fleet's order, then what was named and could not be judged
 public record ComplianceReport(
@@ -18,6 +20,7 @@ public record ComplianceReport(
         String at,
         Map<String, Needed> suffices,
         List<String> warnings,
+        List<Diagnostic> diagnostics,
         List<String> inputs,
         List<Line> machines) {
     public ComplianceReport {

@@ -1,6 +1,7 @@
 package io.hotfleet.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.hotfleet.domain.diagnostic.Diagnostic;
 import java.util.List;
 
 /// Why one machine can hotpatch or cannot, at one instant: verdict, evidence, track, gates, and what to do first.
@@ -13,6 +14,7 @@ import java.util.List;
 /// @param knownIssues those of what is installed that concern the machine and are not cured; absent where nobody knows
 ///     what is installed
 /// @param remarks the lines of the files and the catalogue that name the machine
+/// @param diagnostics the remarks as data; each lists only this machine
 public record Explanation(
         String machine,
         @JsonInclude(JsonInclude.Include.NON_NULL) String cluster,
@@ -25,7 +27,8 @@ public record Explanation(
         List<Gate> gates,
         @JsonInclude(JsonInclude.Include.NON_NULL) Next next,
         @JsonInclude(JsonInclude.Include.NON_NULL) List<KnownIssue> knownIssues,
-        List<String> remarks) {
+        List<String> remarks,
+        List<Diagnostic> diagnostics) {
     /// @param value `unknown` where nobody knows
     /// @param told empty where the value is what a fleet file means by leaving it out
     public record Fact(String fact, String value, List<Told> told) {}

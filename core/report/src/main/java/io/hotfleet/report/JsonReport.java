@@ -43,6 +43,15 @@ public final class JsonReport {
         return bytes(report);
     }
 
+    /// Any other result, on one line.
+    public static byte[] compact(Object result) {
+        try {
+            return MAPPER.writeValueAsBytes(result);
+        } catch (IOException e) {
+            throw new IllegalStateException("Cannot write a " + result.getClass().getSimpleName() + " as JSON", e);
+        }
+    }
+
     /// The report that `render` made these bytes of.
     public static Report read(byte[] json) throws IOException {
         return MAPPER.readValue(json, Report.class);

@@ -2,6 +2,7 @@ package io.hotfleet.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import io.hotfleet.domain.diagnostic.Diagnostic;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Collections;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
 /// @param catalogue SHA-256 of the releases used
 /// @param catalogueEnds the last month that the catalogue knows, by product
 /// @param strategies by HOTPATCH, HOTPATCH_AFTER_FIXES, CUMULATIVE, in this order
+/// @param diagnostics the warnings as data; empty in a report of an earlier version
 /// @param inputs what became of each file: one line each
 /// @param assumptions every assumption with the value used, as the fleet file spells it
 /// @param digest SHA-256 of the event history
@@ -41,6 +43,7 @@ public record Report(
         List<ClusterLine> clustersInDetail,
         @JsonInclude(JsonInclude.Include.NON_NULL) List<MachineLine> machinesInDetail,
         List<String> warnings,
+        List<Diagnostic> diagnostics,
         List<String> inputs,
         Map<String, Object> assumptions,
         String digest) {
@@ -49,6 +52,7 @@ public record Report(
 
     /// A report that was stored before inputs and the catalogue's end were told has none.
     public Report {
+        diagnostics = diagnostics == null ? List.of() : diagnostics;
         inputs = inputs == null ? List.of() : inputs;
         catalogueEnds = catalogueEnds == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(catalogueEnds));
     }

@@ -49,6 +49,7 @@ record SampleFleet(
                 clusters,
                 machines,
                 warnings,
+                List.of(),
                 List.of("fleet.yaml: fleet file of " + play.servers() + " machines"),
                 assumptions,
                 "sha256:" + "d".repeat(64));

@@ -182,6 +182,7 @@ final class Samples {
                 new Eligibility(124, 137, 13, 4, gates),
                 List.of(ENABLE_VBS, OPT_IN),
                 List.of("web-001: two files tell different editions; the later file wins."),
+                List.of(),
                 List.of(
                         "graph.json: 149 rows read: 141 machines, 8 passed over (8 microsoft.hybridcompute/machines/extensions)",
                         "contoso.yaml: fleet file of 3 machines"),

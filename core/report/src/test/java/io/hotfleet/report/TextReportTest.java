@@ -54,7 +54,7 @@ class TextReportTest {
                 List.of("line\rfeed"),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(), List.of());
 
         String text = TextReport.renderCheck(check);
 

@@ -56,10 +56,10 @@ record Histories(Map<String, List<HistoryEntry>> byMachine, List<String> warning
                     strangers.add(host);
                     continue;
                 }
-                byMachine.computeIfAbsent(machine, _ -> new ArrayList<>()).add(entry);
+                byMachine.computeIfAbsent(machine, unused -> new ArrayList<>()).add(entry);
                 if (told.machine().startsWith("/")
                         && !resources
-                                .computeIfAbsent(machine, _ -> told.machine())
+                                .computeIfAbsent(machine, unused2 -> told.machine())
                                 .equals(told.machine())) {
                     twins.add(machine);
                 }

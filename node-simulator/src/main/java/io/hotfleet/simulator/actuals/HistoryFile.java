@@ -1,5 +1,9 @@
 package io.hotfleet.simulator.actuals;
 
+import io.hotfleet.simulator.actuals.HistoryEntry.Moment;
+import io.hotfleet.simulator.actuals.HistoryEntry.Result;
+import io.hotfleet.simulator.actuals.HistoryEntry.Subject;
+import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.inventory.azure.GraphRows;
 import io.hotfleet.inventory.azure.ResourceRow;
 import io.hotfleet.inventory.azure.ResourceType;
@@ -7,10 +11,6 @@ import io.hotfleet.inventory.azure.VirtualMachineRows;
 import io.hotfleet.inventory.document.Row;
 import io.hotfleet.inventory.windows.FileName;
 import io.hotfleet.inventory.windows.InstallDates;
-import io.hotfleet.rest.ProblemException;
-import io.hotfleet.simulator.actuals.HistoryEntry.Moment;
-import io.hotfleet.simulator.actuals.HistoryEntry.Result;
-import io.hotfleet.simulator.actuals.HistoryEntry.Subject;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -100,7 +100,7 @@ final class HistoryFile {
         StringBuilder line =
                 new StringBuilder("%s: updates %d, names of hosts %d".formatted(name, updates, hosts.size()));
         passedOver.forEach((why, rows) -> line.append("; passed over: " + rows + " " + why));
-        dates.remark().ifPresent(_ -> line.append("; some dates cannot be read for certain, write them as ISO 8601"));
+        dates.remark().ifPresent(unused -> line.append("; some dates cannot be read for certain, write them as ISO 8601"));
         return line.toString();
     }
 
@@ -186,7 +186,7 @@ final class HistoryFile {
         } else if (entry.kb.isEmpty() && entry.result != Result.RESTARTED) {
             passOver("without a KB");
         } else if (told.size() == entriesMax) {
-            throw ProblemException.invalid(
+            throw new InvalidInput(
                     "/files",
                     "tell of more than " + Histories.ENTRIES_MAX + " updates; compare fewer months at a time");
         } else {

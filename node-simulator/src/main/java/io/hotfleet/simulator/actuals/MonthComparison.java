@@ -1,18 +1,19 @@
 package io.hotfleet.simulator.actuals;
 
+import io.hotfleet.simulator.actuals.HistoryEntry.Moment;
+import io.hotfleet.simulator.actuals.HistoryEntry.Result;
+import io.hotfleet.simulator.actuals.HistoryEntry.Subject;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.Release.Kind;
+import io.hotfleet.domain.catalog.Release.TrackEffect;
+import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.report.ActualsReport.ActualInstall;
 import io.hotfleet.report.ActualsReport.MachineMonth;
 import io.hotfleet.report.ActualsReport.MonthOutcome;
 import io.hotfleet.report.Report.PredictedInstall;
-import io.hotfleet.simulator.actuals.HistoryEntry.Moment;
-import io.hotfleet.simulator.actuals.HistoryEntry.Result;
-import io.hotfleet.simulator.actuals.HistoryEntry.Subject;
-import io.hotfleet.simulator.client.Release;
-import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
-import java.time.temporal.TemporalAdjusters;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -91,8 +92,8 @@ final class MonthComparison {
                 : new HistoryEntry(entry.kb(), entry.subject(), entry.result(), Optional.empty(), entry.run());
     }
 
-    static boolean isRegular(String kind) {
-        return !"OUT_OF_BAND".equals(kind);
+    static boolean isRegular(Kind kind) {
+        return kind != Kind.OUT_OF_BAND;
     }
 
     private boolean isUnpredictedRestart(HistoryEntry entry) {
@@ -100,7 +101,7 @@ final class MonthComparison {
         boolean foreseen = isRegular(release.kind())
                 ? predicted.map(PredictedInstall::restart).orElse(true)
                 : predictedKbs.contains(entry.kb());
-        return !release.isHotpatch() && !foreseen;
+        return !release.patchesInMemory() && !foreseen;
     }
 
     private Cause otherRelease(HistoryEntry entry) {
@@ -109,7 +110,7 @@ final class MonthComparison {
                 .map(releases::get)
                 .filter(Objects::nonNull)
                 .noneMatch(one -> breaksTrackBefore(one, release));
-        if (!"BREAKS".equals(release.track()) || !wasOnTrack) {
+        if (release.track() != TrackEffect.BREAKS || !wasOnTrack) {
             return new Cause(MonthOutcome.UNKNOWN, entry.kb() + " needs a restart that the rehearsal did not foresee");
         }
         Release first = known(Result.INSTALLED)
@@ -125,10 +126,10 @@ final class MonthComparison {
 
     /// Whether the one leaves the track, and no baseline comes between it and the other.
     private boolean breaksTrackBefore(Release one, Release other) {
-        return "BREAKS".equals(one.track())
+        return one.track() == TrackEffect.BREAKS
                 && one.releaseDate().isBefore(other.releaseDate())
                 && releases.values().stream()
-                        .filter(release -> "SETS".equals(release.track()))
+                        .filter(release -> release.track() == TrackEffect.SETS)
                         .map(Release::releaseDate)
                         .noneMatch(day -> day.isAfter(one.releaseDate()) && !day.isAfter(other.releaseDate()));
     }
@@ -143,7 +144,7 @@ final class MonthComparison {
         if (!predicted.get().restart()) {
             return restart(entry).orElseGet(() -> timing(entry));
         }
-        boolean hotpatched = releases.get(entry.kb()).isHotpatch()
+        boolean hotpatched = releases.get(entry.kb()).patchesInMemory()
                 && !entry.kb().equals(predicted.get().kb());
         return hotpatched || !entry.restart().orElse(true)
                 ? new Cause(MonthOutcome.UNKNOWN, entry.kb() + " needed no restart, where the rehearsal has one")
@@ -152,8 +153,7 @@ final class MonthComparison {
 
     private Optional<Cause> restart(HistoryEntry hotpatch) {
         Instant from = releases.get(hotpatch.kb()).appears();
-        Instant until = Release.appears(
-                month.plusMonths(1).atDay(1).with(TemporalAdjusters.dayOfWeekInMonth(2, DayOfWeek.TUESDAY)));
+        Instant until = PatchTuesday.releaseInstant(PatchTuesday.of(month.plusMonths(1)));
         Predicate<HistoryEntry> meanwhile = one -> one.isAfter(from) && !one.isAfter(until);
         // runs with a release of Windows that restarts are judged by that release
         List<HistoryEntry> restarted = history.stream()
@@ -161,7 +161,7 @@ final class MonthComparison {
                 .filter(meanwhile.or(one -> one.run().equals(hotpatch.run())))
                 .filter(one -> known(Result.INSTALLED)
                         .noneMatch(other -> one.run().equals(other.run())
-                                && !releases.get(other.kb()).isHotpatch()))
+                                && !releases.get(other.kb()).patchesInMemory()))
                 .toList();
         return restarted.stream()
                 .filter(one -> one.subject() == Subject.DOT_NET && one.result() == Result.INSTALLED)
@@ -170,7 +170,7 @@ final class MonthComparison {
                         new Cause(MonthOutcome.RESTARTED_BY_DOTNET, "the run with " + one.kb() + " needed a restart"))
                 .or(() -> hotpatch.restart()
                         .filter(needed -> needed)
-                        .map(_ -> new Cause(MonthOutcome.UNKNOWN, "the run with the hotpatch needed a restart")))
+                        .map(unused -> new Cause(MonthOutcome.UNKNOWN, "the run with the hotpatch needed a restart")))
                 .or(() -> restarted.stream()
                         .findFirst()
                         .map(one -> new Cause(
@@ -201,7 +201,7 @@ final class MonthComparison {
         }
         String why = "installed %s, predicted %s".formatted(at, predictedAt());
         return failure("; " + why)
-                .filter(_ -> delay.isPositive())
+                .filter(unused -> delay.isPositive())
                 .orElse(new Cause(
                         delay.compareTo(ON_TIME_MAX) > 0 ? MonthOutcome.LATE : MonthOutcome.OTHER_WINDOW, why));
     }
@@ -213,7 +213,7 @@ final class MonthComparison {
                                 && one.isAfter(predictedAt().plus(ON_TIME_MAX)))
                         // A hotpatched machine may be offered the month's cumulative update all the same.
                         .filter(one -> predicted.get().restart()
-                                || releases.get(one.kb()).isHotpatch())
+                                || releases.get(one.kb()).patchesInMemory())
                         .findFirst()
                         .map(one -> new Cause(
                                 MonthOutcome.LATE,

@@ -1,6 +1,12 @@
 package io.hotfleet.simulator.actuals;
 
+import io.hotfleet.domain.InvalidInput;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.Release.Kind;
+import io.hotfleet.domain.catalog.SharedHistory;
 import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.document.Location;
 import io.hotfleet.inventory.document.Value;
 import io.hotfleet.inventory.fact.FactValues;
@@ -11,15 +17,11 @@ import io.hotfleet.report.JsonReport;
 import io.hotfleet.report.Report;
 import io.hotfleet.report.Report.MachineLine;
 import io.hotfleet.report.Report.PredictedInstall;
-import io.hotfleet.rest.ProblemException;
-import io.hotfleet.simulator.client.KnownReleases;
-import io.hotfleet.simulator.client.Release;
-import io.hotfleet.simulator.simulation.Period;
-import io.hotfleet.simulator.simulation.Strategy;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.io.InputStream;
 import java.time.Instant;
 import java.time.YearMonth;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,34 +31,34 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jboss.resteasy.reactive.multipart.FileUpload;
 
 /// What a rehearsal says that each machine installs under the strategy HOTPATCH.
 ///
 /// @param monthsByKb of the regular releases that it offered, those that a forecast made up among them
-record Prediction(String fleet, Period period, List<MachineLine> machines, Map<String, YearMonth> monthsByKb) {
+record Prediction(String fleet, YearMonth from, YearMonth to, List<MachineLine> machines, Map<String, YearMonth> monthsByKb) {
     private static final int BYTES_MAX = 32 << 20;
 
-    static Prediction read(FileUpload file) {
-        if (file == null || file.size() > BYTES_MAX) {
-            throw refusal();
-        }
-        try {
-            return of(JsonReport.read(Files.readAllBytes(file.uploadedFile())));
+    static Prediction read(Source file) {
+        try (InputStream in = file.opener().open()) {
+            byte[] json = in.readNBytes(BYTES_MAX + 1);
+            if (json.length > BYTES_MAX) {
+                throw refusal();
+            }
+            return of(JsonReport.read(json));
         } catch (IOException | RuntimeException e) {
             // Whatever is missing or malformed, the cure is the same.
             throw refusal();
         }
     }
 
-    ActualsReport compare(Histories histories, KnownReleases known) {
+    ActualsReport compare(Histories histories, Catalogue known) {
         Map<String, Map<String, Release>> releases = new HashMap<>();
         List<MachineMonth> compared = new ArrayList<>();
         for (MachineLine machine : machines) {
-            Map<String, Release> its = releases.computeIfAbsent(machine.product(), product -> known.seenBy(product)
+            Map<String, Release> its = releases.computeIfAbsent(machine.product(), product -> known.releases(product).stream()
                     .filter(release -> release.releaseDate() != null)
                     .collect(Collectors.toMap(Release::kb, release -> release)));
             List<HistoryEntry> history = histories.byMachine().getOrDefault(machine.name(), List.of());
@@ -70,7 +72,9 @@ record Prediction(String fleet, Period period, List<MachineLine> machines, Map<S
         Stream.of(MonthOutcome.values()).forEach(outcome -> counts.put(outcome.name(), 0L));
         compared.forEach(one -> counts.merge(one.outcome().name(), 1L, Long::sum));
         List<String> warnings = new ArrayList<>(histories.warnings());
-        for (String product : known.products()) {
+        Set<String> calendars = new TreeSet<>();
+        machines.forEach(machine -> calendars.add(SharedHistory.calendarOf(machine.product())));
+        for (String product : calendars) {
             months().filter(month -> !known.covers(product, month))
                     .findFirst()
                     .ifPresent(month -> warnings.add(
@@ -79,8 +83,8 @@ record Prediction(String fleet, Period period, List<MachineLine> machines, Map<S
         }
         return new ActualsReport(
                 fleet,
-                period.from().toString(),
-                period.to().toString(),
+                from.toString(),
+                to.toString(),
                 counts,
                 warnings,
                 histories.inputs(),
@@ -88,7 +92,7 @@ record Prediction(String fleet, Period period, List<MachineLine> machines, Map<S
     }
 
     private Stream<YearMonth> months() {
-        return IntStream.range(0, period.months()).mapToObj(period.from()::plusMonths);
+        return Stream.iterate(from, month -> !month.isAfter(to), month -> month.plusMonths(1));
     }
 
     /// Of a hotpatch and a cumulative update of one month the latter.
@@ -101,8 +105,9 @@ record Prediction(String fleet, Period period, List<MachineLine> machines, Map<S
     }
 
     private static Prediction of(Report report) {
-        Period period = new Period(YearMonth.parse(report.from()), YearMonth.parse(report.to()));
-        long machineMonths = (long) period.months() * report.machinesInDetail().size();
+        YearMonth from = YearMonth.parse(report.from());
+        YearMonth to = YearMonth.parse(report.to());
+        long machineMonths = (ChronoUnit.MONTHS.between(from, to) + 1) * report.machinesInDetail().size();
         if (machineMonths < 1 || machineMonths > Report.MACHINE_MONTHS_MAX) {
             throw refusal();
         }
@@ -114,15 +119,15 @@ record Prediction(String fleet, Period period, List<MachineLine> machines, Map<S
             machine.installs().forEach(install -> Instant.parse(install.at()));
         }
         Map<String, YearMonth> months = new HashMap<>();
-        report.strategies().get(Strategy.HOTPATCH.name()).months().stream()
-                .filter(offer -> MonthComparison.isRegular(offer.kind()))
+        report.strategies().get("HOTPATCH").months().stream()
+                .filter(offer -> MonthComparison.isRegular(Kind.valueOf(offer.kind())))
                 .forEach(offer ->
                         offer.releases().forEach(kb -> months.putIfAbsent(kb, YearMonth.parse(offer.month()))));
-        return new Prediction(report.fleet(), period, report.machinesInDetail(), months);
+        return new Prediction(report.fleet(), from, to, report.machinesInDetail(), months);
     }
 
-    private static ProblemException refusal() {
-        return ProblemException.invalid(
+    private static InvalidInput refusal() {
+        return new InvalidInput(
                 "/report",
                 "tells no installations; accepted is what rehearse --detail --json writes, for up to "
                         + Report.MACHINE_MONTHS_MAX + " machine-months");

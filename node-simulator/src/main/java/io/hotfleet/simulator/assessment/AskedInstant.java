@@ -1,6 +1,6 @@
 package io.hotfleet.simulator.assessment;
 
-import io.hotfleet.rest.ProblemException;
+import io.hotfleet.domain.InvalidInput;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -21,7 +21,7 @@ public final class AskedInstant {
                     ? Instant.parse(text).truncatedTo(ChronoUnit.MINUTES)
                     : LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant();
         } catch (DateTimeParseException e) {
-            throw ProblemException.invalid(
+            throw new InvalidInput(
                     "/at", "'" + text + "' is not accepted; 2025-11-01 or 2025-11-01T00:00:00Z are");
         }
     }

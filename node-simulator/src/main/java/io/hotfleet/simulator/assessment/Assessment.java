@@ -1,25 +1,31 @@
 package io.hotfleet.simulator.assessment;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.diagnostic.DiagnosticGroups;
 import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Finding;
+import io.hotfleet.domain.eligibility.Gate;
+import io.hotfleet.domain.eligibility.Status;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.report.CheckReport.MachineLine;
 import io.hotfleet.report.Report.Eligibility;
 import io.hotfleet.report.Report.WorkItem;
-import io.hotfleet.simulator.assessment.EligibilityGroup.Status;
-import io.hotfleet.simulator.client.Licensing.Gate;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The standing of every machine of a fleet. Machines of equal facts share one.
 public final class Assessment {
@@ -54,8 +60,8 @@ public final class Assessment {
 
     public Eligibility eligibility() {
         Map<Status, Integer> counts = new TreeMap<>();
-        Map<String, Integer> byGate = new TreeMap<>(GateOrder.BY_PLACE);
-        Map<String, Integer> unknownByGate = new TreeMap<>(GateOrder.BY_PLACE);
+        Map<Gate, Integer> byGate = new EnumMap<>(Gate.class);
+        Map<Gate, Integer> unknownByGate = new EnumMap<>(Gate.class);
         int afterFixes = 0;
         for (int machine = 0; machine < groups.length; machine++) {
             EligibilityGroup standing = of(machine);
@@ -75,9 +81,15 @@ public final class Assessment {
                 afterFixes,
                 counts.getOrDefault(Status.BLOCKED, 0),
                 counts.getOrDefault(Status.UNKNOWN, 0),
-                new LinkedHashMap<>(byGate),
-                new LinkedHashMap<>(unknownByGate),
+                byName(byGate),
+                byName(unknownByGate),
                 fleet.clusters().stream().flatMap(Cluster::down).toList());
+    }
+
+    private static Map<String, Integer> byName(Map<Gate, Integer> counts) {
+        Map<String, Integer> named = new LinkedHashMap<>();
+        counts.forEach((gate, count) -> named.put(gate.name(), count));
+        return named;
     }
 
     /// What to do, by remedy and command: what concerns most machines first.
@@ -86,10 +98,10 @@ public final class Assessment {
         for (int machine = 0; machine < groups.length; machine++) {
             String name = fleet.machines().get(machine).name();
             Set<Todo> seen = new HashSet<>();
-            for (Gate gate : of(machine).gates()) {
-                Todo todo = new Todo(gate.remedy(), gate.command());
-                if (gate.remedy() != null && seen.add(todo)) {
-                    byTodo.computeIfAbsent(todo, _ -> new Work(gate)).add(name);
+            for (Finding gate : of(machine).gates()) {
+                Todo todo = new Todo(gate.remedy().name(), gate.command());
+                if (seen.add(todo)) {
+                    byTodo.computeIfAbsent(todo, unused -> new Work(gate)).add(name);
                 }
             }
         }
@@ -110,39 +122,42 @@ public final class Assessment {
                     described.cluster(),
                     described.facts().product(),
                     standing.status().name(),
-                    standing.gates().stream().map(Gate::gate).toList(),
-                    standing.gates().stream()
-                            .map(Gate::remedy)
-                            .filter(Objects::nonNull)
-                            .distinct()
-                            .toList(),
+                    standing.gateNames(),
+ standing.remedyNames(),
                     described.facts().build()));
         }
         return lines;
     }
 
     /// What a reader should know of how this was found.
-    public List<String> warnings() {
-        Map<String, List<String>> byKb = new TreeMap<>();
+    public List<Diagnostic> diagnostics() {
+        DiagnosticGroups unknownKbs = new DiagnosticGroups();
+        Diagnostic[] causes = new Diagnostic[standings.size()];
         for (int machine = 0; machine < groups.length; machine++) {
             Machine described = fleet.machines().get(machine);
-            if (!of(machine).kbKnown()
-                    && !Facts.UNKNOWN_KB.equals(described.facts().kb())) {
-                byKb.computeIfAbsent(
-                                described.facts().product() + ": "
-                                        + described.facts().kb(),
-                                _ -> new ArrayList<>())
-                        .add(described.name());
+            Facts facts = described.facts();
+            if (!of(machine).kbKnown() && !Facts.UNKNOWN_KB.equals(facts.kb())) {
+                if (causes[groups[machine]] == null) {
+                    causes[groups[machine]] = Diagnostic.of(DiagnosticCode.KB_NOT_IN_CATALOGUE, facts.product(), facts.kb());
+                }
+                unknownKbs.add(causes[groups[machine]], described.name());
             }
         }
-        List<String> warnings = new ArrayList<>(fleet.conflicts());
-        byKb.forEach((kb, names) ->
-                warnings.add(kb + " is not in the catalogue, so the track is unknown: " + some(names) + "."));
-        return warnings;
+        return Stream.concat(fleet.diagnostics().stream(), unknownKbs.toList().stream()).toList();
+    }
+
+    /// The order of diagnostics in reports: by message, and without duplicates.
+    public static List<Diagnostic> sorted(Collection<Diagnostic> diagnostics) {
+        return diagnostics.stream()
+                .distinct()
+                .map(diagnostic -> Map.entry(diagnostic.message(), diagnostic))
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
+                .toList();
     }
 
     /// What a rehearsal makes of machines of which nobody knows whether they are on track.
-    public Optional<String> unknownTracks() {
+    public Optional<Diagnostic> unknownTracks() {
         List<String> names = new ArrayList<>();
         for (int machine = 0; machine < groups.length; machine++) {
             if (!of(machine).trackKnown()) {
@@ -151,9 +166,7 @@ public final class Assessment {
         }
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of(("Nobody knows whether these machines are on track, so they take cumulative updates"
-                                + " until a baseline: %s.")
-                        .formatted(some(names)));
+                : Optional.of(Diagnostic.of(DiagnosticCode.TRACK_UNKNOWN).about(names));
     }
 
     /// The first names, and how many more there are.
@@ -170,11 +183,11 @@ public final class Assessment {
     }
 
     private static final class Work {
-        private final Gate gate;
+        private final Finding gate;
         private final List<String> names = new ArrayList<>();
         private int machines;
 
-        Work(Gate gate) {
+        Work(Finding gate) {
             this.gate = gate;
         }
 
@@ -186,7 +199,7 @@ public final class Assessment {
         }
 
         WorkItem item() {
-            return new WorkItem(gate.remedy(), gate.restart(), machines, List.copyOf(names), gate.command());
+            return new WorkItem(gate.remedy().name(), gate.restart(), machines, List.copyOf(names), gate.command());
         }
     }
 }

@@ -1,99 +1,80 @@
 package io.hotfleet.simulator.assessment;
 
+import io.hotfleet.domain.InvalidInput;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.MissedBaseline;
+import io.hotfleet.domain.eligibility.Eligibility;
 import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Verdict;
+import io.hotfleet.domain.track.Horizon;
+import io.hotfleet.domain.track.Standing.Told;
+import io.hotfleet.domain.track.TrackAnswer;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
-import io.hotfleet.rest.ProblemException;
-import io.hotfleet.rest.ProblemType;
-import io.hotfleet.rest.client.CallRefused;
-import io.hotfleet.simulator.client.Batches;
-import io.hotfleet.simulator.client.Licensing;
-import io.hotfleet.simulator.client.Licensing.EligibilityRequest;
-import io.hotfleet.simulator.client.Licensing.MachineFacts;
-import io.hotfleet.simulator.client.Licensing.Verdict;
-import io.hotfleet.simulator.client.Patch;
-import io.hotfleet.simulator.client.Patch.Track;
-import io.hotfleet.simulator.client.Patch.TrackQuestion;
-import io.hotfleet.simulator.client.Patch.TrackQuestions;
-import io.hotfleet.simulator.client.Patch.Tracks;
-import io.hotfleet.simulator.client.Release;
-import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import org.eclipse.microprofile.rest.client.inject.RestClient;
+import java.util.TreeSet;
 
-/// Asks both services how a fleet stands. Equal facts are asked once, so a large fleet needs few calls.
-@ApplicationScoped
-public class Assessor {
-    private final Licensing licensing;
-    private final Patch patch;
+/// Decides the gates and the track of every machine of a fleet. Machines with equal facts are decided once.
+public final class Assessor {
+    /// Planned baselines are generated month by month up to the instant, so it must be bounded.
+    private static final Instant FIRST = Instant.parse("2000-01-01T00:00:00Z");
 
-    Assessor(@RestClient Licensing licensing, @RestClient Patch patch) {
-        this.licensing = licensing;
-        this.patch = patch;
-    }
+    private static final Instant END = Instant.parse("2100-01-01T00:00:00Z");
 
-    /// @param overlay releases that count beside the catalogue
-    /// @throws ProblemException where a service finds fault with what the caller handed in
-    public Assessment assess(Fleet fleet, Instant at, List<Release> overlay) {
-        List<MachineFacts> distinct = new ArrayList<>();
-        int[] groups = group(fleet, distinct);
-        try {
-            List<EligibilityGroup> standings = new ArrayList<>(distinct.size());
-            Map<String, YearMonth> ends = new TreeMap<>();
-            for (List<MachineFacts> batch : Batches.of(distinct, Licensing.BATCH_MAX)) {
-                Map<String, Verdict> verdicts = byName(
-                        licensing.eligibility(new EligibilityRequest(at, batch)).items(), Verdict::machine);
-                Tracks tracks = patch.track(questions(fleet, at, overlay, batch, verdicts));
-                Map<String, Track> byName = byName(tracks.items(), Track::machine);
-                batch.forEach(one ->
-                        standings.add(EligibilityGroup.of(verdicts.get(one.machine()), byName.get(one.machine()))));
-                ends.putAll(tracks.catalogueEnds());
-            }
-            return new Assessment(fleet, groups, standings, ends);
-        } catch (CallRefused e) {
-            throw new ProblemException(ProblemType.INVALID, e.detail());
+    private Assessor() {}
+
+    /// @param fleet as [InstalledBuilds] returns it
+    /// @throws InvalidInput if the instant is not in the years 2000 to 2099
+    public static Assessment assess(Fleet fleet, Catalogue catalogue, Instant at) {
+        if (at.isBefore(FIRST) || !at.isBefore(END)) {
+            throw new InvalidInput("/at", at + " is not in the years 2000 to 2099");
         }
+        List<Machine> distinct = new ArrayList<>();
+        int[] groups = group(fleet, distinct);
+        Set<String> products = new TreeSet<>();
+        distinct.forEach(machine -> products.add(machine.facts().product()));
+        Horizon horizon = Horizon.of(catalogue, products, at);
+        List<EligibilityGroup> standings = distinct.stream()
+                .map(machine -> standing(machine, missedBaseline(fleet, machine), at, horizon))
+                .toList();
+        Map<String, YearMonth> ends = new TreeMap<>();
+        products.forEach(product -> catalogue.newestMonth(product).ifPresent(month -> ends.put(product, month)));
+        return new Assessment(fleet, groups, standings, ends);
     }
 
-    private static int[] group(Fleet fleet, List<MachineFacts> distinct) {
+    private static int[] group(Fleet fleet, List<Machine> distinct) {
         Map<Facts, Integer> known = new HashMap<>();
         int[] groups = new int[fleet.machines().size()];
         for (int i = 0; i < groups.length; i++) {
             Machine machine = fleet.machines().get(i);
             groups[i] = known.computeIfAbsent(machine.facts(), facts -> {
-                distinct.add(new MachineFacts(machine.name(), machine.cluster(), facts));
+                distinct.add(machine);
                 return distinct.size() - 1;
             });
         }
         return groups;
     }
 
-    private static TrackQuestions questions(
-            Fleet fleet, Instant at, List<Release> overlay, List<MachineFacts> batch, Map<String, Verdict> verdicts) {
-        return new TrackQuestions(
-                at,
-                overlay,
-                fleet.policy().missedBaseline(),
-                batch.stream()
-                        .map(one -> new TrackQuestion(
-                                one.machine(),
-                                one.facts().product(),
-                                one.facts().kb(),
-                                EligibilityGroup.passes(
-                                        verdicts.get(one.machine()).gates()),
-                                one.facts().undecided()))
-                        .toList());
+    private static EligibilityGroup standing(Machine machine, MissedBaseline rule, Instant at, Horizon horizon) {
+        Facts facts = machine.facts();
+        Verdict verdict = Eligibility.decide(facts);
+        Told told =
+                new Told(facts.product(), facts.kb(), null, EligibilityGroup.passes(verdict.gates()), facts.undecided());
+        return EligibilityGroup.of(verdict, TrackAnswer.of(machine.name(), told, at, rule, horizon));
     }
 
-    private static <T> Map<String, T> byName(List<T> items, Function<T, String> name) {
-        return items.stream().collect(Collectors.toMap(name, Function.identity()));
+    private static MissedBaseline missedBaseline(Fleet fleet, Machine machine) {
+        String policy = fleet.policy().missedBaseline();
+        return policy == null
+                ? MissedBaseline.of(machine.facts().product())
+                : MissedBaseline.valueOf(policy.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
 }

@@ -1,11 +1,12 @@
 package io.hotfleet.simulator.assessment;
 
-import io.hotfleet.inventory.Fleet;
+import io.hotfleet.simulator.assessment.AskedInstant;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.inventory.Source;
 import io.hotfleet.report.CheckReport;
-import io.hotfleet.report.CsvReport;
-import io.hotfleet.report.JsonReport;
-import io.hotfleet.report.TextReport;
-import io.hotfleet.simulator.client.Release;
+import io.hotfleet.report.Document;
+import io.hotfleet.simulator.upload.Documents;
+import io.hotfleet.simulator.upload.UploadAssessments;
 import io.hotfleet.simulator.upload.Uploads;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.BeanParam;
@@ -17,12 +18,10 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.Variant;
 import java.io.InputStream;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
-import java.util.TreeSet;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -33,16 +32,11 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Path("/api/v1/checks")
 @Tag(name = "checks", description = "Who can hotpatch today, and what to do for the others; stores nothing")
 class CheckResource {
-    private static final MediaType TEXT = new MediaType("text", "plain", "UTF-8");
-    private static final MediaType CSV = new MediaType("text", "csv", "UTF-8");
-
-    private final Assessor assessor;
-    private final InstalledBuilds builds;
+    private final UploadAssessments assessments;
     private final Clock clock;
 
-    CheckResource(Assessor assessor, InstalledBuilds builds, Clock clock) {
-        this.assessor = assessor;
-        this.builds = builds;
+    CheckResource(UploadAssessments assessments, Clock clock) {
+        this.assessments = assessments;
         this.clock = clock;
     }
 
@@ -63,8 +57,7 @@ class CheckResource {
                 @Content(mediaType = "text/csv")
             })
     public Response checkFiles(@BeanParam CheckForm form, @Context Request request) {
-        Fleet fleet = Uploads.fleet(Uploads.sources(form.files), form.strict);
-        return answer(fleet, Uploads.releases(form.releases), form.at, request);
+        return answer(Uploads.sources(form.files), form.strict, Uploads.releases(form.releases), form.at, request);
     }
 
     @POST
@@ -83,41 +76,12 @@ class CheckResource {
             })
     public Response checkJson(InputStream body, @Context Request request) {
         CheckJson json = Uploads.json(body, CheckJson.class);
-        Fleet fleet = Uploads.fleet(Uploads.sources(json.fleet()), true);
-        return answer(fleet, Uploads.accepted(json.releases()), json.at(), request);
+        return answer(Uploads.sources(json.fleet()), true, Uploads.validated(json.releases()), json.at(), request);
     }
 
-    private Response answer(Fleet read, List<Release> releases, String at, Request request) {
+    private Response answer(List<Source> files, boolean strict, List<Release> releases, String at, Request request) {
         Instant instant = AskedInstant.of(at, clock);
-        Fleet fleet = builds.recognised(read, releases, instant);
-        Assessment assessment = assessor.assess(fleet, instant, releases);
-        CheckReport report = new CheckReport(
-                fleet.name(),
-                instant.toString(),
-                fleet.machines().size(),
-                fleet.clusters().size(),
-                assessment.catalogueEnds(),
-                assessment.eligibility(),
-                assessment.workList(),
-                List.copyOf(new TreeSet<>(assessment.warnings())),
-                fleet.inputs(),
-                assessment.machines(),
-                fleet.leftOut().stream()
-                        .map(one -> new CheckReport.LeftOut(one.machine(), one.why()))
-                        .toList());
-        return rendered(report, request);
-    }
-
-    private static Response rendered(CheckReport report, Request request) {
-        Variant chosen = request.selectVariant(
-                Variant.mediaTypes(MediaType.APPLICATION_JSON_TYPE, TEXT, CSV).build());
-        if (chosen != null && TEXT.isCompatible(chosen.getMediaType())) {
-            return Response.ok(TextReport.renderCheck(report), TEXT).build();
-        }
-        if (chosen != null && CSV.isCompatible(chosen.getMediaType())) {
-            return Response.ok(CsvReport.render(report), CSV).build();
-        }
-        return Response.ok(JsonReport.render(report), MediaType.APPLICATION_JSON_TYPE)
-                .build();
+        CheckReport report = assessments.run(releases, rules -> rules.check(files, strict, instant));
+        return Documents.response(Document.of(report), request);
     }
 }

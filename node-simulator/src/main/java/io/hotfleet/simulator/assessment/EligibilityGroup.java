@@ -1,8 +1,12 @@
 package io.hotfleet.simulator.assessment;
 
-import io.hotfleet.simulator.client.Licensing.Gate;
-import io.hotfleet.simulator.client.Licensing.Verdict;
-import io.hotfleet.simulator.client.Patch.Track;
+import io.hotfleet.domain.eligibility.Answer;
+import io.hotfleet.domain.eligibility.Finding;
+import io.hotfleet.domain.eligibility.Gate;
+import io.hotfleet.domain.eligibility.Status;
+import io.hotfleet.domain.eligibility.Verdict;
+import io.hotfleet.domain.track.Track;
+import io.hotfleet.domain.track.TrackAnswer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +14,7 @@ import java.util.Optional;
 /// How machines with the same facts stand with the gates.
 ///
 /// @param fixable whether every gate that does not pass can be made to
-/// @param licensed whether they pass all gates of licensing-service, whatever their track; null where the facts leave
+/// @param licensed whether they pass all gates that read facts, whatever their track; null where the facts leave
 ///     it open
 /// @param kbKnown false where the catalogue holds no KB that was told
 /// @param trackKnown false where nobody knows whether they are on track
@@ -25,25 +29,16 @@ public record EligibilityGroup(
         boolean trackKnown,
         boolean tracked,
         String wayBack,
-        List<Gate> gates) {
-    /// Blocked counts before unknown: a failure is certain.
-    public enum Status {
-        ELIGIBLE,
-        BLOCKED,
-        UNKNOWN
-    }
-
-    private static final String FAIL = "FAIL";
-
-    static EligibilityGroup of(Verdict verdict, Track track) {
-        List<Gate> gates = new ArrayList<>(verdict.gates());
+        List<Finding> gates) {
+    static EligibilityGroup of(Verdict verdict, TrackAnswer track) {
+        List<Finding> gates = new ArrayList<>(verdict.gates());
         boolean tracked = gates.stream()
-                .noneMatch(gate -> FAIL.equals(gate.answer()) && GateOrder.isOfTheInstallation(gate.gate()));
+                .noneMatch(gate -> gate.answer() == Answer.FAIL && gate.gate().isOfTheInstallation());
         if (tracked) {
             TrackGate.of(track).ifPresent(gate -> insert(gates, gate));
         }
-        boolean trackKnown = !tracked || !TrackGate.UNKNOWN_TRACK.equals(track.track());
-        boolean leadsBack = !tracked || TrackGate.of(track).map(Gate::fixable).orElse(true);
+        boolean trackKnown = !tracked || track.track() != Track.Answer.UNKNOWN;
+        boolean leadsBack = !tracked || TrackGate.of(track).map(Finding::fixable).orElse(true);
         boolean fixable = leadsBack && (verdict.gates().isEmpty() || verdict.fixable());
         return new EligibilityGroup(
                 status(gates),
@@ -57,7 +52,7 @@ public record EligibilityGroup(
     }
 
     /// Whether machines with these gates pass all of them; null where nobody knows.
-    static Boolean passes(List<Gate> notPassed) {
+    static Boolean passes(List<Finding> notPassed) {
         return switch (status(notPassed)) {
             case ELIGIBLE -> true;
             case BLOCKED -> false;
@@ -66,26 +61,36 @@ public record EligibilityGroup(
     }
 
     /// The gate under which a machine is counted: the first that fails, else the first that is not known.
-    public Optional<Gate> first() {
+    public Optional<Finding> first() {
         return gates.stream()
-                .filter(gate -> FAIL.equals(gate.answer()))
+                .filter(gate -> gate.answer() == Answer.FAIL)
                 .findFirst()
                 .or(() -> gates.stream().findFirst());
     }
 
-    private static void insert(List<Gate> gates, Gate baseline) {
+    /// The gates that do not pass, as reports name them.
+    public List<String> gateNames() {
+        return gates.stream().map(finding -> finding.gate().name()).toList();
+    }
+
+    /// Their remedies, each once.
+    List<String> remedyNames() {
+        return gates.stream().map(finding -> finding.remedy().name()).distinct().toList();
+    }
+
+    private static void insert(List<Finding> gates, Finding baseline) {
         int place = 0;
         while (place < gates.size()
-                && !GateOrder.isBehindBaseline(gates.get(place).gate())) {
+                && gates.get(place).gate().compareTo(Gate.BASELINE) < 0) {
             place++;
         }
         gates.add(place, baseline);
     }
 
-    private static Status status(List<Gate> gates) {
+    private static Status status(List<Finding> gates) {
         if (gates.isEmpty()) {
             return Status.ELIGIBLE;
         }
-        return gates.stream().anyMatch(gate -> FAIL.equals(gate.answer())) ? Status.BLOCKED : Status.UNKNOWN;
+        return gates.stream().anyMatch(gate -> gate.answer() == Answer.FAIL) ? Status.BLOCKED : Status.UNKNOWN;
     }
 }

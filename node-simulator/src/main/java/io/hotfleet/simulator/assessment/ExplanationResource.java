@@ -1,10 +1,11 @@
 package io.hotfleet.simulator.assessment;
 
-import io.hotfleet.inventory.Evidence;
+import io.hotfleet.simulator.assessment.AskedInstant;
+import io.hotfleet.inventory.Source;
+import io.hotfleet.report.Document;
 import io.hotfleet.report.Explanation;
-import io.hotfleet.report.JsonReport;
-import io.hotfleet.report.TextReport;
-import io.hotfleet.rest.ProblemException;
+import io.hotfleet.simulator.upload.Documents;
+import io.hotfleet.simulator.upload.UploadAssessments;
 import io.hotfleet.simulator.upload.Uploads;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.BeanParam;
@@ -16,8 +17,8 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.Variant;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -28,14 +29,11 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Path("/api/v1/explanations")
 @Tag(name = "checks")
 class ExplanationResource {
-    private static final int MACHINES_MAX = 100;
-    private static final MediaType TEXT = new MediaType("text", "plain", "UTF-8");
-
-    private final Explainer explainer;
+    private final UploadAssessments assessments;
     private final Clock clock;
 
-    ExplanationResource(Explainer explainer, Clock clock) {
-        this.explainer = explainer;
+    ExplanationResource(UploadAssessments assessments, Clock clock) {
+        this.assessments = assessments;
         this.clock = clock;
     }
 
@@ -58,18 +56,10 @@ class ExplanationResource {
             })
     public Response explain(@BeanParam ExplanationForm form, @Context Request request) {
         List<String> machines = form.machines == null ? List.of() : form.machines;
-        if (machines.isEmpty() || machines.size() > MACHINES_MAX) {
-            throw ProblemException.invalid(
-                    "/machines", "names " + machines.size() + " machines; accepted are 1 to " + MACHINES_MAX);
-        }
-        Evidence evidence = Uploads.evidence(Uploads.sources(form.files), form.strict, machines);
+        List<Source> files = Uploads.sources(form.files);
+        Instant at = AskedInstant.of(form.at, clock);
         List<Explanation> explanations =
-                explainer.explain(evidence, machines, AskedInstant.of(form.at, clock), Uploads.releases(form.releases));
-        Variant chosen = request.selectVariant(
-                Variant.mediaTypes(MediaType.APPLICATION_JSON_TYPE, TEXT).build());
-        return chosen != null && TEXT.isCompatible(chosen.getMediaType())
-                ? Response.ok(TextReport.render(explanations), TEXT).build()
-                : Response.ok(JsonReport.render(explanations), MediaType.APPLICATION_JSON_TYPE)
-                        .build();
+                assessments.run(Uploads.releases(form.releases), rules -> rules.explain(machines, files, form.strict, at));
+        return Documents.response(Document.of(explanations), request);
     }
 }

@@ -1,9 +1,13 @@
 package io.hotfleet.simulator.assessment;
 
+import io.hotfleet.domain.Product;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.Release.TrackEffect;
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.Installed.Update;
-import io.hotfleet.simulator.client.KnownReleases;
-import io.hotfleet.simulator.client.Release;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
@@ -22,13 +26,12 @@ import java.util.stream.Stream;
 /// @param build the release's own, such as `26100.6899`; where nobody knows the release, the one that was measured, if
 ///     nothing contradicts it; null where neither is known
 /// @param remark null where nothing is to be said
-record InstalledRelease(String kb, String build, String remark) {
-    private static final String CLIENT = "windows-11-24h2";
+record InstalledRelease(String kb, String build, Diagnostic remark) {
     private static final Comparator<Release> ORDER =
             Comparator.comparing(Release::releaseDate).thenComparing(Release::kb);
 
-    static InstalledRelease of(Facts facts, KnownReleases known) {
-        List<Release> rows = known.seenBy(facts.product())
+    static InstalledRelease of(Facts facts, Catalogue known) {
+        List<Release> rows = known.releases(facts.product()).stream()
                 .filter(row -> row.releaseDate() != null)
                 .toList();
         return new Question(facts, rows).answer();
@@ -48,8 +51,7 @@ record InstalledRelease(String kb, String build, String remark) {
             Optional<Effect> withUndated = effect(listed(false));
             if (withUndated.isPresent()
                     && effect.filter(withUndated.get()::isLike).isEmpty()) {
-                return unknown("%s is listed without a date, and it would change the answer"
-                        .formatted(withUndated.get().decides().kb()));
+                return unknown(because(DiagnosticCode.KB_WITHOUT_DATE, withUndated.get().decides().kb()));
             }
             String build = facts.installed().build();
             if (build == null || !build.contains(".")) {
@@ -58,10 +60,10 @@ record InstalledRelease(String kb, String build, String remark) {
             return byBuild(build, dated, effect);
         }
 
-        private static String nothing(String build) {
+        private Diagnostic nothing(String build) {
             return build == null
-                    ? "the catalogue knows none of the updates that are listed"
-                    : "build " + build + " is told without its revision, and no update that the catalogue knows";
+                    ? because(DiagnosticCode.UPDATES_NOT_IN_CATALOGUE)
+                    : because(DiagnosticCode.BUILD_WITHOUT_REVISION, build);
         }
 
         private InstalledRelease byBuild(String build, List<Release> dated, Optional<Effect> effect) {
@@ -77,8 +79,7 @@ record InstalledRelease(String kb, String build, String remark) {
                     newest > revision || newest == revision && dated.stream().anyMatch(stands::contains);
             if (toldAlready && effect.isPresent()) {
                 return contradicts(revision, effect.get())
-                        ? unknown("%s and build %s contradict each other"
-                                .formatted(effect.get().decides().kb(), build))
+                        ? unknown(because(DiagnosticCode.KB_CONTRADICTS_BUILD, effect.get().decides().kb(), build))
                         : decided(effect.get());
             }
             List<Effect> effects = stands.stream()
@@ -88,20 +89,14 @@ record InstalledRelease(String kb, String build, String remark) {
                     .toList();
             if (effects.isEmpty()) {
                 return unknown(
-                        build + " is no release of the catalogue"
-                                + effect.map(one -> ", and newer than "
-                                                + one.decides().kb())
-                                        .orElse(", and no file tells the KB"),
+                        effect.map(one -> because(DiagnosticCode.BUILD_NEWER_THAN_KB, build, one.decides().kb()))
+ .orElseGet(() -> because(DiagnosticCode.BUILD_NOT_IN_CATALOGUE, build)),
                         build);
             }
             return effects.stream().allMatch(effects.getFirst()::isLike)
                     ? decided(effects.getLast())
                     : unknown(
-                            build + " is "
-                                    + String.join(
-                                            " or ",
-                                            stands.stream().map(Release::kb).toList())
-                                    + ", and no file tells which",
+                            because(DiagnosticCode.BUILD_AMBIGUOUS, build, String.join(" or ", stands.stream().map(Release::kb).toList())),
                             build);
         }
 
@@ -120,7 +115,7 @@ record InstalledRelease(String kb, String build, String remark) {
                 return false;
             }
             boolean same = build.endsWith("." + row.revision());
-            return same && (CLIENT.equals(row.product()) || build.startsWith(row.build() + "."));
+            return same && (Product.WINDOWS_11.is(row.product()) || build.startsWith(row.build() + "."));
         }
 
         private List<Release> listed(boolean onlyDated) {
@@ -147,8 +142,8 @@ record InstalledRelease(String kb, String build, String remark) {
                     .sorted(ORDER)
                     .toList();
             return Optional.of(sinceBaseline.stream()
-                    .filter(row -> "BREAKS".equals(row.track()))
-                    .reduce((_, later) -> later)
+                    .filter(row -> row.track() == TrackEffect.BREAKS)
+                    .reduce((unused, later) -> later)
                     .map(breaks -> new Effect(newest.baseline(), true, breaks))
                     .orElseGet(() -> new Effect(newest.baseline(), false, sinceBaseline.getLast())));
         }
@@ -163,14 +158,13 @@ record InstalledRelease(String kb, String build, String remark) {
         }
 
         private InstalledRelease decided(Effect effect) {
-            Release last = listed(false).stream().reduce((_, later) -> later).orElse(effect.decides());
+            Release last = listed(false).stream().reduce((unused, later) -> later).orElse(effect.decides());
             boolean overtaken = effect.broken() && ORDER.compare(last, effect.decides()) > 0;
             return new InstalledRelease(
                     effect.decides().kb(),
                     build(effect.decides()),
                     overtaken
-                            ? "%s was installed since the last baseline and decides, though %s is newer"
-                                    .formatted(effect.decides().kb(), last.kb())
+                            ? because(DiagnosticCode.TRACK_DECIDED_BY_OLDER_KB, effect.decides().kb(), last.kb())
                             : null);
         }
 
@@ -181,18 +175,23 @@ record InstalledRelease(String kb, String build, String remark) {
         }
 
         /// A KB that a person wrote and the catalogue does not know stays what it is.
-        private InstalledRelease toldAlone(String why) {
+        private InstalledRelease toldAlone(Diagnostic why) {
             return facts.kb() == null || facts.kb().equals(Facts.UNKNOWN_KB)
                     ? unknown(why)
                     : new InstalledRelease(facts.kb(), null, null);
         }
 
-        private InstalledRelease unknown(String why) {
+        private InstalledRelease unknown(Diagnostic why) {
             return unknown(why, null);
         }
 
-        private InstalledRelease unknown(String why, String build) {
-            return new InstalledRelease(null, build, why + ": the KB is unknown");
+        private InstalledRelease unknown(Diagnostic why, String build) {
+            return new InstalledRelease(null, build, why);
+        }
+
+        /// @param values the arguments that follow the product
+        private Diagnostic because(DiagnosticCode code, String... values) {
+            return Diagnostic.of(code, Stream.concat(Stream.of(facts.product()), Stream.of(values)).toArray());
         }
     }
 }

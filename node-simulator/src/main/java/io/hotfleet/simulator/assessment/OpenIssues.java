@@ -1,12 +1,13 @@
 package io.hotfleet.simulator.assessment;
 
-import io.hotfleet.report.Explanation.KnownIssue;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Channel;
+import io.hotfleet.domain.catalog.KnownIssue;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.SharedHistory;
+import io.hotfleet.domain.eligibility.Status;
+import io.hotfleet.report.Explanation;
 import io.hotfleet.report.Explanation.Update;
-import io.hotfleet.simulator.assessment.EligibilityGroup.Status;
-import io.hotfleet.simulator.client.KnownIssues;
-import io.hotfleet.simulator.client.KnownIssues.Issue;
-import io.hotfleet.simulator.client.KnownReleases;
-import io.hotfleet.simulator.client.Release;
 import io.hotfleet.windows.MachineRole;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 ///
 /// A machine has the issues of its release, and of the baseline below a hotpatch. An issue ends with a cure that is
 /// installed, or that an installed release contains.
-record OpenIssues(List<Issue> issues, KnownReleases releases) {
+record OpenIssues(Catalogue releases) {
     private static final String YES = "yes";
     private static final String NO = "no";
     private static final String UNKNOWN = "unknown";
@@ -36,14 +37,10 @@ record OpenIssues(List<Issue> issues, KnownReleases releases) {
         }
     }
 
-    static OpenIssues ask(KnownIssues service, KnownReleases releases) {
-        return new OpenIssues(service.all().items(), releases);
-    }
-
     /// @param deciding null or `unknown` where nobody knows what is installed
     /// @param kbs all that are told to be installed, with the deciding one
     /// @return null where nobody knows what is installed
-    List<KnownIssue> of(Machine machine, String deciding, Set<String> kbs) {
+    List<Explanation.KnownIssue> of(Machine machine, String deciding, Set<String> kbs) {
         if (deciding == null || deciding.equals(UNKNOWN)) {
             return null;
         }
@@ -52,11 +49,11 @@ record OpenIssues(List<Issue> issues, KnownReleases releases) {
                 .flatMap(release -> Stream.concat(Stream.of(release), baseline(release)))
                 .distinct()
                 .toList();
-        return issues.stream()
-                .filter(issue -> issue.concerns(machine.roles(), machine.build()))
-                .filter(issue -> issue.product().equals(KnownReleases.rowsOf(machine.product())))
+        return releases.knownIssues().stream()
+                .filter(issue -> issue.concerns(Set.copyOf(machine.roles())) && mayHaveBuild(machine, issue))
+                .filter(issue -> issue.product().equals(SharedHistory.calendarOf(machine.product())))
                 .filter(issue -> has(installed, issue) && !isCured(installed, kbs, issue))
-                .map(issue -> new KnownIssue(
+                .map(issue -> new Explanation.KnownIssue(
                         issue.kb(),
                         issue.symptom(),
                         issue.roles(),
@@ -76,8 +73,15 @@ record OpenIssues(List<Issue> issues, KnownReleases releases) {
         return new Update(
                 kb,
                 release.map(row -> row.releaseDate().toString()).orElse(null),
-                release.map(Release::channels).orElse(null),
+                release.map(Release::channels).map(channels -> channels.stream().map(Channel::name).toList()).orElse(null),
                 release.map(row -> offered(row, machine)).orElse(UNKNOWN));
+    }
+
+    /// A machine whose build is unknown may have any.
+    private static boolean mayHaveBuild(Machine machine, KnownIssue issue) {
+        return issue.builds().isEmpty()
+                || machine.build() == null
+                || issue.builds().contains(Integer.valueOf(machine.build().replaceFirst("\\..*", "")));
     }
 
     private Stream<Release> baseline(Release release) {
@@ -86,7 +90,7 @@ record OpenIssues(List<Issue> issues, KnownReleases releases) {
                 : releases.find(release.product(), release.baseline()).stream();
     }
 
-    private boolean has(List<Release> installed, Issue issue) {
+    private boolean has(List<Release> installed, KnownIssue issue) {
         Optional<Release> faulty = releases.find(issue.product(), issue.kb());
         return installed.stream()
                 .anyMatch(one -> one.kb().equals(issue.kb())
@@ -94,7 +98,7 @@ record OpenIssues(List<Issue> issues, KnownReleases releases) {
     }
 
     /// A cure of which nobody knows the date is in every later cumulative update.
-    private boolean isCured(List<Release> installed, Set<String> kbs, Issue issue) {
+    private boolean isCured(List<Release> installed, Set<String> kbs, KnownIssue issue) {
         Optional<Release> faulty = releases.find(issue.product(), issue.kb());
         return issue.fixedBy().stream().anyMatch(cure -> {
             Optional<Release> dated = releases.find(issue.product(), cure).filter(row -> row.releaseDate() != null);
@@ -102,23 +106,23 @@ record OpenIssues(List<Issue> issues, KnownReleases releases) {
                     || installed.stream()
                             .anyMatch(one -> dated.isPresent()
                                     ? one.carries(dated.get())
-                                    : !one.isHotpatch()
+                                    : !one.patchesInMemory()
                                             && faulty.filter(one::carries).isPresent());
         });
     }
 
     /// What nobody told the channels of comes everywhere; hotpatches come to machines that take them alone.
     private static String offered(Release release, Machine machine) {
-        List<String> channels = release.channels();
-        boolean toHotpatching = release.isHotpatch() || channels != null && channels.contains("HOTPATCH_DEVICES");
+        List<Channel> channels = release.channels();
+        boolean toHotpatching = release.patchesInMemory() || channels != null && channels.contains(Channel.HOTPATCH_DEVICES);
         if (toHotpatching && machine.hotpatches() != Status.ELIGIBLE) {
             return machine.hotpatches() == Status.BLOCKED ? NO : UNKNOWN;
         }
         if (toHotpatching || channels == null) {
             return YES;
         }
-        boolean byUpdate = channels.contains("WINDOWS_UPDATE");
-        boolean byWsus = channels.contains("WSUS");
+        boolean byUpdate = channels.contains(Channel.WINDOWS_UPDATE);
+        boolean byWsus = channels.contains(Channel.WSUS);
         return switch (machine.updateSource()) {
             case "windows-update" -> byUpdate ? YES : NO;
             case "wsus" -> byWsus ? YES : NO;

@@ -1,33 +1,32 @@
 package io.hotfleet.simulator.assessment;
 
-import io.hotfleet.simulator.client.Licensing.Gate;
-import io.hotfleet.simulator.client.Patch.Track;
-import io.hotfleet.simulator.client.Patch.WayBack;
+import io.hotfleet.domain.eligibility.Answer;
+import io.hotfleet.domain.eligibility.Finding;
+import io.hotfleet.domain.eligibility.Gate;
+import io.hotfleet.domain.eligibility.Remedy;
+import io.hotfleet.domain.track.TrackAnswer;
+import io.hotfleet.domain.track.TrackAnswer.WayBack;
 import java.time.YearMonth;
 import java.util.Optional;
 
-/// The gate that patch-service decides, and what helps where it does not open: a baseline by hand, the next hotpatch
+/// The gate that the installed updates decide, and what helps where it does not open: a baseline by hand, the next hotpatch
 /// month, or waiting. What is not known is read, never changed.
 public final class TrackGate {
-    static final String UNKNOWN_TRACK = "unknown";
-
-    private static final String ON_TRACK = "on";
-    private static final Gate UNKNOWN = new Gate(
-            GateOrder.BASELINE,
-            "UNKNOWN",
+    private static final Finding UNKNOWN = new Finding(
+            Gate.BASELINE, Answer.UNKNOWN, null, null,
             false,
             false,
-            "FIND_OUT_KB",
+            Remedy.FIND_OUT_KB,
             "Get-HotFix | ConvertTo-Json -Depth 4 > hotfix.json, and CurrentBuild and UBR of the registry: give both files");
 
     private TrackGate() {}
 
     /// Empty for machines on track.
-    static Optional<Gate> of(Track track) {
+    static Optional<Finding> of(TrackAnswer track) {
         return switch (track.track()) {
-            case ON_TRACK -> Optional.empty();
-            case UNKNOWN_TRACK -> Optional.of(UNKNOWN);
-            default ->
+            case ON -> Optional.empty();
+            case UNKNOWN -> Optional.of(UNKNOWN);
+            case OFF ->
                 Optional.of(because(
                         track.reason(),
                         track.wayBack() == null
@@ -38,36 +37,33 @@ public final class TrackGate {
 
     /// The baseline that brings a machine back before the next one, by hand or by itself. Empty where it waits, and
     /// where the catalogue does not hold that baseline yet.
-    static Optional<String> wayBack(Track track) {
+    static Optional<String> wayBack(TrackAnswer track) {
         return Optional.ofNullable(track.wayBack()).filter(TrackGate::leads).map(WayBack::kb);
     }
 
-    private static Gate because(String reason, Gate gate) {
-        return new Gate(
+    private static Finding because(String reason, Finding gate) {
+        return new Finding(
                 gate.gate(),
-                gate.answer(),
+                gate.answer(), reason, null,
                 gate.fixable(),
                 gate.restart(),
                 gate.remedy(),
-                gate.command(),
-                reason,
-                null);
+                gate.command());
     }
 
     /// @param next null where the product's hotpatches have ended
-    private static Gate waiting(YearMonth next) {
+    private static Finding waiting(YearMonth next) {
         if (next == null) {
-            return new Gate(
-                    GateOrder.BASELINE,
-                    "FAIL",
+            return new Finding(
+                    Gate.BASELINE, Answer.FAIL, null, null,
                     false,
                     false,
-                    "USE_A_BUILD_THAT_HOTPATCHES",
+                    Remedy.USE_A_BUILD_THAT_HOTPATCHES,
                     "none: this product gets no more hotpatches");
         }
         return failed(
                 false,
-                "WAIT_FOR_BASELINE",
+                Remedy.WAIT_FOR_BASELINE,
                 "none: the product's next baseline, that of %s, brings it back".formatted(next));
     }
 
@@ -76,14 +72,14 @@ public final class TrackGate {
         return way.itself() || spares(way.restartsInstead());
     }
 
-    private static Gate back(WayBack way, YearMonth next) {
+    private static Finding back(WayBack way, YearMonth next) {
         if (!leads(way)) {
             return waiting(next);
         }
         return way.itself()
                 ? failed(
                         true,
-                        "CATCH_UP",
+                        Remedy.CATCH_UP,
                         "none: the next hotpatch month brings %s and the hotpatch with one restart"
                                 .formatted(name(way.kb(), way.month())))
                 : byHand(way.kb(), way.month(), way.restartsInstead(), next);
@@ -97,10 +93,10 @@ public final class TrackGate {
     /// What an administrator can do by hand.
     ///
     /// @param restartsInstead restarts by cumulative updates until the next baseline
-    public static Gate byHand(String kb, YearMonth month, int restartsInstead, YearMonth next) {
+    public static Finding byHand(String kb, YearMonth month, int restartsInstead, YearMonth next) {
         return failed(
                 true,
-                "INSTALL_BASELINE",
+                Remedy.INSTALL_BASELINE,
                 "install %s: one restart, then hotpatches, instead of %d restarts before the baseline of %s (this follows from the lineage of releases; no text of the vendor says it)"
                         .formatted(name(kb, month), restartsInstead, next));
     }
@@ -109,7 +105,7 @@ public final class TrackGate {
         return kb == null ? "the baseline of %s (not yet in the catalogue)".formatted(month) : kb;
     }
 
-    private static Gate failed(boolean restart, String remedy, String command) {
-        return new Gate(GateOrder.BASELINE, "FAIL", true, restart, remedy, command);
+    private static Finding failed(boolean restart, Remedy remedy, String command) {
+        return new Finding(Gate.BASELINE, Answer.FAIL, null, null, true, restart, remedy, command);
     }
 }

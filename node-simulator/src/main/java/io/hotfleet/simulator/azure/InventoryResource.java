@@ -1,11 +1,8 @@
 package io.hotfleet.simulator.azure;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import io.hotfleet.domain.eligibility.Facts;
-import io.hotfleet.inventory.AzureFleet;
-import io.hotfleet.inventory.Fleet;
-import io.hotfleet.inventory.LeftOut;
-import io.hotfleet.inventory.Window;
+import io.hotfleet.simulator.assessment.InventoryView;
+import io.hotfleet.inventory.Source;
+import io.hotfleet.simulator.upload.UploadAssessments;
 import io.hotfleet.simulator.upload.Uploads;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.BeanParam;
@@ -21,12 +18,11 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Path("/api/v1/inventories")
 @Tag(name = "checks")
 class InventoryResource {
-    /// @param leftOut names of machines that cannot be judged, and of files that cannot be read
-    record InventoryView(List<InventoryMachine> machines, List<String> leftOut, List<String> warnings) {}
+    private final UploadAssessments assessments;
 
-    /// @param cluster and `window`: absent where it has none
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    record InventoryMachine(String name, String cluster, Window window, List<String> resourceIds, Facts facts) {}
+    InventoryResource(UploadAssessments assessments) {
+        this.assessments = assessments;
+    }
 
     @POST
     @Consumes(MediaType.MULTIPART_FORM_DATA)
@@ -36,17 +32,7 @@ class InventoryResource {
             summary = "Merges fleet files into one list of machines, each with its facts and its resources in Azure",
             description = "Parts: files (one or more), optionally strict. Nothing is judged or stored.")
     public InventoryView merge(@BeanParam InventoryForm form) {
-        AzureFleet read = Uploads.azureFleet(Uploads.sources(form.files), form.strict);
-        Fleet fleet = read.fleet();
-        List<InventoryMachine> machines = fleet.machines().stream()
-                .map(one -> new InventoryMachine(
-                        one.name(),
-                        one.cluster(),
-                        one.window(),
-                        read.resourceIds().get(one.name()),
-                        one.facts()))
-                .toList();
-        return new InventoryView(
-                machines, fleet.leftOut().stream().map(LeftOut::machine).toList(), fleet.conflicts());
+        List<Source> files = Uploads.sources(form.files);
+        return assessments.run(rules -> rules.inventory(files, form.strict));
     }
 }

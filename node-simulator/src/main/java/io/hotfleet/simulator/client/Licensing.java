@@ -2,6 +2,7 @@ package io.hotfleet.simulator.client;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Verdict;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.client.Repeated;
@@ -69,11 +70,6 @@ public interface Licensing {
             @QueryParam("to") YearMonth to,
             @QueryParam("plan") String plan);
 
-    /// Asks nothing of a fleet: only of the facts.
-    @POST
-    @Path("eligibility")
-    Verdicts eligibility(EligibilityRequest machines);
-
     /// The price plans that `costs` accepts.
     @GET
     @Path("price-plans")
@@ -132,36 +128,10 @@ public interface Licensing {
 
     record Beside(BigDecimal total) {}
 
-    record EligibilityRequest(Instant at, List<MachineFacts> machines) {}
-
-    record Verdicts(List<Verdict> items) {}
-
-    /// @param status ELIGIBLE | BLOCKED | UNKNOWN
-    /// @param fixable whether every gate that does not pass can be made to
-    /// @param gates those that do not pass, in order
-    record Verdict(String machine, String status, boolean fixable, List<Gate> gates) {}
-
     /// @param since when its facts became what they are
     /// @param facts spelt as in the fleet file; those that are unknown are not there
     record KnownMachine(
             String machine, String cluster, Instant since, Map<String, Object> facts, Verdict eligibility) {}
-
-    /// @param answer FAIL | UNKNOWN
-    /// @param remedy null where there is none
-    /// @param found and wanted null where nobody says them
-    record Gate(
-            String gate,
-            String answer,
-            boolean fixable,
-            boolean restart,
-            String remedy,
-            String command,
-            String found,
-            String wanted) {
-        public Gate(String gate, String answer, boolean fixable, boolean restart, String remedy, String command) {
-            this(gate, answer, fixable, restart, remedy, command, null, null);
-        }
-    }
 
     record Plans(List<Plan> items) {}
 

@@ -2,6 +2,7 @@ package io.hotfleet.simulator.client;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.Assumptions.Span;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.inventory.Cluster.ClusteredRole;
 import io.hotfleet.inventory.Policy;
 import io.hotfleet.inventory.Window;
@@ -15,7 +16,6 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
@@ -70,19 +70,6 @@ public interface Patch {
     @Path("products/{product}/slots")
     Slots slots(
             @PathParam("product") String product, @QueryParam("from") YearMonth from, @QueryParam("to") YearMonth to);
-
-    /// A page of what the catalogue holds for a product.
-    ///
-    /// @param after null for the first page
-    @GET
-    @Path("releases")
-    @ClientQueryParam(name = "limit", value = "1000")
-    ReleasePage releases(@QueryParam("product") String product, @QueryParam("after") String after);
-
-    /// Asks nothing of a fleet: only of KBs.
-    @POST
-    @Path("track")
-    Tracks track(TrackQuestions questions);
 
     @DELETE
     @Path("fleets/{fleet}")
@@ -148,53 +135,8 @@ public interface Patch {
     /// @param kind BASELINE | HOTPATCH, as planned
     record Slot(YearMonth month, String kind, LocalDate date) {}
 
-    /// @param releases the overlay
-    /// @param missedBaseline catch-up | cumulative; null for each product's own
-    record TrackQuestions(
-            Instant at,
-            List<Release> releases,
-            @JsonInclude(JsonInclude.Include.NON_NULL) String missedBaseline,
-            List<TrackQuestion> machines) {}
-
-    /// @param eligible null where the facts leave it open
-    /// @param build where it alone may tell of a missed baseline; else null
-    record TrackQuestion(
-            String machine,
-            String product,
-            String kb,
-            Boolean eligible,
-            @JsonInclude(JsonInclude.Include.NON_NULL) String build) {}
-
-    /// @param catalogueEnds the last month that the catalogue knows, by product
-    record Tracks(List<Track> items, Map<String, YearMonth> catalogueEnds) {}
-
-    /// @param known false where the catalogue holds no KB that was told
-    /// @param track on | off | unknown
-    /// @param backOnTrack the month of the baseline that brings it back; null while on track or not known
-    /// @param wayBack null where there is none
-    /// @param reason what decided, in a sentence; null where nothing is to be explained
-    record Track(
-            String machine,
-            String kb,
-            boolean known,
-            String track,
-            YearMonth backOnTrack,
-            WayBack wayBack,
-            String reason) {}
-
-    /// How a machine that missed a baseline gets back on track before the next one.
-    ///
-    /// @param kb the baseline to install; null for one that the catalogue does not hold yet
-    /// @param month of that baseline
-    /// @param itself whether the machine does so by itself in the next hotpatch month
-    /// @param restartsInstead restarts by cumulative updates before the next baseline
-    record WayBack(String kb, YearMonth month, boolean itself, int restartsInstead) {}
-
     /// @param jws as licensing-service gave it
     record SignedList(String jws) {}
 
     record MachineRef(String machine) {}
-
-    /// @param next null on the last page
-    record ReleasePage(List<Release> items, String next) {}
 }

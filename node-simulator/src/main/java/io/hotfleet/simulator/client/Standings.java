@@ -1,5 +1,6 @@
 package io.hotfleet.simulator.client;
 
+import io.hotfleet.domain.track.Track;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.client.Repeated;
 import jakarta.ws.rs.GET;
@@ -22,7 +23,6 @@ public interface Standings {
 
     record FleetTime(Instant at) {}
 
-    /// @param track on | off | unknown
     /// @param online whether it is heard of
-    record Standing(String machine, String product, String kb, String track, boolean online) {}
+    record Standing(String machine, String product, String kb, Track.Answer track, boolean online) {}
 }

@@ -1,10 +1,10 @@
 package io.hotfleet.simulator.compliance;
 
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.Installed;
 import io.hotfleet.domain.eligibility.Installed.Update;
 import io.hotfleet.report.ComplianceReport.State;
-import io.hotfleet.simulator.client.Release;
 import io.hotfleet.windows.WindowsBuild;
 import java.time.LocalDate;
 import java.util.Comparator;

@@ -1,14 +1,12 @@
 package io.hotfleet.simulator.compliance;
 
-import io.hotfleet.simulator.client.KnownReleases;
-import io.hotfleet.simulator.client.Release;
-import java.time.DayOfWeek;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.Release.Kind;
+import io.hotfleet.domain.time.PatchTuesday;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.LocalTime;
 import java.time.YearMonth;
-import java.time.ZoneId;
-import java.time.temporal.TemporalAdjusters;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,15 +18,11 @@ import java.util.stream.Stream;
 /// @param regular one baseline, or a hotpatch and a cumulative update, or one of the two; in order of revision
 /// @param overtaken whether a later month has appeared that the catalogue does not hold
 record Sufficient(YearMonth month, List<Release> regular, boolean overtaken) {
-    private static final LocalTime HOUR_OF_RELEASE = LocalTime.of(10, 0);
-    private static final ZoneId ZONE_OF_RELEASE = ZoneId.of("America/Los_Angeles");
-    private static final String OUT_OF_BAND = "OUT_OF_BAND";
-
     /// Empty where nothing of the product had appeared by then.
-    static Optional<Sufficient> of(String product, Instant at, KnownReleases known) {
+    static Optional<Sufficient> of(String product, Instant at, Catalogue known) {
         List<Release> appeared = dated(product, known)
                 .filter(row -> !row.appears().isAfter(at))
-                .filter(row -> !row.kind().equals(OUT_OF_BAND))
+                .filter(row -> row.kind() != Kind.OUT_OF_BAND)
                 .toList();
         return appeared.stream()
                 .map(Release::month)
@@ -37,8 +31,8 @@ record Sufficient(YearMonth month, List<Release> regular, boolean overtaken) {
     }
 
     /// The releases that machines of the product can have, whenever files tell of them.
-    static Stream<Release> dated(String product, KnownReleases known) {
-        return known.seenBy(product).filter(row -> row.releaseDate() != null);
+    static Stream<Release> dated(String product, Catalogue known) {
+        return known.releases(product).stream().filter(row -> row.releaseDate() != null);
     }
 
     /// A baseline is the month's cumulative update, too.
@@ -52,8 +46,7 @@ record Sufficient(YearMonth month, List<Release> regular, boolean overtaken) {
 
     /// When the month after the given one appears: on its second Tuesday.
     private static Instant next(YearMonth month) {
-        LocalDate tuesday = month.plusMonths(1).atDay(1).with(TemporalAdjusters.dayOfWeekInMonth(2, DayOfWeek.TUESDAY));
-        return tuesday.atTime(HOUR_OF_RELEASE).atZone(ZONE_OF_RELEASE).toInstant();
+        return PatchTuesday.releaseInstant(PatchTuesday.of(month.plusMonths(1)));
     }
 
     /// The first day on which one could have what suffices.
@@ -65,10 +58,10 @@ record Sufficient(YearMonth month, List<Release> regular, boolean overtaken) {
     }
 
     Optional<Release> hotpatch() {
-        return regular.stream().filter(Release::isHotpatch).findFirst();
+        return regular.stream().filter(Release::patchesInMemory).findFirst();
     }
 
     Optional<Release> cumulative() {
-        return regular.stream().filter(row -> !row.isHotpatch()).reduce((_, later) -> later);
+        return regular.stream().filter(row -> !row.patchesInMemory()).reduce((unused, later) -> later);
     }
 }

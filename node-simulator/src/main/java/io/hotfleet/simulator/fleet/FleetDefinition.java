@@ -1,6 +1,9 @@
 package io.hotfleet.simulator.fleet;
 
 import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.InvalidInput;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.SharedHistory;
 import io.hotfleet.node.memory.Setup;
 import io.hotfleet.node.memory.Setup.Retention;
 import io.hotfleet.node.memory.Setup.Shape;
@@ -9,8 +12,6 @@ import io.hotfleet.node.workflow.Vbs;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
-import io.hotfleet.simulator.client.KnownReleases;
-import io.hotfleet.simulator.client.Release;
 import io.hotfleet.simulator.fleet.FleetForm.ClockForm;
 import io.hotfleet.simulator.fleet.FleetForm.GroupForm;
 import io.hotfleet.simulator.fleet.FleetForm.PolicyForm;
@@ -87,6 +88,8 @@ final class FleetDefinition {
                     .map(row -> storedRows.get(row.product() + "/" + row.kb()))
                     .filter(Objects::nonNull)
                     .toList()));
+        } catch (InvalidInput e) {
+            return false;
         } catch (ProblemException e) {
             if (e.type() != ProblemType.INVALID) {
                 throw e;
@@ -236,7 +239,7 @@ final class FleetDefinition {
             List<GroupForm> groups, List<Release> overlay, Function<String, List<Release>> catalogue) {
         List<Release> all = new ArrayList<>(overlay);
         for (String product : groups.stream()
-                .map(group -> KnownReleases.rowsOf(group.product()))
+                .map(group -> SharedHistory.calendarOf(group.product()))
                 .collect(Collectors.toCollection(TreeSet::new))) {
             for (Release row : catalogue.apply(product)) {
                 boolean replaced = overlay.stream()

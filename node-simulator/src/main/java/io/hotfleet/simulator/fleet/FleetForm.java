@@ -15,7 +15,7 @@ import io.hotfleet.node.workflow.NodeSettings.Withdrawal;
 import io.hotfleet.node.workflow.Vbs;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
-import io.hotfleet.simulator.client.Release;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.simulator.upload.Uploads;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;

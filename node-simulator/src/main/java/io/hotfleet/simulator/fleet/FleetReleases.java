@@ -1,5 +1,9 @@
 package io.hotfleet.simulator.fleet;
 
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Lineage;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.SharedHistory;
 import io.hotfleet.hotpatch.manifest.Manifest;
 import io.hotfleet.hotpatch.manifest.Manifest.Image;
 import io.hotfleet.hotpatch.manifest.SyntheticManifests;
@@ -7,8 +11,6 @@ import io.hotfleet.node.memory.Installation;
 import io.hotfleet.node.workflow.Offer;
 import io.hotfleet.node.workflow.Offer.SignatureCheck;
 import io.hotfleet.rest.ProblemException;
-import io.hotfleet.simulator.client.KnownReleases;
-import io.hotfleet.simulator.client.Release;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -25,6 +27,7 @@ public final class FleetReleases {
             Comparator.comparing(Release::releaseDate).thenComparing(Release::kb);
 
     private final List<Release> rows;
+    private final Catalogue catalogue;
     private final boolean folding;
     private final SyntheticManifests contents = new SyntheticManifests(SyntheticManifests.PUBLISHED_SEED);
     /// As many entries as the fleet has releases and products: bounded by the limit of rows.
@@ -35,11 +38,12 @@ public final class FleetReleases {
     /// @param folding whether hotpatches fold into the files at a restart
     FleetReleases(List<Release> rows, boolean folding) {
         this.rows = rows.stream().filter(row -> row.releaseDate() != null).toList();
+        this.catalogue = Catalogue.of(this.rows.reversed());
         this.folding = folding;
     }
 
     public Optional<Release> find(String product, String kb) {
-        String named = KnownReleases.rowsOf(product);
+        String named = SharedHistory.calendarOf(product);
         return rows.stream()
                 .filter(row -> row.kb().equals(kb)
                         && (row.product().equals(named) || row.product().equals(product)))
@@ -47,9 +51,9 @@ public final class FleetReleases {
     }
 
     Optional<Release> newestBaseline(String product, Instant at) {
-        String named = KnownReleases.rowsOf(product);
+        String named = SharedHistory.calendarOf(product);
         return rows.stream()
-                .filter(row -> row.product().equals(named) && row.kind().equals("BASELINE"))
+                .filter(row -> row.product().equals(named) && row.kind() == Release.Kind.BASELINE)
                 .filter(row -> !row.appears().isAfter(at))
                 .max(ORDER);
     }
@@ -57,7 +61,7 @@ public final class FleetReleases {
     /// @param signature what the check of the package found
     public Offer offer(String product, String kb, SignatureCheck signature) {
         Release release = require(product, kb);
-        return release.isHotpatch()
+        return release.patchesInMemory()
                 ? new Offer.Hotpatch(manifest(product, release), signature)
                 : new Offer.Files(kb, newer(release), files(product, kb), signature);
     }
@@ -69,11 +73,11 @@ public final class FleetReleases {
 
     Installation installation(String product, String kb) {
         Release release = require(product, kb);
-        String named = KnownReleases.rowsOf(product);
-        if (!release.isHotpatch()) {
+        String named = SharedHistory.calendarOf(product);
+        if (!release.patchesInMemory()) {
             return Installation.fresh(named, kb, files(product, kb));
         }
-        String baseline = KnownReleases.madeFor(release, rows);
+        String baseline = lineage(release).baseline();
         return Installation.fresh(named, baseline, files(product, baseline))
                 .register(manifest(product, release))
                 .restarted();
@@ -86,11 +90,15 @@ public final class FleetReleases {
     }
 
     private Manifest manifest(String product, Release release) {
-        String named = KnownReleases.rowsOf(product);
+        String named = SharedHistory.calendarOf(product);
         return manifests.computeIfAbsent(named + '/' + release.kb(), _ -> contents.hotpatch(
-                        named, KnownReleases.madeFor(release, rows), KnownReleases.quarter(release, rows))
+                        named, lineage(release).baseline(), lineage(release).quarter())
                 .manifest()
                 .withFolding(folding));
+    }
+
+    private Lineage lineage(Release hotpatch) {
+        return Lineage.of(catalogue, hotpatch).orElseThrow();
     }
 
     private Set<String> newer(Release release) {
@@ -102,7 +110,7 @@ public final class FleetReleases {
     }
 
     private List<Image> files(String product, String release) {
-        String named = KnownReleases.rowsOf(product);
+        String named = SharedHistory.calendarOf(product);
         return files.computeIfAbsent(named + '/' + release, _ -> contents.images(named, release));
     }
 }

@@ -1,16 +1,17 @@
 package io.hotfleet.simulator.fleet;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
-import io.hotfleet.simulator.client.KnownReleases;
-import io.hotfleet.simulator.client.Patch;
 import io.hotfleet.simulator.upload.Uploads;
+import io.hotfleet.simulator.vendor.ServedVendorData;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 /// Makes, finds and removes live fleets, and moves their clocks.
 @ApplicationScoped
@@ -34,11 +34,13 @@ public class FleetService {
     private static final ObjectMapper JSON = JsonMapper.builder()
             .addModule(new JavaTimeModule())
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+            // earlier versions stored the kind, restart and track of a further release as any text
+            .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .build();
 
     private final FleetStore store;
-    private final Patch patch;
+    private final ServedVendorData vendor;
     private final Clock clock;
     private final FleetConfig config;
     private final Map<Long, SimulatedFleet> parsed = new LinkedHashMap<>(PARSED_MAX, 0.75f, true) {
@@ -50,9 +52,9 @@ public class FleetService {
         }
     };
 
-    FleetService(FleetStore store, @RestClient Patch patch, Clock clock, FleetConfig config) {
+    FleetService(FleetStore store, ServedVendorData vendor, Clock clock, FleetConfig config) {
         this.store = store;
-        this.patch = patch;
+        this.vendor = vendor;
         this.clock = clock;
         this.config = config;
     }
@@ -70,7 +72,7 @@ public class FleetService {
         }
         Uploads.accepted(told.releases());
         Instant now = clock.instant();
-        FleetForm form = FleetDefinition.filled(told, now, product -> KnownReleases.catalogue(patch, product));
+        FleetForm form = FleetDefinition.filled(told, now, this::releases);
         SimulatedFleet fleet = FleetDefinition.fleet(form, 0, id, now);
         FleetDefinition.checkNames(fleet);
         if (store.insert(fresh(fleet, form, hash), config.fleetsMax())) {
@@ -162,11 +164,15 @@ public class FleetService {
     private void same(LiveFleet stored, FleetForm told, String hash) {
         if (!stored.requestHash.equals(hash)
                 && !FleetDefinition.describes(
-                        told, form(stored), stored.createdAt, product -> KnownReleases.catalogue(patch, product))) {
+                        told, form(stored), stored.createdAt, this::releases)) {
             throw new ProblemException(
                     ProblemType.FLEET_DIFFERS,
                     "A live fleet '" + stored.name + "' was made from another description; it never changes");
         }
+    }
+
+    private List<Release> releases(String product) {
+        return vendor.catalogue().rows().stream().filter(row -> row.product().equals(product)).toList();
     }
 
     private static FleetForm form(LiveFleet stored) {

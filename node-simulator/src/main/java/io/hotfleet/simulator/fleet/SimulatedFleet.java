@@ -69,7 +69,7 @@ public record SimulatedFleet(
             if (index < group.names().size()) {
                 String name = group.names().name(index);
                 boolean active = group.hotpatches()
-                        || !releases.require(group.product(), group.kb()).isHotpatch();
+                        || !releases.require(group.product(), group.kb()).patchesInMemory();
                 return new Place(
                         position, name, group.product(), group.kb(), Spelling.of(group.shape()), active, group.cores());
             }

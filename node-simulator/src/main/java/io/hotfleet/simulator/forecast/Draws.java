@@ -1,9 +1,9 @@
 package io.hotfleet.simulator.forecast;
 
+import io.hotfleet.domain.catalog.SharedHistory;
 import io.hotfleet.node.kernel.Randoms;
 import io.hotfleet.report.Report.Draw;
 import io.hotfleet.report.Report.Forecast;
-import io.hotfleet.simulator.client.KnownReleases;
 import io.hotfleet.simulator.client.Patch.Slot;
 import io.hotfleet.simulator.client.Summary;
 import io.hotfleet.simulator.forecast.Outlook.Product;
@@ -72,7 +72,7 @@ public final class Draws {
         private static List<Summary.Month> rows(Summary summary, String month, String product) {
             return summary.months().stream()
                     .filter(row -> row.month().equals(month))
-                    .filter(row -> KnownReleases.rowsOf(row.product()).equals(product))
+                    .filter(row -> SharedHistory.calendarOf(row.product()).equals(product))
                     .toList();
         }
     }

@@ -1,9 +1,10 @@
 package io.hotfleet.simulator.forecast;
 
-import io.hotfleet.simulator.client.KnownReleases;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.SharedHistory;
 import io.hotfleet.simulator.client.Patch.Slot;
 import io.hotfleet.simulator.client.Patch.Slots;
-import io.hotfleet.simulator.client.Release;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,7 +31,7 @@ public record Outlook(List<Product> products) {
 
     /// @param slots of every product of the fleet; months that the overlay tells of are no longer open
     /// @param from the period's first month
-    public static Outlook of(List<Slots> slots, KnownReleases known, YearMonth from) {
+    public static Outlook of(List<Slots> slots, Catalogue known, YearMonth from) {
         List<Product> products = new ArrayList<>();
         for (Slots of : slots) {
             List<Slot> open = of.open().stream()
@@ -39,8 +40,9 @@ public record Outlook(List<Product> products) {
                     .toList();
             if (!open.isEmpty()) {
                 double chance = (of.unplannedBaselines() + 1.0) / (of.slotsKnown() + 2.0);
-                Release newest = known.newestBaselineBefore(
-                                of.product(), open.getFirst().date())
+                Release newest = known.baselines(of.product()).reversed().stream()
+ .filter(baseline -> baseline.releaseDate().isBefore(open.getFirst().date()))
+ .findFirst()
                         .orElse(null);
                 products.add(new Product(
                         of.product(),
@@ -69,7 +71,7 @@ public record Outlook(List<Product> products) {
     }
 
     public boolean isForecast(String month, String product) {
-        return products.stream().anyMatch(one -> one.name().equals(KnownReleases.rowsOf(product)) && one.isOpen(month));
+        return products.stream().anyMatch(one -> one.name().equals(SharedHistory.calendarOf(product)) && one.isOpen(month));
     }
 
     /// Open months of any product.
@@ -125,16 +127,16 @@ public record Outlook(List<Product> products) {
                 product.name(),
                 month,
                 slot.date(),
-                kind,
+ Release.Kind.valueOf(kind),
                 kb,
                 null,
                 null,
                 planned,
-                HOTPATCH.equals(kind) ? "NEVER" : "ALWAYS",
+                HOTPATCH.equals(kind) ? Release.Restart.NEVER : Release.Restart.ALWAYS,
                 switch (kind) {
-                    case BASELINE -> "SETS";
-                    case HOTPATCH -> "KEEPS";
-                    default -> "BREAKS";
+                    case BASELINE -> Release.TrackEffect.SETS;
+                    case HOTPATCH -> Release.TrackEffect.KEEPS;
+                    default -> Release.TrackEffect.BREAKS;
                 },
                 baseline,
                 "forecast",

@@ -1,11 +1,12 @@
 package io.hotfleet.simulator.lint;
 
-import io.hotfleet.inventory.FleetInvalid;
+import io.hotfleet.simulator.assessment.Assessments;
+import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.lint.LintReport;
 import io.hotfleet.inventory.lint.Sarif;
 import io.hotfleet.inventory.lint.SettingsFile;
-import io.hotfleet.rest.ProblemException;
-import io.hotfleet.rest.ProblemType;
+import io.hotfleet.simulator.upload.Documents;
+import io.hotfleet.simulator.upload.UploadAssessments;
 import io.hotfleet.simulator.upload.Uploads;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -18,7 +19,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.Variant;
+import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -31,8 +32,11 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
         targets = {LintReport.class, Sarif.class},
         registerFullHierarchy = true)
 class LintResource {
-    private static final MediaType TEXT = new MediaType("text", "plain", "UTF-8");
-    private static final MediaType SARIF = MediaType.valueOf(Sarif.MEDIA_TYPE);
+    private final UploadAssessments assessments;
+
+    LintResource(UploadAssessments assessments) {
+        this.assessments = assessments;
+    }
 
     @POST
     @Consumes(MediaType.MULTIPART_FORM_DATA)
@@ -53,22 +57,7 @@ class LintResource {
                 @Content(mediaType = MediaType.TEXT_PLAIN)
             })
     public Response lint(@BeanParam LintForm form, @Context Request request) {
-        LintReport report = report(form);
-        Variant chosen = request.selectVariant(
-                Variant.mediaTypes(MediaType.APPLICATION_JSON_TYPE, SARIF, TEXT).build());
-        if (chosen != null && TEXT.isCompatible(chosen.getMediaType())) {
-            return Response.ok(report.text(), TEXT).build();
-        }
-        return chosen != null && SARIF.isCompatible(chosen.getMediaType())
-                ? Response.ok(Sarif.of(report), SARIF).build()
-                : Response.ok(report, MediaType.APPLICATION_JSON_TYPE).build();
-    }
-
-    private static LintReport report(LintForm form) {
-        try {
-            return LintReport.of(Uploads.sources(form.files));
-        } catch (FleetInvalid e) {
-            throw new ProblemException(ProblemType.FLEET_INVALID, e.getMessage());
-        }
+        List<Source> files = Uploads.sources(form.files);
+        return Documents.response(Assessments.document(assessments.run(rules -> rules.lint(files))), request);
     }
 }

@@ -1,11 +1,11 @@
 package io.hotfleet.simulator.packages;
 
+import io.hotfleet.domain.catalog.SharedHistory;
 import io.hotfleet.hotpatch.manifest.Manifest;
 import io.hotfleet.hotpatch.signature.SignatureFault;
 import io.hotfleet.hotpatch.signature.SignatureInvalid;
 import io.hotfleet.hotpatch.signature.Trust;
 import io.hotfleet.rest.client.CallRefused;
-import io.hotfleet.simulator.client.KnownReleases;
 import io.hotfleet.simulator.client.Packages;
 import io.quarkus.logging.Log;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -64,7 +64,7 @@ public class VerifiedPackages {
             return Finding.refused(found.fault());
         }
         boolean meant =
-                found.manifest().kb().equals(kb) && found.manifest().product().equals(KnownReleases.rowsOf(product));
+                found.manifest().kb().equals(kb) && found.manifest().product().equals(SharedHistory.calendarOf(product));
         return meant
                 ? new Finding(Optional.of(found.manifest()), Optional.empty())
                 : Finding.refused(SignatureFault.MANIFEST_MISMATCH);

@@ -92,7 +92,7 @@ class RehearsalResource {
         RehearsalJson json = Uploads.json(body, RehearsalJson.class);
         return begin(new RehearsalRequest(
                 Uploads.sources(json.fleet()),
-                Uploads.accepted(json.releases()),
+                Uploads.validated(json.releases()),
                 RehearsalParameters.of(json),
                 IdempotencyKey.checked(idempotencyKey)));
     }

@@ -1,5 +1,10 @@
 package io.hotfleet.simulator.rehearsal;
 
+import io.hotfleet.simulator.assessment.Assessment;
+import io.hotfleet.simulator.assessment.EligibilityGroup;
+import io.hotfleet.simulator.assessment.TrackGate;
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.eligibility.Finding;
 import io.hotfleet.inventory.AssumptionsUsed;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
@@ -12,10 +17,6 @@ import io.hotfleet.report.Report.Month;
 import io.hotfleet.report.Report.OtherRestarts;
 import io.hotfleet.report.Report.Saved;
 import io.hotfleet.report.Report.WorkItem;
-import io.hotfleet.simulator.assessment.Assessment;
-import io.hotfleet.simulator.assessment.EligibilityGroup;
-import io.hotfleet.simulator.assessment.TrackGate;
-import io.hotfleet.simulator.client.Licensing.Gate;
 import io.hotfleet.simulator.client.Summary;
 import io.hotfleet.simulator.client.Summary.ClusterFigures;
 import io.hotfleet.simulator.client.Summary.MissedBaseline;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Puts the report together from what the services counted. Nothing in it depends on the rehearsal's id or on
 /// time.
@@ -55,6 +57,7 @@ final class ReportComposer {
         for (Strategy strategy : Strategy.values()) {
             strategies.put(strategy.name(), strategy(strategy));
         }
+        List<Diagnostic> diagnostics = Assessment.sorted(Stream.concat(assessment.diagnostics().stream(), assessment.unknownTracks().stream()).toList());
         return new Report(
                 fleet.name(),
                 terms.period().from().toString(),
@@ -72,7 +75,8 @@ final class ReportComposer {
                 otherRestarts(),
                 clusters(),
                 terms.detail() ? machines(assessment) : null,
-                warnings(),
+                warnings(diagnostics),
+                diagnostics,
                 fleet.inputs(),
                 AssumptionsUsed.of(fleet.assumptions()),
                 History.combine(results.values().stream().map(RunResult::digest).toList()));
@@ -86,8 +90,8 @@ final class ReportComposer {
             if (!TrackGate.spares(missed.restarts())) {
                 continue;
             }
-            Gate gate = TrackGate.byHand(missed.kb(), missed.month(), missed.restarts(), missed.next());
-            items.add(new WorkItem(gate.remedy(), gate.restart(), missed.machines(), missed.names(), gate.command()));
+            Finding gate = TrackGate.byHand(missed.kb(), missed.month(), missed.restarts(), missed.next());
+            items.add(new WorkItem(gate.remedy().name(), gate.restart(), missed.machines(), missed.names(), gate.command()));
         }
         return items;
     }
@@ -193,7 +197,7 @@ final class ReportComposer {
                     machine.cluster(),
                     machine.facts().product(),
                     standing.status().name(),
-                    standing.gates().stream().map(Gate::gate).toList(),
+                    standing.gateNames(),
                     restarts,
                     machine.facts().build(),
                     results.get(Strategy.HOTPATCH.name())
@@ -204,8 +208,9 @@ final class ReportComposer {
         return lines;
     }
 
-    private List<String> warnings() {
+    private List<String> warnings(List<Diagnostic> diagnostics) {
         TreeSet<String> warnings = new TreeSet<>(plan.warnings());
+        warnings.addAll(Diagnostic.messages(diagnostics));
         for (Strategy strategy : Strategy.values()) {
             RunResult result = results.get(strategy.name());
             result.summary().warnings().forEach(warning -> warnings.add(warning.text()));

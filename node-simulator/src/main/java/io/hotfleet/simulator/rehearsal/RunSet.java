@@ -1,6 +1,6 @@
 package io.hotfleet.simulator.rehearsal;
 
-import io.hotfleet.simulator.client.Release;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.simulator.rehearsal.request.RehearsalPlan;
 import io.hotfleet.simulator.simulation.RunProgress;
 import io.hotfleet.simulator.simulation.RunResult;

@@ -22,7 +22,7 @@ import io.hotfleet.simulator.client.Patch.FleetMachine;
 import io.hotfleet.simulator.client.Patch.MachineRef;
 import io.hotfleet.simulator.client.Patch.SignedList;
 import io.hotfleet.simulator.client.Patch.Terms;
-import io.hotfleet.simulator.client.Release;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.simulator.simulation.SimulationInput;
 import io.hotfleet.simulator.simulation.Strategy;
 import java.util.ArrayList;

@@ -7,7 +7,6 @@ import io.hotfleet.report.Report;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.simulator.client.Batches;
 import io.hotfleet.simulator.client.Command;
-import io.hotfleet.simulator.client.KnownReleases;
 import io.hotfleet.simulator.client.Licensing;
 import io.hotfleet.simulator.client.Patch;
 import io.hotfleet.simulator.client.Step;
@@ -18,14 +17,13 @@ import io.hotfleet.simulator.simulation.CatalogContents;
 import io.hotfleet.simulator.simulation.ManagedFleet;
 import io.hotfleet.simulator.simulation.RunSpec;
 import io.hotfleet.simulator.simulation.SimulationInput;
+import io.hotfleet.simulator.vendor.ServedVendorData;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 /// Keeps the fleets of rehearsals in licensing-service and patch-service.
@@ -35,25 +33,25 @@ public class ServiceFleets implements RunFleets {
     private final Patch patch;
     private final WhatIf whatIf;
     private final VerifiedPackages packages;
+    private final ServedVendorData vendor;
 
     public ServiceFleets(
             @RestClient Licensing licensing,
             @RestClient Patch patch,
             @RestClient WhatIf whatIf,
-            VerifiedPackages packages) {
+            VerifiedPackages packages, ServedVendorData vendor) {
         this.licensing = licensing;
         this.patch = patch;
         this.whatIf = whatIf;
         this.packages = packages;
+        this.vendor = vendor;
     }
 
     @Override
     public ManagedFleet register(FleetId id, SimulationInput input, RunSpec spec) {
         Map<String, FactChanges> fixes =
                 new FleetRegistration(input, id, spec.progress().strategy(), licensing, patch).enter(spec.overlay());
-        Set<String> products = new TreeSet<>();
-        input.fleet().machines().forEach(machine -> products.add(machine.facts().product()));
-        CatalogContents contents = new CatalogContents(KnownReleases.ask(patch, products, spec.overlay())::rows);
+        CatalogContents contents = new CatalogContents(vendor.catalogue().overlaid(spec.overlay()));
         return new Registered(id, input, spec.plan(), fixes, contents);
     }
 

@@ -1,6 +1,7 @@
 package io.hotfleet.simulator.simulation;
 
 import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.VbsState;
 import io.hotfleet.node.batch.UpdatePath.Entered;
@@ -10,7 +11,6 @@ import io.hotfleet.node.workflow.Phase;
 import io.hotfleet.simulator.client.Command;
 import io.hotfleet.simulator.client.NodeReport;
 import io.hotfleet.simulator.client.NodeReport.Outcome;
-import io.hotfleet.simulator.client.Release;
 import io.hotfleet.simulator.client.Step;
 import io.hotfleet.simulator.simulation.MachineStates.View;
 import java.util.ArrayList;
@@ -26,7 +26,6 @@ import java.util.stream.Collectors;
 /// at once, so that every command gets its report and the service decides anew once the machine is back.
 final class CommandExecutor {
     private static final UpdateCycle NOTHING = new UpdateCycle(0, 0, 0);
-    private static final String WSUS = "wsus";
     private static final int SECONDS_A_MINUTE = 60;
 
     private final SimulationInput input;
@@ -77,7 +76,7 @@ final class CommandExecutor {
     /// An install that no service asked for.
     void install(int machine, long at, Release release) {
         List<String> roles = input.machine(machine).facts().roles();
-        boolean restart = release.restarts(roles != null && roles.contains(WSUS));
+        boolean restart = release.restarts(roles == null ? Set.of() : Set.copyOf(roles));
         work(machine, at, 0, UpdateWork.of(release, restart));
     }
 

@@ -3,7 +3,7 @@ package io.hotfleet.simulator.simulation;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.MachineEvent.Upgrade;
 import io.hotfleet.rest.ProblemException;
-import io.hotfleet.simulator.client.Release;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.windows.WindowsBuild;
 import java.time.DayOfWeek;
 import java.time.Instant;
@@ -23,7 +23,7 @@ final class FeatureUpgrade {
             "which is a version of Windows 11, and is a %s. Another Windows Server is another product, with gates and a"
                     + " calendar of its own: give the months before and after a fleet file each";
     private static final int BUILD_DIGITS = 5;
-    private static final List<String> BASELINE_FIRST = List.of("BASELINE", "CUMULATIVE");
+    private static final List<Release.Kind> BASELINE_FIRST = List.of(Release.Kind.BASELINE, Release.Kind.CUMULATIVE);
 
     private FeatureUpgrade() {}
 

@@ -1,6 +1,6 @@
 package io.hotfleet.simulator.simulation;
 
-import io.hotfleet.simulator.client.Release;
+import io.hotfleet.domain.catalog.Release;
 import java.util.List;
 
 /// What to run.

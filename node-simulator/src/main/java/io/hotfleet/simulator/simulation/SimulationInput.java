@@ -1,8 +1,8 @@
 package io.hotfleet.simulator.simulation;
 
+import io.hotfleet.simulator.assessment.Assessment;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
-import io.hotfleet.simulator.assessment.Assessment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

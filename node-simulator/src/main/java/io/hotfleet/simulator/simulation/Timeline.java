@@ -5,7 +5,7 @@ import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.MachineEvent;
 import io.hotfleet.rest.ProblemException;
-import io.hotfleet.simulator.client.Release;
+import io.hotfleet.domain.catalog.Release;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

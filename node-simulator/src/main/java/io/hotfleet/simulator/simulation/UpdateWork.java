@@ -1,7 +1,7 @@
 package io.hotfleet.simulator.simulation;
 
 import io.hotfleet.simulator.client.Command;
-import io.hotfleet.simulator.client.Release;
+import io.hotfleet.domain.catalog.Release;
 import java.util.Optional;
 
 /// What a machine has to do, once.
@@ -47,7 +47,7 @@ public sealed interface UpdateWork {
 
     /// A machine installs by itself, without a drain.
     static UpdateWork of(Release release, boolean restart) {
-        return of(release.kb(), release.isHotpatch(), restart, 0);
+        return of(release.kb(), release.patchesInMemory(), restart, 0);
     }
 
     private static UpdateWork of(String kb, boolean hotpatch, boolean restart, int drainRoles) {

@@ -1,23 +1,21 @@
 package io.hotfleet.simulator.upload;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.inventory.AzureFleet;
-import io.hotfleet.inventory.Evidence;
-import io.hotfleet.inventory.Fleet;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.hotfleet.simulator.assessment.ReleaseOverlay;
+import io.hotfleet.simulator.assessment.UnknownMachine;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Source;
-import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import io.hotfleet.rest.StrictJson;
-import io.hotfleet.simulator.client.Release;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -26,11 +24,15 @@ import org.jboss.resteasy.reactive.multipart.FileUpload;
 
 /// Reads what callers hand in.
 public final class Uploads {
-    /// Leaves room for the forecast's rows in what patch-service takes at once.
-    public static final int RELEASES_MAX = 500;
+    public static final int RELEASES_MAX = ReleaseOverlay.ROWS_MAX;
 
     /// One fleet is read at a time: a large one takes more of the heap while it is read than ever after.
     private static final Lock READING = new ReentrantLock(true);
+
+    private static final JsonMapper ROWS = JsonMapper.builder()
+            .addModule(new JavaTimeModule())
+            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+            .build();
 
     private Uploads() {}
 
@@ -58,26 +60,6 @@ public final class Uploads {
         return List.of(new Source("fleet.json", () -> new ByteArrayInputStream(bytes)));
     }
 
-    /// @param strict whether a file or a row that cannot be read stops the others
-    public static Fleet fleet(List<Source> sources, boolean strict) {
-        return evidence(sources, strict, List.of()).fleet();
-    }
-
-    /// @param machines names of those of which it is told who told what
-    public static Evidence evidence(List<Source> sources, boolean strict, List<String> machines) {
-        return reading(() -> {
-            Evidence evidence = FleetReader.evidence(sources, strict, machines);
-            if (evidence.fleet().machines().isEmpty()) {
-                throw new FleetInvalid("The files describe no machine; at least one is needed");
-            }
-            return evidence;
-        });
-    }
-
-    public static AzureFleet azureFleet(List<Source> sources, boolean strict) {
-        return reading(() -> FleetReader.azureFleet(sources, strict));
-    }
-
     /// Reads while nobody else does; what cannot be accepted becomes a problem.
     public static <T> T reading(Supplier<T> work) {
         READING.lock();
@@ -85,6 +67,8 @@ public final class Uploads {
             return work.get();
         } catch (FleetInvalid e) {
             throw new ProblemException(ProblemType.FLEET_INVALID, e.getMessage());
+        } catch (UnknownMachine e) {
+            throw new ProblemException(ProblemType.UNKNOWN_MACHINE, e.getMessage());
         } finally {
             READING.unlock();
         }
@@ -94,16 +78,12 @@ public final class Uploads {
     ///
     /// @param file null where there are none
     public static List<Release> releases(FileUpload file) {
-        if (file == null) {
-            return List.of();
-        }
-        try (InputStream in = Files.newInputStream(file.uploadedFile())) {
-            return accepted(Arrays.asList(StrictJson.read(in, Release[].class)));
-        } catch (ProblemException e) {
-            throw ProblemException.invalid("/releases", file.fileName() + ": " + e.getMessage());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return file == null ? List.of() : ReleaseOverlay.read(source(file));
+    }
+
+    /// Further releases of a JSON request, checked like those of a file.
+    public static List<Release> validated(List<Release> releases) {
+        return ReleaseOverlay.of(ROWS.valueToTree(accepted(releases)));
     }
 
     /// Further releases of a JSON request.
@@ -111,10 +91,7 @@ public final class Uploads {
         if (releases == null) {
             return List.of();
         }
-        if (releases.size() > RELEASES_MAX) {
-            throw ProblemException.invalid(
-                    "/releases", releases.size() + " rows are too many; up to " + RELEASES_MAX + " are accepted");
-        }
+        ReleaseOverlay.requireAcceptedSize(releases.size());
         for (Release release : releases) {
             if (release == null || release.product() == null || release.kb() == null || release.month() == null) {
                 throw ProblemException.invalid("/releases", "every row needs product, month and kb");
@@ -123,7 +100,7 @@ public final class Uploads {
         return releases;
     }
 
-    private static Source source(FileUpload file) {
+    public static Source source(FileUpload file) {
         String name = file.fileName() == null || file.fileName().isBlank() ? "files" : file.fileName();
         return new Source(name, () -> Files.newInputStream(file.uploadedFile()));
     }

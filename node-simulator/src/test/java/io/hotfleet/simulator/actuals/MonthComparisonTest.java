@@ -7,7 +7,7 @@ import io.hotfleet.inventory.Source;
 import io.hotfleet.report.ActualsReport.MachineMonth;
 import io.hotfleet.report.ActualsReport.MonthOutcome;
 import io.hotfleet.report.Report;
-import io.hotfleet.simulator.client.Release;
+import io.hotfleet.domain.catalog.Release;
 import java.io.ByteArrayInputStream;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -184,13 +184,13 @@ class MonthComparisonTest {
                 "windows-server-2025",
                 YearMonth.from(day),
                 day,
-                kind,
+                Release.Kind.valueOf(kind),
                 kb,
                 null,
                 null,
                 true,
                 null,
-                track,
+                Release.TrackEffect.valueOf(track),
                 null,
                 null,
                 null,

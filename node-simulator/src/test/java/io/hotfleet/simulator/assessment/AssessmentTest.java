@@ -3,18 +3,19 @@ package io.hotfleet.simulator.assessment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
 
-import io.hotfleet.domain.eligibility.Facts;
-import io.hotfleet.inventory.Fleet;
-import io.hotfleet.inventory.Machine;
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.eligibility.Answer;
+import io.hotfleet.domain.eligibility.Finding;
+import io.hotfleet.domain.eligibility.Gate;
+import io.hotfleet.domain.eligibility.Remedy;
+import io.hotfleet.domain.eligibility.Status;
+import io.hotfleet.domain.eligibility.Verdict;
+import io.hotfleet.domain.track.Track;
+import io.hotfleet.domain.track.TrackAnswer;
+import io.hotfleet.inventory.Sources;
+import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.report.Report.Eligibility;
 import io.hotfleet.report.Report.WorkItem;
-import io.hotfleet.simulator.assessment.EligibilityGroup.Status;
-import io.hotfleet.simulator.client.FakeLicensing;
-import io.hotfleet.simulator.client.FakePatch;
-import io.hotfleet.simulator.client.Licensing.Gate;
-import io.hotfleet.simulator.client.Licensing.Verdict;
-import io.hotfleet.simulator.client.Patch.Track;
-import io.hotfleet.simulator.simulation.Fleets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +25,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AssessmentTest {
-    private static final Track ON = new Track("m", "KB1", true, "on", null, null, null);
-    private static final Track OFF = new Track("m", "KB1", true, "off", null, null, null);
+    private static final TrackAnswer ON = new TrackAnswer("m", "KB1", true, Track.Answer.ON, true, null, null, null, null);
+    private static final TrackAnswer OFF = new TrackAnswer("m", "KB1", true, Track.Answer.OFF, false, null, null, null, null);
+    private static final String BASELINE = "KB5066835";
+    private static final String BREAKS_TRACK = "KB5070881";
 
     @ParameterizedTest(name = "{0}, on track {1}: {2} under {3}")
     @CsvSource({
@@ -39,27 +42,27 @@ class AssessmentTest {
         "ARC:UNKNOWN, false, BLOCKED, BASELINE",
         "ARC:UNKNOWN LICENCE:FAIL, true, BLOCKED, LICENCE"
     })
-    void trackTakesItsPlaceAmongTheGates(String gates, boolean onTrack, Status status, String first) {
+    void trackTakesItsPlaceAmongTheGates(String gates, boolean onTrack, Status status, Gate first) {
         EligibilityGroup standing = EligibilityGroup.of(verdict(gates), onTrack ? ON : OFF);
 
         assertThat(standing.status()).isEqualTo(status);
-        assertThat(standing.first().map(Gate::gate).orElse(null)).isEqualTo(first);
+        assertThat(standing.first().map(Finding::gate).orElse(null)).isEqualTo(first);
     }
 
     @ParameterizedTest
     @CsvSource({"EDITION", "BUILD", "INSTALL_OPTION", "PLATFORM", "IMAGE"})
-    void whoseInstallationTakesNoHotpatchWaitsForNoBaseline(String gate) {
+    void whoseInstallationTakesNoHotpatchWaitsForNoBaseline(Gate gate) {
         EligibilityGroup standing = EligibilityGroup.of(verdict(gate + ":FAIL VBS_NOT_RUNNING:FAIL"), OFF);
 
-        assertThat(standing.gates()).extracting(Gate::gate).containsExactly(gate, "VBS_NOT_RUNNING");
+        assertThat(standing.gates()).extracting(Finding::gate).containsExactly(gate, Gate.VBS_NOT_RUNNING);
         assertThat(EligibilityGroup.of(verdict(gate + ":UNKNOWN"), OFF).gates())
-                .extracting(Gate::gate)
-                .containsExactly(gate, "BASELINE");
+                .extracting(Finding::gate)
+                .containsExactly(gate, Gate.BASELINE);
     }
 
     @Test
     void countsEachMachineOnceAndEveryRemedyItNeeds() {
-        Assessment assessment = assess(Map.of("ok", "KB1", "off", "KB-OFF"), "running");
+        Assessment assessment = assess(Map.of("ok", BASELINE, "off", BREAKS_TRACK), "running");
 
         assertThat(assessment.eligibility()).isEqualTo(new Eligibility(1, 2, 1, 0, Map.of("BASELINE", 1)));
         assertThat(assessment.workList())
@@ -69,7 +72,7 @@ class AssessmentTest {
 
     @Test
     void theRemedyThatHelpsMostComesFirst() {
-        Assessment assessment = assess(Map.of("a", "KB1", "b", "KB-OFF"), "configured");
+        Assessment assessment = assess(Map.of("a", BASELINE, "b", BREAKS_TRACK), "configured");
 
         assertThat(assessment.workList())
                 .extracting(WorkItem::remedy)
@@ -78,48 +81,47 @@ class AssessmentTest {
 
     @Test
     void aRemedyWithTwoCommandsHasALineForEach() {
-        Gate onArc = new Gate("OPT_IN", "FAIL", true, false, "OPT_IN", "az rest");
-        Gate onAzure = new Gate("OPT_IN", "FAIL", true, false, "OPT_IN", "az vm update");
-        List<EligibilityGroup> groups = List.of(
-                EligibilityGroup.of(new Verdict("m", "BLOCKED", true, List.of(onArc)), ON),
-                EligibilityGroup.of(new Verdict("m", "BLOCKED", true, List.of(onAzure)), ON));
-
-        Assessment assessment = new Assessment(Fleets.of(3), new int[] {0, 1, 1}, groups, Map.of());
+        Assessment assessment = assess("""
+                fleet: f
+                defaults: {optIn: false, kb: KB5066835}
+                servers:
+                  - {name: arc}
+                  - {name: "vm-[1-2]", edition: datacenter-azure-edition, platform: azure}
+                """);
 
         assertThat(assessment.workList())
-                .extracting(WorkItem::remedy, WorkItem::command, WorkItem::machines)
-                .containsExactly(tuple("OPT_IN", "az vm update", 2), tuple("OPT_IN", "az rest", 1));
+                .extracting(WorkItem::remedy, WorkItem::machines)
+                .containsExactly(tuple("OPT_IN", 2), tuple("OPT_IN", 1));
+        assertThat(assessment.workList()).extracting(WorkItem::command).doesNotHaveDuplicates();
     }
 
     @Test
     void anUnknownKbIsTold() {
-        Assessment assessment = assess(Map.of("a", "KB-NEW-1"), "running");
+        Assessment assessment = assess(Map.of("a", "KB9999999"), "running");
 
         assertThat(assessment.eligibility().unknown()).isEqualTo(1);
         assertThat(assessment.eligibility().afterFixes()).isZero();
         assertThat(assessment.workList()).extracting(WorkItem::remedy).containsExactly("FIND_OUT_KB");
-        assertThat(assessment.warnings())
-                .containsExactly("windows-server-2025: KB-NEW-1 is not in the catalogue, so the track is unknown: a.");
+        assertThat(Diagnostic.messages(assessment.diagnostics()))
+                .containsExactly("windows-server-2025: KB9999999 is not in the catalogue, so the track is unknown: a");
     }
 
     private static Assessment assess(Map<String, String> kbs, String vbs) {
-        Fleet some = Fleets.of(1);
-        List<Machine> machines = new ArrayList<>();
-        kbs.forEach((name, kb) -> {
-            Facts facts = Fleets.facts(vbs, kb);
-            machines.add(new Machine(name, null, facts, null));
-        });
-        Fleet fleet = new Fleet("test", machines, List.of(), some.assumptions(), some.policy(), List.of(), List.of());
-        return new Assessor(new FakeLicensing(), new FakePatch())
-                .assess(fleet, Instant.parse("2025-01-01T00:00:00Z"), List.of());
+        StringBuilder fleet = new StringBuilder("fleet: f\nservers:\n");
+        kbs.forEach((name, kb) -> fleet.append("  - {name: \"%s\", kb: %s, vbs: %s}\n".formatted(name, kb, vbs)));
+        return assess(fleet.toString());
+    }
+
+    private static Assessment assess(String fleet) {
+        return Assessor.assess(Sources.read(fleet), VendorFiles.shipped().catalogue(), Instant.parse("2025-11-01T00:00:00Z"));
     }
 
     private static Verdict verdict(String gates) {
-        List<Gate> found = new ArrayList<>();
+        List<Finding> found = new ArrayList<>();
         for (String gate : gates.isEmpty() ? new String[0] : gates.split(" ")) {
             String[] parts = gate.split(":");
-            found.add(new Gate(parts[0], parts[1], true, false, "REMEDY", "command"));
+            found.add(new Finding(Gate.valueOf(parts[0]), Answer.valueOf(parts[1]), null, null, true, false, Remedy.OPT_IN, "command"));
         }
-        return new Verdict("m", "as told", true, found);
+        return new Verdict(found.isEmpty() ? Status.ELIGIBLE : Status.BLOCKED, null, true, false, null, found);
     }
 }

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.groups.Tuple.tuple;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.KnownIssue;
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.reader.FleetReader;
+import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.report.Explanation;
 import io.hotfleet.report.Explanation.Fact;
 import io.hotfleet.report.Explanation.Gate;
@@ -15,39 +19,15 @@ import io.hotfleet.report.Explanation.Told;
 import io.hotfleet.report.Explanation.Track;
 import io.hotfleet.report.Explanation.Update;
 import io.hotfleet.report.TextReport;
-import io.hotfleet.rest.ProblemException;
-import io.hotfleet.simulator.client.FakeLicensing;
-import io.hotfleet.simulator.client.FakePatch;
-import io.hotfleet.simulator.client.KnownIssues.Issue;
-import io.hotfleet.simulator.client.Patch;
-import io.hotfleet.simulator.client.Release;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.YearMonth;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ExplainerTest {
     private static final Instant AT = Instant.parse("2025-11-20T00:00:00Z");
-    private static final Release BASELINE = new Release(
-            "windows-server-2025",
-            YearMonth.of(2025, 10),
-            LocalDate.of(2025, 10, 14),
-            "BASELINE",
-            "KB5066835",
-            26100,
-            6899,
-            true,
-            "ALWAYS",
-            "SETS",
-            "KB5066835",
-            "primary",
-            "test",
-            null,
-            null);
+    private static final Catalogue CATALOGUE = VendorFiles.shipped().catalogue();
     private static final Source FLEET = source("fleet.yaml", """
             fleet: f
             defaults: {edition: standard}
@@ -129,12 +109,12 @@ class ExplainerTest {
         Explanation one = explain(List.of("web-1"), FLEET).getFirst();
 
         assertThat(one.verdict())
-                .isEqualTo("web-1 cannot hotpatch: virtualization-based security is not running, gate"
+                .isEqualTo("web-1 cannot hotpatch: virtualization-based security is not running (found configured, wanted running), gate"
                         + " VBS_NOT_RUNNING.");
         assertThat(one.next().step()).isEqualTo("Switch on VBS");
         assertThat(one.next().cost()).isEqualTo("one restart");
         assertThat(TextReport.render(List.of(one)))
-                .contains("Switch on VBS. It costs one restart.", "    switch it on", "fleet.yaml:4");
+                .contains("Switch on VBS. It costs one restart.", "EnableVirtualizationBasedSecurity", "fleet.yaml:4");
     }
 
     @Test
@@ -165,7 +145,7 @@ class ExplainerTest {
                  "InstallationType": "Client"}""");
 
         assertThatThrownBy(() -> explain(List.of("PIX-LT01"), FLEET, registry))
-                .isInstanceOf(ProblemException.class)
+                .isInstanceOf(UnknownMachine.class)
                 .hasMessageContaining("'PIX-LT01' is no machine of these files: left out, Windows 11 26H1 build 28000");
     }
 
@@ -189,8 +169,7 @@ class ExplainerTest {
 
     @Test
     void aKnownIssueIsToldToWhomItConcerns() {
-        FakePatch patch = new FakePatch();
-        patch.know(List.of(new Issue(
+        Catalogue catalogue = CATALOGUE.withKnownIssues(List.of(new KnownIssue(
                 "windows-server-2025", "KB5066835", "logons hang", List.of("rds"), List.of(), List.of("KB5070881"))));
         Source farm = source("farm.yaml", """
                 fleet: f
@@ -199,7 +178,7 @@ class ExplainerTest {
                   - {name: web-1, kb: KB5066835}
                 """);
 
-        List<Explanation> both = explain(patch, AT, List.of("rds-1", "web-1"), farm);
+        List<Explanation> both = explain(catalogue, AT, List.of("rds-1", "web-1"), farm);
 
         assertThat(both).extracting(one -> one.knownIssues().size()).containsExactly(1, 0);
         assertThat(TextReport.render(both))
@@ -209,24 +188,44 @@ class ExplainerTest {
 
     @Test
     void aBaselineByHandIsToldWithItsChannels() {
-        FakePatch patch = new FakePatch() {
-            @Override
-            public Tracks track(TrackQuestions questions) {
-                WayBack back = new WayBack("KB5066835", YearMonth.of(2025, 10), false, 2);
-                return new Tracks(
-                        questions.machines().stream()
-                                .map(one -> new Patch.Track(
-                                        one.machine(), one.kb(), true, "off", YearMonth.of(2026, 1), back, null))
-                                .toList(),
-                        Map.of());
-            }
-        };
+        Source behind = source("fleet.yaml", "fleet: f\nservers: [{name: db-1, kb: KB5065474}]");
 
-        Explanation one = explain(patch, AT, List.of("db-1"), FLEET).getFirst();
+        Explanation one = explain(Instant.parse("2025-10-20T00:00:00Z"), List.of("db-1"), behind).getFirst();
 
         assertThat(one.next().update()).isEqualTo(new Update("KB5066835", "2025-10-14", null, "yes"));
         assertThat(TextReport.render(List.of(one)).replaceAll("\\s+", " "))
                 .contains("KB5066835 of 2025-10-14 comes by the usual channels; this machine finds it");
+    }
+
+    @Test
+    void machineDoesNotGetTheWarningsOfOneWithALongerName() {
+        Source fleet = source("fleet.yaml", "fleet: f\nservers: [{name: web-1}, {name: web-10, vbs: configured}]");
+        Source guard = source("guard.json", """
+                [{"PSComputerName": "WEB-10", "VirtualizationBasedSecurityStatus": 2, "RequiredSecurityProperties": [0]}]""");
+
+        List<Explanation> both = explain(List.of("web-1", "web-10"), fleet, guard);
+
+        assertThat(both.getFirst().remarks()).isEmpty();
+        assertThat(both.getFirst().diagnostics()).isEmpty();
+        assertThat(both.getLast().remarks()).singleElement().asString().contains("vbs");
+        assertThat(both.getLast().diagnostics()).flatExtracting(Diagnostic::machines).containsExactly("web-10");
+    }
+
+    @Test
+    void machineThatAWarningOnlyCountsGetsThatWarning() {
+        Source fleet = source("fleet.yaml", "fleet: f\nservers: [{name: \"web-[1-9]\", roles: [wsuss]}]");
+        assertThat(FleetReader.read(List.of(fleet)).conflicts())
+                .singleElement()
+                .asString()
+                .contains("and 4 more")
+                .doesNotContain("web-9");
+
+        Explanation one = explain(List.of("web-9"), fleet).getFirst();
+
+        assertThat(one.remarks()).singleElement().asString().contains("wsuss", "web-9");
+        assertThat(one.diagnostics())
+                .extracting(Diagnostic::code, Diagnostic::machines)
+                .containsExactly(tuple(DiagnosticCode.ROLE_UNKNOWN, List.of("web-9")));
     }
 
     private static String track(Track track, Gate gate) {
@@ -241,8 +240,7 @@ class ExplainerTest {
                 track,
                 List.of(gate),
                 null,
-                List.of(),
-                List.of())));
+                List.of(), List.of(), List.of())));
     }
 
     private static List<Explanation> explain(List<String> names, Source... files) {
@@ -250,17 +248,11 @@ class ExplainerTest {
     }
 
     private static List<Explanation> explain(Instant at, List<String> names, Source... files) {
-        return explain(new FakePatch(), at, names, files);
+        return explain(CATALOGUE, at, names, files);
     }
 
-    private static List<Explanation> explain(FakePatch patch, Instant at, List<String> names, Source... files) {
-        return new Explainer(
-                        new Assessor(new FakeLicensing(), patch),
-                        new InstalledBuilds(patch),
-                        patch,
-                        patch,
-                        new ObjectMapper())
-                .explain(FleetReader.evidence(List.of(files), false, names), names, at, List.of(BASELINE));
+    private static List<Explanation> explain(Catalogue catalogue, Instant at, List<String> names, Source... files) {
+        return Explainer.explain(FleetReader.evidence(List.of(files), false, VendorFiles.shipped().images(), names), names, catalogue, at);
     }
 
     private static Fact fact(Explanation one, String name) {

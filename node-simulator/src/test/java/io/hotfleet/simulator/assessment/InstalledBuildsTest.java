@@ -2,11 +2,11 @@ package io.hotfleet.simulator.assessment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.reader.FleetReader;
-import io.hotfleet.simulator.client.FakePatch;
-import io.hotfleet.simulator.client.Release;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -20,12 +20,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class InstalledBuildsTest {
     private static final Instant AT = Instant.parse("2025-11-15T00:00:00Z");
-    private static final List<Release> OVERLAY = List.of(
+    private static final Catalogue CATALOGUE = Catalogue.of(List.of(
             row("windows-server-2025", "BASELINE", "KB5066835", 26100, 6899),
             row("windows-server-2025", "OUT_OF_BAND", "KB5070881", 26100, 6905),
             row("windows-server-2025", "OUT_OF_BAND", "KB5070893", 26100, 6905),
             row("windows-11-24h2", "BASELINE", "KB5066835", 26100, 6899),
-            row("windows-server-2022-azure-edition", "HOTPATCH", "KB5065306", 20348, 4106));
+            row("windows-server-2022-azure-edition", "HOTPATCH", "KB5065306", 20348, 4106)));
 
     @ParameterizedTest(name = "{0} {1}: {2}")
     @CsvSource({
@@ -48,21 +48,21 @@ class InstalledBuildsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "6905 | KB5070881 or KB5070893, and no file tells which",
-                "6906 | no release of the catalogue, and no file tells the KB"
+                "6905 | may be KB5070881 or KB5070893",
+                "6906 | is not in the catalogue"
             })
     void whatABuildDoesNotTellIsSaid(String revision, String told) {
         Fleet fleet = recognised("serverdatacenter", "10.0.26100." + revision);
 
         assertThat(fleet.conflicts())
-                .containsExactly("windows-server-2025 26100." + revision + " is " + told + ": the KB is unknown: A.");
+                .containsExactly("windows-server-2025: build 26100." + revision + " " + told + ", so the KB is unknown: A");
     }
 
     @Test
     void aFleetThatTellsNoBuildIsLeftAlone() {
         Fleet fleet = FleetReader.read(List.of(source("fleet.yaml", "fleet: f\nservers: [a]\n")));
 
-        assertThat(new InstalledBuilds(new FakePatch()).recognised(fleet, OVERLAY, AT))
+        assertThat(InstalledBuilds.recognised(fleet, CATALOGUE, AT))
                 .isSameAs(fleet);
     }
 
@@ -73,8 +73,8 @@ class InstalledBuildsTest {
                 List.of(source("fleet.yaml", "fleet: f\nservers: [{name: a, kb: " + installed + "}]\n")));
 
         Instant at = asked.atStartOfDay(ZoneOffset.UTC).toInstant();
-        Fleet then = new InstalledBuilds(new FakePatch()).atStart(fleet, OVERLAY, at);
-        Fleet checked = new InstalledBuilds(new FakePatch()).recognised(fleet, OVERLAY, at);
+        Fleet then = InstalledBuilds.atStart(fleet, CATALOGUE, at);
+        Fleet checked = InstalledBuilds.recognised(fleet, CATALOGUE, at);
 
         assertThat(then.machines().getFirst().facts().kb()).isEqualTo(kb);
         assertThat(checked.machines().getFirst().facts().kb()).isEqualTo(kb == null ? "unknown" : kb);
@@ -85,7 +85,7 @@ class InstalledBuildsTest {
         Source graph = source("graph.json", """
                 [{"id": "/a", "name": "A", "type": "microsoft.hybridcompute/machines", "properties": {"status": "Connected",
                   "osEdition": "%s", "osVersion": "%s"}}]""".formatted(edition, version));
-        return new InstalledBuilds(new FakePatch()).recognised(FleetReader.read(List.of(graph)), OVERLAY, AT);
+        return InstalledBuilds.recognised(FleetReader.read(List.of(graph)), CATALOGUE, AT);
     }
 
     private static Source source(String name, String text) {
@@ -97,13 +97,13 @@ class InstalledBuildsTest {
                 product,
                 YearMonth.of(2025, 10),
                 LocalDate.of(2025, 10, 14),
-                kind,
+                Release.Kind.valueOf(kind),
                 kb,
                 build,
                 revision,
                 true,
-                "ALWAYS",
-                "SETS",
+                Release.Restart.ALWAYS,
+                Release.TrackEffect.SETS,
                 kb,
                 "primary",
                 "test",

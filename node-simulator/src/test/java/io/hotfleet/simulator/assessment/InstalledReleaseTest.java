@@ -3,13 +3,13 @@ package io.hotfleet.simulator.assessment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.Sources;
 import io.hotfleet.inventory.reader.FleetReader;
-import io.hotfleet.simulator.client.FakePatch;
-import io.hotfleet.simulator.client.Release;
+import io.hotfleet.inventory.vendor.VendorFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,10 +23,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Which release decides, by what was measured and by the releases as Microsoft published them.
 class InstalledReleaseTest {
-    private static final List<Release> RELEASES = PublishedReleases.all();
+    private static final Catalogue RELEASES = VendorFiles.shipped().catalogue();
 
     private static Fleet recognised(Fleet fleet) {
-        return new InstalledBuilds(new FakePatch()).recognised(fleet, RELEASES, Instant.parse("2026-11-30T00:00:00Z"));
+        return InstalledBuilds.recognised(fleet, RELEASES, Instant.parse("2026-11-30T00:00:00Z"));
     }
 
     private static String kb(Fleet fleet) {
@@ -164,17 +164,16 @@ class InstalledReleaseTest {
     @Test
     void aTrackBreakerThatDecidesAgainstANewerReleaseIsSaid() {
         assertThat(recognised(server(null, "KB5066835 KB5070881 KB5068966")).conflicts())
-                .contains("windows-server-2025 KB5070881 was installed since the last baseline and decides, though"
-                        + " KB5068966 is newer: A.");
+                .contains("windows-server-2025: KB5070881 was installed since the last baseline and decides the track," + " although KB5068966 is newer: A");
     }
 
     @Test
     void theExamplesTellTheKbsOfTheirFleetFile() throws IOException {
         List<Source> files;
-        try (Stream<Path> all = Files.list(Path.of("..", "examples", "inventory"))) {
+        try (Stream<Path> all = Files.list(Sources.EXAMPLES.resolve("inventory"))) {
             files = all.sorted().map(Source::of).toList();
         }
-        Fleet written = FleetReader.read(List.of(Source.of(Path.of("..", "examples", "inventory.yaml"))));
+        Fleet written = FleetReader.read(List.of(Source.of(Sources.EXAMPLES.resolve("inventory.yaml"))));
 
         Fleet measured = recognised(FleetReader.read(files));
 

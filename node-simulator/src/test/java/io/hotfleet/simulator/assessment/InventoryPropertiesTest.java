@@ -3,13 +3,13 @@ package io.hotfleet.simulator.assessment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.Sources;
 import io.hotfleet.inventory.reader.FleetReader;
-import io.hotfleet.simulator.client.FakePatch;
-import io.hotfleet.simulator.client.Release;
+import io.hotfleet.inventory.vendor.VendorFiles;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// What must not change a verdict, for any fleet. `-Dinventory.seed=17` replays one.
 @Tag("seeds")
 class InventoryPropertiesTest {
-    private static final List<Release> RELEASES = PublishedReleases.all();
+    private static final Catalogue RELEASES = VendorFiles.shipped().catalogue();
     /// What says which row it is, and whose.
     private static final List<String> IDENTITY = List.of(
             "id",
@@ -65,7 +65,7 @@ class InventoryPropertiesTest {
     }
 
     private static Map<String, Facts> facts(List<Source> sources) {
-        Fleet fleet = new InstalledBuilds(new FakePatch())
+        Fleet fleet = InstalledBuilds
                 .recognised(FleetReader.read(sources), RELEASES, Instant.parse("2026-11-30T00:00:00Z"));
         return fleet.machines().stream()
                 .collect(Collectors.toMap(
@@ -245,7 +245,7 @@ class InventoryPropertiesTest {
     }
 
     private static boolean isOnTrack(Facts facts) {
-        return RELEASES.stream()
+        return RELEASES.rows().stream()
                 .anyMatch(row -> row.kb().equals(facts.kb())
                         && row.product().equals(facts.product())
                         && !"BREAKS".equals(row.track()));

@@ -6,9 +6,9 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
 
+import io.hotfleet.domain.catalog.KnownIssue;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.simulator.client.FakePatch;
-import io.hotfleet.simulator.client.KnownIssues.Issue;
 import io.hotfleet.simulator.client.Licensing;
 import io.hotfleet.simulator.client.Licensing.Lifetime;
 import io.hotfleet.simulator.client.Licensing.MachineFacts;
@@ -34,7 +34,7 @@ class LiveExplanationTest {
 
     @Test
     void tellsWhatBothServicesKeep() {
-        patch.know(List.of(new Issue("windows-server-2025", "KB2", "it stops", List.of(), List.of(), List.of("KB3"))));
+        patch.know(List.of(new KnownIssue("windows-server-2025", "KB2", "it stops", List.of(), List.of(), List.of("KB3"))));
         licensing.putFleet(new FleetId("live"), new Lifetime(Instant.EPOCH, Instant.EPOCH));
         licensing.putMachines(
                 new FleetId("live"), List.of(new MachineFacts("web-1", null, Fleets.facts("configured", "KB1"))));
@@ -53,7 +53,7 @@ class LiveExplanationTest {
                 .body("next.remedy", equalTo("ENABLE_VBS"))
                 .body("knownIssues.symptom", contains("it stops"))
                 .body("knownIssues[0].fixedBy.offered", contains("no"))
-                .body("remarks", hasItem("patch-service does not hear of it at present."));
+                .body("remarks", hasItem("patch-service currently receives no heartbeat from web-1"));
     }
 
     @Test

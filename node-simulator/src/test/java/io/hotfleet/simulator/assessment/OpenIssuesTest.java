@@ -3,14 +3,14 @@ package io.hotfleet.simulator.assessment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
-import io.hotfleet.report.Explanation.KnownIssue;
-import io.hotfleet.report.Explanation.Update;
-import io.hotfleet.simulator.assessment.EligibilityGroup.Status;
 import io.hotfleet.simulator.assessment.OpenIssues.Machine;
-import io.hotfleet.simulator.client.FakePatch;
-import io.hotfleet.simulator.client.KnownIssues.Issue;
-import io.hotfleet.simulator.client.KnownReleases;
-import io.hotfleet.simulator.client.Release;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Channel;
+import io.hotfleet.domain.catalog.KnownIssue;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.eligibility.Status;
+import io.hotfleet.report.Explanation;
+import io.hotfleet.report.Explanation.Update;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
@@ -25,16 +25,7 @@ class OpenIssuesTest {
     private static final String SERVER = "windows-server-2025";
     private static final Machine MAIL =
             new Machine(SERVER, "26100.33730", List.of("exchange"), "windows-update", Status.ELIGIBLE);
-    private static final OpenIssues OPEN = new OpenIssues(
-            List.of(
-                    new Issue(SERVER, "KB40", "logons hang", List.of("rds"), List.of(), List.of("KB41")),
-                    new Issue(SERVER, "KB50", "mail stops", List.of("exchange"), List.of(), List.of("KB52")),
-                    new Issue(SERVER, "KB51", "it stops", List.of(), List.of(), List.of("KB53")),
-                    new Issue(SERVER, "KB30", "guests are lost", List.of(), List.of(), List.of("KB-NOWHERE")),
-                    new Issue(SERVER, "KB60", "it comes again", List.of(), List.of(26200), List.of("KB61"))),
-            KnownReleases.ask(
-                    new FakePatch(),
-                    Set.of(SERVER),
+    private static final OpenIssues OPEN = new OpenIssues(Catalogue.of(
                     List.of(
                             release("KB30", "2026-08-11", "KEEPS", "KB20"),
                             release("KB40", "2026-09-08", "SETS", "KB40"),
@@ -44,7 +35,12 @@ class OpenIssuesTest {
                             release("KB52", "2026-11-10", "BREAKS", "KB50"),
                             release("KB53", "2026-11-25", "KEEPS", "KB50"),
                             release("KB54", "2026-12-08", "KEEPS", "KB50"),
-                            release("KB60", "2027-01-12", "SETS", "KB60"))));
+                            release("KB60", "2027-01-12", "SETS", "KB60"))).withKnownIssues(List.of(
+                    new KnownIssue(SERVER, "KB40", "logons hang", List.of("rds"), List.of(), List.of("KB41")),
+                    new KnownIssue(SERVER, "KB50", "mail stops", List.of("exchange"), List.of(), List.of("KB52")),
+                    new KnownIssue(SERVER, "KB51", "it stops", List.of(), List.of(), List.of("KB53")),
+                    new KnownIssue(SERVER, "KB30", "guests are lost", List.of(), List.of(), List.of("KB-NOWHERE")),
+                    new KnownIssue(SERVER, "KB60", "it comes again", List.of(), List.of(26200), List.of("KB61")))));
 
     static Stream<Arguments> installed() {
         return Stream.of(
@@ -60,9 +56,9 @@ class OpenIssuesTest {
     @ParameterizedTest
     @MethodSource("installed")
     void aMachineHasTheIssuesThatNothingInstalledCures(Set<String> kbs, List<String> faulty) {
-        List<KnownIssue> issues = OPEN.of(MAIL, kbs.iterator().next(), kbs);
+        List<Explanation.KnownIssue> issues = OPEN.of(MAIL, kbs.iterator().next(), kbs);
 
-        assertThat(issues).extracting(KnownIssue::kb).containsExactlyElementsOf(faulty);
+        assertThat(issues).extracting(Explanation.KnownIssue::kb).containsExactlyElementsOf(faulty);
     }
 
     static Stream<Arguments> machines() {
@@ -109,17 +105,17 @@ class OpenIssuesTest {
                 SERVER,
                 YearMonth.parse(date.substring(0, 7)),
                 LocalDate.parse(date),
-                "OUT_OF_BAND",
+                Release.Kind.OUT_OF_BAND,
                 kb,
                 26100,
                 1,
                 true,
-                hotpatch ? "NEVER" : "ALWAYS",
-                track,
+                hotpatch ? Release.Restart.NEVER : Release.Restart.ALWAYS,
+                Release.TrackEffect.valueOf(track),
                 baseline,
                 "primary",
                 "test",
                 null,
-                channels.length == 0 ? null : List.of(channels));
+                channels.length == 0 ? null : Stream.of(channels).map(Channel::valueOf).toList());
     }
 }

@@ -1,5 +1,6 @@
 package io.hotfleet.simulator.client;
 
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.report.Report.Quantiles;
 import io.hotfleet.simulator.client.Patch.FleetCluster;
 import io.hotfleet.simulator.client.Patch.FleetMachine;
@@ -123,7 +124,7 @@ public final class FakeFleet {
         if (node.fix && start < until) {
             return new Command(id, name, start, Command.Action.FIX, null, false, null, true, 0);
         }
-        boolean hotpatches = node.machine.eligible() && !"CUMULATIVE".equals(terms.strategy());
+        boolean hotpatches = Boolean.TRUE.equals(node.machine.eligible()) && !"CUMULATIVE".equals(terms.strategy());
         while (node.next < releases.size()
                 && "KB2-CU".equals(releases.get(node.next).kb())) {
             node.next++;
@@ -133,7 +134,7 @@ public final class FakeFleet {
         }
         Release release = releases.get(node.next);
         long at = Math.max(node.minute, minute(release.appears()));
-        boolean hotpatch = release.isHotpatch() && hotpatches;
+        boolean hotpatch = release.patchesInMemory() && hotpatches;
         return at >= until
                 ? null
                 : new Command(
@@ -172,7 +173,7 @@ public final class FakeFleet {
                         release.month().toString(),
                         release.product(),
                         List.of(release.kb()),
-                        release.kind(),
+                        release.kind().name(),
                         release.planned(),
                         0,
                         restartsOf(release.kb()),

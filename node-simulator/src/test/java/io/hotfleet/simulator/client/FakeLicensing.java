@@ -1,6 +1,8 @@
 package io.hotfleet.simulator.client;
 
+import io.hotfleet.domain.eligibility.Eligibility;
 import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Verdict;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.client.CallRefused;
@@ -92,15 +94,6 @@ public class FakeLicensing implements Licensing {
     }
 
     @Override
-    public Verdicts eligibility(EligibilityRequest request) {
-        return new Verdicts(request.machines().stream()
-                .map(machine -> passes(machine.facts())
-                        ? new Verdict(machine.machine(), "ELIGIBLE", false, List.of())
-                        : new Verdict(machine.machine(), "BLOCKED", true, List.of(vbs(machine.facts()))))
-                .toList());
-    }
-
-    @Override
     public KnownMachines machines(FleetId fleet, String after) {
         throw new UnsupportedOperationException("Only a scheduled source lists machines");
     }
@@ -112,9 +105,7 @@ public class FakeLicensing implements Licensing {
             throw new CallRefused("licensing-service", "GET", 404, "Fleet '" + fleet + "' has no '" + machine + "'.");
         }
         MachineFacts told = machines.get(machine);
-        Verdict verdict = eligibility(new EligibilityRequest(Instant.EPOCH, List.of(told)))
-                .items()
-                .getFirst();
+        Verdict verdict = Eligibility.decide(told.facts());
         Map<String, Object> facts = Map.of("vbs", String.valueOf(told.facts().vbs()));
         return new KnownMachine(machine, told.cluster(), Instant.EPOCH, facts, verdict);
     }
@@ -137,10 +128,5 @@ public class FakeLicensing implements Licensing {
 
     private static boolean passes(Facts facts) {
         return "running".equals(facts.vbs());
-    }
-
-    private static Gate vbs(Facts facts) {
-        String answer = facts.vbs() == null ? "UNKNOWN" : "FAIL";
-        return new Gate("VBS_NOT_RUNNING", answer, true, true, "ENABLE_VBS", "switch it on");
     }
 }

@@ -1,5 +1,6 @@
 package io.hotfleet.simulator.client;
 
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.hotpatch.manifest.Manifest;
 import io.hotfleet.hotpatch.manifest.Manifest.Function;
 import io.hotfleet.hotpatch.manifest.Manifest.Image;
@@ -93,7 +94,7 @@ public class FakePackages implements Packages {
 
     private static List<String> quarter(String kb) {
         List<String> all = FakePatch.CATALOGUE.stream()
-                .filter(Release::isHotpatch)
+                .filter(Release::patchesInMemory)
                 .map(Release::kb)
                 .toList();
         return all.contains(kb) ? all.subList(0, all.indexOf(kb) + 1) : List.of(kb);

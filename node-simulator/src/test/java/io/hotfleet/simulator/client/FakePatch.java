@@ -1,22 +1,21 @@
 package io.hotfleet.simulator.client;
 
+import io.hotfleet.domain.catalog.KnownIssue;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.track.Track;
 import io.hotfleet.report.Report.Quantiles;
 import io.hotfleet.report.Report.Spread;
 import io.hotfleet.rest.FleetId;
-import io.hotfleet.simulator.client.KnownIssues.Issue;
 import io.hotfleet.simulator.client.Patch.FleetCluster;
 import io.hotfleet.simulator.client.Patch.FleetMachine;
 import io.hotfleet.simulator.client.Patch.MachinePage;
 import io.hotfleet.simulator.client.Patch.MachineRef;
-import io.hotfleet.simulator.client.Patch.ReleasePage;
 import io.hotfleet.simulator.client.Patch.SignedList;
 import io.hotfleet.simulator.client.Patch.Slot;
 import io.hotfleet.simulator.client.Patch.Slots;
 import io.hotfleet.simulator.client.Patch.Terms;
-import io.hotfleet.simulator.client.Patch.Track;
-import io.hotfleet.simulator.client.Patch.TrackQuestions;
-import io.hotfleet.simulator.client.Patch.Tracks;
 import io.hotfleet.simulator.client.Standings.Standing;
+import io.hotfleet.simulator.vendor.PatchVendorData;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Alternative;
@@ -38,7 +37,7 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 @Priority(1)
 @ApplicationScoped
 @RestClient
-public class FakePatch implements Patch, WhatIf, Standings, KnownIssues {
+public class FakePatch implements Patch, WhatIf, Standings, PatchVendorData {
     public static final List<Release> CATALOGUE = List.of(
             release("2025-01", "2025-01-14", "BASELINE", "KB1"),
             release("2025-02", "2025-02-11", "HOTPATCH", "KB2"),
@@ -47,7 +46,7 @@ public class FakePatch implements Patch, WhatIf, Standings, KnownIssues {
 
     private final Map<FleetId, FakeFleet> fleets = new ConcurrentHashMap<>();
     private volatile List<Release> shown = CATALOGUE;
-    private volatile List<Issue> issues = List.of();
+    private volatile List<KnownIssue> issues = List.of();
     private volatile CountDownLatch gate = new CountDownLatch(0);
 
     public FakeFleet fleet(FleetId id) {
@@ -64,7 +63,7 @@ public class FakePatch implements Patch, WhatIf, Standings, KnownIssues {
     }
 
     /// The faults of releases that it knows from now on.
-    public void know(List<Issue> faults) {
+    public void know(List<KnownIssue> faults) {
         issues = faults;
     }
 
@@ -151,14 +150,13 @@ public class FakePatch implements Patch, WhatIf, Standings, KnownIssues {
     }
 
     @Override
-    public ReleasePage releases(String product, String after) {
-        return new ReleasePage(
-                shown.stream().filter(row -> row.product().equals(product)).toList(), null);
+    public CataloguePage releases(String after) {
+        return new CataloguePage(shown, null);
     }
 
     @Override
-    public Listed all() {
-        return new Listed(issues);
+    public IssueList knownIssues() {
+        return new IssueList(issues);
     }
 
     @Override
@@ -168,21 +166,7 @@ public class FakePatch implements Patch, WhatIf, Standings, KnownIssues {
 
     @Override
     public Standing machine(FleetId fleet, String machine) {
-        return new Standing(machine, "windows-server-2025", "KB2", "off", false);
-    }
-
-    @Override
-    public Tracks track(TrackQuestions questions) {
-        List<Track> tracks = questions.machines().stream()
-                .map(one -> {
-                    boolean off = "KB-OFF".equals(one.kb());
-                    boolean known = one.kb() == null || !one.kb().startsWith("KB-NEW");
-                    String track = off ? "off" : known ? "on" : "unknown";
-                    return new Track(
-                            one.machine(), one.kb(), known, track, off ? YearMonth.of(2025, 4) : null, null, null);
-                })
-                .toList();
-        return new Tracks(tracks, Map.of());
+        return new Standing(machine, "windows-server-2025", "KB2", Track.Answer.OFF, false);
     }
 
     @Override
@@ -196,13 +180,13 @@ public class FakePatch implements Patch, WhatIf, Standings, KnownIssues {
                 "windows-server-2025",
                 YearMonth.parse(month),
                 LocalDate.parse(date),
-                kind,
+                Release.Kind.valueOf(kind),
                 kb,
                 26100,
                 1,
                 true,
-                hotpatch ? "NEVER" : "ALWAYS",
-                hotpatch ? "KEEPS" : "BASELINE".equals(kind) ? "SETS" : "BREAKS",
+                hotpatch ? Release.Restart.NEVER : Release.Restart.ALWAYS,
+                hotpatch ? Release.TrackEffect.KEEPS : "BASELINE".equals(kind) ? Release.TrackEffect.SETS : Release.TrackEffect.BREAKS,
                 "KB1",
                 "primary",
                 "test",

@@ -8,12 +8,14 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.hotfleet.domain.catalog.KnownIssue;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.inventory.Policy;
 import io.hotfleet.inventory.Window;
 import io.hotfleet.rest.FleetId;
-import io.hotfleet.simulator.client.Licensing.EligibilityRequest;
 import io.hotfleet.simulator.client.Licensing.FactChange;
 import io.hotfleet.simulator.client.Licensing.Fix;
 import io.hotfleet.simulator.client.Licensing.Lifetime;
@@ -23,9 +25,8 @@ import io.hotfleet.simulator.client.Patch.FleetCluster;
 import io.hotfleet.simulator.client.Patch.FleetMachine;
 import io.hotfleet.simulator.client.Patch.MachineRef;
 import io.hotfleet.simulator.client.Patch.Terms;
-import io.hotfleet.simulator.client.Patch.TrackQuestion;
-import io.hotfleet.simulator.client.Patch.TrackQuestions;
 import io.hotfleet.simulator.simulation.Fleets;
+import io.hotfleet.simulator.vendor.PatchVendorData;
 import io.quarkus.rest.client.reactive.QuarkusRestClientBuilder;
 import io.quarkus.test.junit.QuarkusTest;
 import java.io.IOException;
@@ -128,7 +129,7 @@ class HttpServicesTest {
 
     @Test
     void requestsAreThoseOfTheContract() throws IOException {
-        for (int i = 0; i < 5; i++) {
+        for (int i = 0; i < 4; i++) {
             answers.add(new Answer(200, "{\"items\": []}"));
         }
 
@@ -151,22 +152,13 @@ class HttpServicesTest {
                         List.of("sql-ag-01-1", "sql-ag-01-2", "sql-ag-01-3", "sql-ag-01-4"),
                         List.of())));
         patch.putFixes(new FleetId("f"), List.of(new MachineRef("legacy-01")));
-        patch.track(new TrackQuestions(
-                Instant.parse("2025-11-01T00:00:00Z"),
-                List.of(),
-                null,
-                List.of(
-                        new TrackQuestion("web-001", "windows-server-2025", "KB5070881", true, null),
-                        new TrackQuestion("web-002", "windows-server-2025", null, true, null),
-                        new TrackQuestion("web-003", "windows-server-2025", "unknown", null, null))));
 
         assertThat(asked.stream().map(Asked::body))
                 .containsExactly(
                         json("licensing/put-fleet.json"),
                         json("licensing/patch-machines.json"),
                         json("patch/put-clusters.json"),
-                        json("patch/put-fixes.json"),
-                        json("patch/track-request.json"));
+                        json("patch/put-fixes.json"));
     }
 
     @Test
@@ -207,7 +199,6 @@ class HttpServicesTest {
         answers.add(new Answer(200, golden("patch/slots.json")));
         answers.add(new Answer(200, golden("licensing/costs.json")));
         answers.add(new Answer(200, golden("licensing/fixes.json")));
-        answers.add(new Answer(200, golden("licensing/eligibility-response.json")));
 
         assertThat(patch.summary(new FleetId("f")).months().getFirst().hoursTo95Percent())
                 .isEqualTo(new BigDecimal("0.7"));
@@ -223,14 +214,6 @@ class HttpServicesTest {
                         "legacy-01",
                         FactChanges.fromJson(Map.of("optIn", true)),
                         FactChanges.fromJson(Map.of("vbs", "running"))));
-        assertThat(licensing
-                        .eligibility(new EligibilityRequest(Instant.EPOCH, List.of()))
-                        .items()
-                        .getFirst()
-                        .gates()
-                        .getFirst()
-                        .remedy())
-                .isEqualTo("ENABLE_VBS");
     }
 
     @Test
@@ -239,10 +222,9 @@ class HttpServicesTest {
 
         assertThat(QuarkusRestClientBuilder.newBuilder()
                         .baseUri(address())
-                        .build(KnownIssues.class)
-                        .all()
+                        .build(PatchVendorData.class).knownIssues()
                         .items())
-                .containsExactly(new KnownIssues.Issue(
+                .containsExactly(new KnownIssue(
                         "windows-11-24h2",
                         "KB5068966",
                         "it is offered again and again",
@@ -252,14 +234,22 @@ class HttpServicesTest {
     }
 
     @Test
+    void verdictOfAStoredMachineIsReadAsTheContractSays() throws IOException {
+        JsonNode verdict = json("licensing/eligibility-response.json").at("/items/0");
+        answers.add(new Answer(200, "{\"machine\": \"m1\", \"eligibility\": " + verdict + "}"));
+
+        assertThat(licensing.machine(new FleetId("f"), "m1").eligibility().gates().getFirst().remedy())
+                .isEqualTo(Remedy.ENABLE_VBS);
+    }
+
+    @Test
     void factsTravelWithoutWhatIsNotKnown() {
         answers.add(new Answer(200, "{\"items\": []}"));
 
-        licensing.eligibility(new EligibilityRequest(
-                Instant.EPOCH, List.of(new Licensing.MachineFacts("m1", null, Fleets.facts(null, null)))));
+        licensing.putMachines(new FleetId("f"), List.of(new Licensing.MachineFacts("m1", null, Fleets.facts(null, null))));
 
-        assertThat(asked.getFirst().body().at("/machines/0/facts").has("vbs")).isFalse();
-        assertThat(asked.getFirst().body().at("/machines/0/facts/optIn").asBoolean())
+        assertThat(asked.getFirst().body().at("/0/facts").has("vbs")).isFalse();
+        assertThat(asked.getFirst().body().at("/0/facts/optIn").asBoolean())
                 .isTrue();
     }
 

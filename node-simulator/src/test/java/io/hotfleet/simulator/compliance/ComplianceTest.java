@@ -2,16 +2,15 @@ package io.hotfleet.simulator.compliance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Sources;
 import io.hotfleet.inventory.reader.FleetReader;
+import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.report.ComplianceReport;
 import io.hotfleet.report.ComplianceReport.Line;
 import io.hotfleet.report.CsvReport;
 import io.hotfleet.report.TextReport;
-import io.hotfleet.simulator.assessment.PublishedReleases;
-import io.hotfleet.simulator.client.FakePatch;
-import io.hotfleet.simulator.client.KnownReleases;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -23,12 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Whether machines have what suffices, by the releases as Microsoft published them.
 class ComplianceTest {
     private static ComplianceReport report(Fleet fleet, String day) {
-        List<String> products = fleet.machines().stream()
-                .map(machine -> machine.facts().product())
-                .distinct()
-                .toList();
-        KnownReleases known = KnownReleases.ask(new FakePatch(), products, PublishedReleases.all());
-        return ComplianceResource.report(fleet, Instant.parse(day + "T00:00:00Z"), known);
+        return Compliance.report(fleet, Instant.parse(day + "T00:00:00Z"), VendorFiles.shipped().catalogue());
     }
 
     private static Line only(Fleet fleet, String day) {
@@ -160,9 +154,9 @@ class ComplianceTest {
 
     @Test
     void beyondTheCatalogueNobodyKnowsWhatSuffices() {
-        String newest = PublishedReleases.all().stream()
+        String newest = VendorFiles.shipped().catalogue().rows().stream()
                 .filter(row -> row.product().equals("windows-server-2025") && row.revision() != null)
-                .filter(row -> !row.kind().equals("OUT_OF_BAND"))
+                .filter(row -> row.kind() != Release.Kind.OUT_OF_BAND)
                 .max((one, other) -> Integer.compare(one.revision(), other.revision()))
                 .orElseThrow()
                 .revision()

@@ -3,10 +3,10 @@ package io.hotfleet.simulator.forecast;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
 
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.report.Report.Forecast;
 import io.hotfleet.simulator.client.FakePatch;
-import io.hotfleet.simulator.client.KnownReleases;
-import io.hotfleet.simulator.client.Release;
 import io.hotfleet.simulator.client.Summary;
 import java.math.BigDecimal;
 import java.time.YearMonth;
@@ -23,17 +23,13 @@ class OutlookTest {
         assertThat(outlook(List.of(), "2025-06").planned())
                 .extracting(Release::kb, Release::kind, Release::baseline)
                 .containsExactly(
-                        row("FORECAST-windows-server-2025-2025-04", "BASELINE", "FORECAST-windows-server-2025-2025-04"),
-                        row("FORECAST-windows-server-2025-2025-05", "HOTPATCH", "FORECAST-windows-server-2025-2025-04"),
+                        row("FORECAST-windows-server-2025-2025-04", Release.Kind.BASELINE, "FORECAST-windows-server-2025-2025-04"),
+                        row("FORECAST-windows-server-2025-2025-05", Release.Kind.HOTPATCH, "FORECAST-windows-server-2025-2025-04"),
                         row(
-                                "FORECAST-windows-server-2025-2025-05-CU",
-                                "CUMULATIVE",
-                                "FORECAST-windows-server-2025-2025-04"),
-                        row("FORECAST-windows-server-2025-2025-06", "HOTPATCH", "FORECAST-windows-server-2025-2025-04"),
+                                "FORECAST-windows-server-2025-2025-05-CU", Release.Kind.CUMULATIVE, "FORECAST-windows-server-2025-2025-04"),
+                        row("FORECAST-windows-server-2025-2025-06", Release.Kind.HOTPATCH, "FORECAST-windows-server-2025-2025-04"),
                         row(
-                                "FORECAST-windows-server-2025-2025-06-CU",
-                                "CUMULATIVE",
-                                "FORECAST-windows-server-2025-2025-04"));
+                                "FORECAST-windows-server-2025-2025-06-CU", Release.Kind.CUMULATIVE, "FORECAST-windows-server-2025-2025-04"));
     }
 
     @Test
@@ -41,8 +37,8 @@ class OutlookTest {
         assertThat(outlook(List.of(), "2025-05").allBaselines())
                 .extracting(Release::kb, Release::kind, Release::planned)
                 .containsExactly(
-                        tuple("FORECAST-windows-server-2025-2025-04", "BASELINE", true),
-                        tuple("FORECAST-windows-server-2025-2025-05", "BASELINE", false));
+                        tuple("FORECAST-windows-server-2025-2025-04", Release.Kind.BASELINE, true),
+                        tuple("FORECAST-windows-server-2025-2025-05", Release.Kind.BASELINE, false));
     }
 
     @Test
@@ -87,14 +83,14 @@ class OutlookTest {
     }
 
     private static Outlook outlook(List<Release> overlay, String to) {
-        KnownReleases known = KnownReleases.ask(PATCH, List.of(PRODUCT), overlay);
+        Catalogue known = Catalogue.of(FakePatch.CATALOGUE).overlaid(overlay);
         return Outlook.of(
                 List.of(PATCH.slots(PRODUCT, YearMonth.of(2025, 1), YearMonth.parse(to))),
                 known,
                 YearMonth.of(2025, 1));
     }
 
-    private static Tuple row(String kb, String kind, String baseline) {
+    private static Tuple row(String kb, Release.Kind kind, String baseline) {
         return tuple(kb, kind, baseline);
     }
 

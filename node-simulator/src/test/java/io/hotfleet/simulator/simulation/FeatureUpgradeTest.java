@@ -8,7 +8,7 @@ import io.hotfleet.inventory.Sources;
 import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.simulator.client.FakePatch;
-import io.hotfleet.simulator.client.Release;
+import io.hotfleet.domain.catalog.Release;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.List;

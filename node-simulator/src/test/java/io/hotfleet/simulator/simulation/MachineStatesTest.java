@@ -2,6 +2,8 @@ package io.hotfleet.simulator.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.hotpatch.manifest.Manifest;
 import io.hotfleet.hotpatch.manifest.Manifest.Image;
 import io.hotfleet.inventory.VbsState;
@@ -18,7 +20,6 @@ import io.hotfleet.node.memory.Setup.Shape;
 import io.hotfleet.node.memory.cost.ReleaseContents;
 import io.hotfleet.node.workflow.Phase;
 import io.hotfleet.simulator.client.FakePatch;
-import io.hotfleet.simulator.client.Release;
 import io.hotfleet.simulator.simulation.MachineStates.View;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MachineStatesTest {
     private static final String PRODUCT = "windows-server-2025";
     private static final long SEED = 7;
-    private static final ReleaseContents CONTENTS = new CatalogContents(_ -> catalogue());
+    private static final ReleaseContents CONTENTS = new CatalogContents(Catalogue.of(catalogue()));
 
     @ParameterizedTest(name = "{0} s, {1} s, {2} s")
     @CsvSource({"0, 0, 0, 1", "0, 59, 0, 1", "0, 60, 0, 1", "1, 60, 0, 2", "40, 1500, 480, 34"})
@@ -97,7 +98,7 @@ class MachineStatesTest {
 
     @Test
     void whatAVerifiedPackageHoldsIsWhatIsHooked() {
-        CatalogContents contents = new CatalogContents(_ -> catalogue());
+        CatalogContents contents = new CatalogContents(Catalogue.of(catalogue()));
         Manifest made = contents.hotpatch(PRODUCT, "KB2");
         Image one = made.images().stream()
                 .filter(image -> !image.bootCritical())

@@ -2,16 +2,19 @@ package io.hotfleet.simulator.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.simulator.assessment.Assessor;
+import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Sources;
 import io.hotfleet.rest.FleetId;
-import io.hotfleet.simulator.assessment.TestAssessor;
 import io.hotfleet.simulator.client.FakeLicensing;
 import io.hotfleet.simulator.client.FakePackages;
 import io.hotfleet.simulator.client.FakePatch;
 import io.hotfleet.simulator.client.NodeReport;
 import io.hotfleet.simulator.packages.TestVerifier;
 import io.hotfleet.simulator.remote.ServiceFleets;
+import io.hotfleet.simulator.vendor.FakeVendorData;
+import io.hotfleet.simulator.vendor.ServedVendorData;
 import java.time.Clock;
 import java.time.YearMonth;
 import java.util.List;
@@ -47,7 +50,7 @@ class SoftRestartTest {
         assertThat(fleet.conflicts())
                 .singleElement()
                 .asString()
-                .startsWith("quick: no file tells how long a soft restart takes (assumptions.softRestart)");
+                .startsWith("quick: full restarts are assumed because assumptions.softRestart is not set");
     }
 
     /// Windows are planned with the longest full restart: 8 minutes, and a draw around 6 may take 9.
@@ -67,7 +70,7 @@ class SoftRestartTest {
                 """);
 
         assertThat(fleet.clusters().getFirst().softRestart()).isTrue();
-        assertThat(fleet.conflicts()).singleElement().asString().contains("documented for Azure Local alone");
+        assertThat(fleet.conflicts()).singleElement().asString().contains("documented only for Azure Local");
     }
 
     @Test
@@ -94,12 +97,12 @@ class SoftRestartTest {
         FleetId id = new FleetId("soft");
         SimulationInput input = SimulationInput.of(
                 fleet,
-                TestAssessor.of(licensing, patch).assess(fleet, PERIOD.start(), List.of()),
+                Assessor.assess(fleet, Catalogue.of(FakePatch.CATALOGUE), PERIOD.start()),
                 PERIOD,
                 1,
                 List.of());
         new StrategyRunner((in, run) -> new ServiceFleets(
-                                licensing, patch, patch, TestVerifier.of(new FakePackages(), Clock.systemUTC()))
+                                licensing, patch, patch, TestVerifier.of(new FakePackages(), Clock.systemUTC()), new ServedVendorData(patch, new FakeVendorData()))
                         .register(id, in, run))
                 .run(input, new RunSpec(strategy.name(), List.of(), "dated", false, new RunProgress(strategy, PERIOD)));
         return patch.fleet(id).reports;

@@ -3,6 +3,9 @@ package io.hotfleet.simulator.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hotfleet.simulator.assessment.Assessor;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.MachineEvent;
@@ -11,18 +14,17 @@ import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.node.workflow.Phase;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
-import io.hotfleet.simulator.assessment.Assessor;
-import io.hotfleet.simulator.assessment.TestAssessor;
 import io.hotfleet.simulator.client.FakeLicensing;
 import io.hotfleet.simulator.client.FakePackages;
 import io.hotfleet.simulator.client.FakePatch;
 import io.hotfleet.simulator.client.NodeReport;
 import io.hotfleet.simulator.client.NodeReport.Outcome;
 import io.hotfleet.simulator.client.Patch.FleetMachine;
-import io.hotfleet.simulator.client.Release;
 import io.hotfleet.simulator.packages.TestVerifier;
 import io.hotfleet.simulator.packages.VerifiedPackages;
 import io.hotfleet.simulator.remote.ServiceFleets;
+import io.hotfleet.simulator.vendor.FakeVendorData;
+import io.hotfleet.simulator.vendor.ServedVendorData;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.YearMonth;
@@ -42,7 +44,6 @@ class StrategyRunTest {
     private final FakeLicensing licensing = new FakeLicensing();
     private final FakePatch patch = new FakePatch();
     private final FakePackages packages = new FakePackages();
-    private final Assessor assessor = TestAssessor.of(licensing, patch);
 
     @Test
     void everyMachineEndsEveryCommand() {
@@ -164,7 +165,7 @@ class StrategyRunTest {
         play(Strategy.HOTPATCH_AFTER_FIXES, Fleets.blocked(1));
 
         assertThat(licensing.calls(new FleetId("r1-HOTPATCH_AFTER_FIXES")))
-                .contains("patch m1 2025-01-01T00:00:00Z {optIn=true}", "patch m1 2025-01-01T00:08:00Z {vbs=running}");
+                .contains("patch m1 2025-01-01T00:00:00Z {OPT_IN=true}", "patch m1 2025-01-01T00:08:00Z {VBS=running}");
         assertThat(patch.fleet(new FleetId("r1-HOTPATCH_AFTER_FIXES")).log)
                 .startsWith(
                         "entitlements m1",
@@ -223,7 +224,7 @@ class StrategyRunTest {
                                 "m1",
                                 FactChanges.fromJson(Map.of("vbs", "off")))));
 
-        assertThat(licensing.calls(new FleetId("r1-HOTPATCH"))).contains("patch m1 2025-02-01T00:00:00Z {vbs=off}");
+        assertThat(licensing.calls(new FleetId("r1-HOTPATCH"))).contains("patch m1 2025-02-01T00:00:00Z {VBS=off}");
         assertThat(patch.fleet(new FleetId("r1-HOTPATCH")).log)
                 .containsSubsequence("entitlements renewed:m1", "INSTALLED m1 2025-02-11T18:02:00Z KB2");
         assertThat(reports(Strategy.HOTPATCH)).extracting(NodeReport::vbs).containsExactly("running", "off", "off");
@@ -273,10 +274,10 @@ class StrategyRunTest {
                         .findFirst(),
                 NO_UPGRADE);
         SimulationInput input = SimulationInput.of(
-                fleet, assessor.assess(fleet, PERIOD.start(), List.of()), PERIOD, 1, timeline.events());
+                fleet, Assessor.assess(fleet, Catalogue.of(FakePatch.CATALOGUE), PERIOD.start()), PERIOD, 1, timeline.events());
         RunSpec spec = new RunSpec(strategy.name(), List.of(), "dated", detail, new RunProgress(strategy, PERIOD));
         VerifiedPackages verified = TestVerifier.of(packages, Clock.systemUTC());
-        return new StrategyRunner((in, run) -> new ServiceFleets(licensing, patch, patch, verified)
+        return new StrategyRunner((in, run) -> new ServiceFleets(licensing, patch, patch, verified, new ServedVendorData(patch, new FakeVendorData()))
                         .register(new FleetId("r1-" + strategy), in, run))
                 .run(input, spec);
     }

@@ -1,5 +1,6 @@
 package io.hotfleet.patch.packaging;
 
+import io.hotfleet.domain.catalog.Lineage;
 import io.hotfleet.rest.PageRequest;
 import io.quarkus.hibernate.reactive.panache.PanacheRepositoryBase;
 import io.smallrye.mutiny.Uni;

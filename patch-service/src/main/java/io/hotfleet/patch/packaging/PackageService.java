@@ -1,6 +1,7 @@
 package io.hotfleet.patch.packaging;
 
 import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Lineage;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.hotpatch.manifest.Manifest;
 import io.hotfleet.hotpatch.signature.Certificates;

@@ -108,6 +108,12 @@ public final class Catalogue {
         return history(product).offers().getOrDefault(month, RegularOffer.NOTHING);
     }
 
+    /// Whether a month has a regular release of the product, with or without a date.
+    public boolean covers(String product, YearMonth month) {
+        return releases(product).stream()
+                .anyMatch(release -> release.month().equals(month) && release.kind() != Release.Kind.OUT_OF_BAND);
+    }
+
     /// The first month with a regular release that has a date.
     public Optional<YearMonth> firstMonth(String product) {
         return history(product).offers().keySet().stream().findFirst();

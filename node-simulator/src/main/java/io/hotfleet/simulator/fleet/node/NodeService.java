@@ -125,7 +125,7 @@ class NodeService {
         Present present = fleets.require(fleet);
         Place place = require(present, node);
         boolean hotpatches =
-                present.fleet().releases().require(place.product(), kb).isHotpatch();
+                present.fleet().releases().require(place.product(), kb).patchesInMemory();
         if (digest == null) {
             return accept(fleet, node, InputForm.offer(kb), idempotencyKey);
         }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.hotfleet.inventory.Source;
-import io.hotfleet.simulator.client.Release;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.simulator.rehearsal.request.RehearsalParameters;
 import io.hotfleet.simulator.rehearsal.request.RehearsalRequest;
 import io.quarkus.runtime.annotations.RegisterForReflection;

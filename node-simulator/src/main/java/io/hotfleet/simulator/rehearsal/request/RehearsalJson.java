@@ -1,7 +1,7 @@
 package io.hotfleet.simulator.rehearsal.request;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.simulator.client.Release;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.simulator.upload.Uploads;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.hotfleet.simulator.rehearsal.request;
 
-import io.hotfleet.simulator.client.Release;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.simulator.forecast.Outlook;
 import io.hotfleet.simulator.simulation.SimulationInput;
 import java.util.List;

@@ -1,12 +1,16 @@
 package io.hotfleet.simulator.rehearsal.request;
 
+import io.hotfleet.simulator.assessment.Assessment;
+import io.hotfleet.simulator.assessment.Assessments;
+import io.hotfleet.simulator.assessment.Assessor;
+import io.hotfleet.simulator.assessment.InstalledBuilds;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.SharedHistory;
+import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.DefaultPolicy;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.rest.ProblemException;
-import io.hotfleet.simulator.assessment.Assessment;
-import io.hotfleet.simulator.assessment.Assessor;
-import io.hotfleet.simulator.assessment.InstalledBuilds;
-import io.hotfleet.simulator.client.KnownReleases;
 import io.hotfleet.simulator.client.Licensing;
 import io.hotfleet.simulator.client.Licensing.Plan;
 import io.hotfleet.simulator.client.Patch;
@@ -16,11 +20,14 @@ import io.hotfleet.simulator.simulation.Period;
 import io.hotfleet.simulator.simulation.SimulationInput;
 import io.hotfleet.simulator.simulation.Timeline;
 import io.hotfleet.simulator.upload.Uploads;
+import io.hotfleet.simulator.vendor.ServedVendorData;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
@@ -32,15 +39,13 @@ public class RehearsalPlanner {
             "The further release %s of %s, %s, plays no part: no machine of the fleet"
                     + " takes this product's releases, or the month comes after the period.";
 
-    private final Assessor assessor;
-    private final InstalledBuilds builds;
+    private final ServedVendorData vendor;
     private final Licensing licensing;
     private final Patch patch;
 
     RehearsalPlanner(
-            Assessor assessor, InstalledBuilds builds, @RestClient Licensing licensing, @RestClient Patch patch) {
-        this.assessor = assessor;
-        this.builds = builds;
+            ServedVendorData vendor, @RestClient Licensing licensing, @RestClient Patch patch) {
+        this.vendor = vendor;
         this.licensing = licensing;
         this.patch = patch;
     }
@@ -49,28 +54,31 @@ public class RehearsalPlanner {
     public RehearsalPlan prepare(RehearsalRequest request) {
         RehearsalParameters terms = request.terms();
         Instant start = terms.period().start();
+        VendorData data = vendor.current().withReleases(request.overlay());
+        Catalogue known = data.catalogue();
         Fleet read = DefaultPolicy.during(
-                Uploads.fleet(request.sources(), request.strict()),
+                Uploads.reading(() -> new Assessments(data).fleet(request.sources(), request.strict())),
                 start,
                 terms.period().end());
-        Fleet fleet = builds.atStart(read, request.overlay(), start);
+        Fleet fleet = InstalledBuilds.atStart(read, known, start);
         checkPlan(terms.pricePlan());
         Set<String> products = new TreeSet<>();
         fleet.machines().forEach(machine -> products.add(machine.facts().product()));
-        KnownReleases known = KnownReleases.ask(patch, products, request.overlay());
-        checkBegin(terms.period(), known, products);
-        Assessment assessment = assessor.assess(fleet, start, request.overlay());
-        Timeline timeline = Timeline.of(fleet, terms.period(), known::find, known::seenBy);
-        List<String> warnings = new ArrayList<>(assessment.warnings());
-        assessment.unknownTracks().ifPresent(warnings::add);
-        warnings.addAll(timeline.warnings());
+        Set<String> calendars = new TreeSet<>();
+        products.forEach(product -> calendars.add(SharedHistory.calendarOf(product)));
+        Optional<YearMonth> first = calendars.stream()
+.flatMap(product -> known.releases(product).stream()).map(Release::month).min(Comparator.naturalOrder());
+checkBegin(terms.period(), first, products);
+        Assessment assessment = Assessor.assess(fleet, known, start);
+        Timeline timeline = Timeline.of(fleet, terms.period(), known::find, product -> known.releases(product).stream());
+        List<String> warnings = new ArrayList<>(timeline.warnings());
         request.overlay().stream()
-                .filter(release -> !known.products().contains(release.product())
+                .filter(release -> !calendars.contains(release.product())
                         || release.month().isAfter(terms.period().to()))
                 .map(release -> PLAYS_NO_PART.formatted(release.kb(), release.product(), release.month()))
                 .forEach(warnings::add);
         SimulationInput input = SimulationInput.of(fleet, assessment, terms.period(), terms.seed(), timeline.events());
-        return new RehearsalPlan(input, terms, request.overlay(), outlook(terms.period(), known), warnings);
+        return new RehearsalPlan(input, terms, request.overlay(), outlook(terms.period(), known, calendars, first.orElseThrow()), warnings);
     }
 
     private void checkPlan(String plan) {
@@ -81,8 +89,8 @@ public class RehearsalPlanner {
         }
     }
 
-    private static void checkBegin(Period period, KnownReleases known, Set<String> products) {
-        YearMonth first = known.firstMonth()
+    private static void checkBegin(Period period, Optional<YearMonth> firstKnown, Set<String> products) {
+        YearMonth first = firstKnown
                 .orElseThrow(() -> ProblemException.invalid(
                         "/fleet", "the catalogue holds no release of " + String.join(", ", products)));
         if (period.from().isBefore(first)) {
@@ -93,9 +101,8 @@ public class RehearsalPlanner {
         }
     }
 
-    private Outlook outlook(Period period, KnownReleases known) {
-        YearMonth first = known.firstMonth().orElse(period.from());
-        List<Slots> slots = known.products().stream()
+    private Outlook outlook(Period period, Catalogue known, Set<String> calendars, YearMonth first) {
+        List<Slots> slots = calendars.stream()
                 .map(product -> patch.slots(product, first, period.to()))
                 .toList();
         return Outlook.of(slots, known, period.from());

@@ -1,6 +1,6 @@
 package io.hotfleet.simulator.rehearsal.request;
 
-import io.hotfleet.simulator.client.Release;
+import io.hotfleet.domain.catalog.Release;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

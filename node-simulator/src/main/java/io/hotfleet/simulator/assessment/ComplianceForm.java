@@ -1,4 +1,4 @@
-package io.hotfleet.simulator.compliance;
+package io.hotfleet.simulator.assessment;
 
 import java.util.List;
 import org.jboss.resteasy.reactive.RestForm;

@@ -1,4 +1,4 @@
-package io.hotfleet.patch.packaging;
+package io.hotfleet.domain.catalog;
 
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Optional;
 
 /// What a hotpatch's contents follow from: its baseline, and the hotpatches since then, itself the last.
-record Lineage(String product, String baseline, List<String> quarter) {
+public record Lineage(String product, String baseline, List<String> quarter) {
     private static final String FIRST_SOLD = "RTM";
 
-    String kb() {
+    public String kb() {
         return quarter.getLast();
     }
 
     /// All hotpatches of a catalogue that can be offered: those with a date.
-    static List<Lineage> all(Catalogue catalogue) {
+    public static List<Lineage> all(Catalogue catalogue) {
         List<Lineage> all = new ArrayList<>();
         for (Release row : catalogue.rows()) {
             of(catalogue, row).ifPresent(all::add);
@@ -24,7 +24,7 @@ record Lineage(String product, String baseline, List<String> quarter) {
         return all;
     }
 
-    static Optional<Lineage> of(Catalogue catalogue, Release row) {
+    public static Optional<Lineage> of(Catalogue catalogue, Release row) {
         return isOffered(row)
                 ? Optional.of(new Lineage(row.product(), baseline(catalogue, row), quarter(catalogue, row)))
                 : Optional.empty();
@@ -62,7 +62,7 @@ record Lineage(String product, String baseline, List<String> quarter) {
     }
 
     /// As it is stored with made-up contents.
-    String text() {
+    public String text() {
         return baseline + ' ' + String.join(" ", quarter);
     }
 }

@@ -1,0 +1,65 @@
+package io.hotfleet.simulator.assessment;
+
+import io.hotfleet.simulator.assessment.AskedInstant;
+import io.hotfleet.inventory.Source;
+import io.hotfleet.report.ComplianceReport;
+import io.hotfleet.report.Document;
+import io.hotfleet.simulator.upload.Documents;
+import io.hotfleet.simulator.upload.UploadAssessments;
+import io.hotfleet.simulator.upload.Uploads;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Request;
+import jakarta.ws.rs.core.Response;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+@Path("/api/v1/compliance")
+@Tag(name = "checks")
+class ComplianceResource {
+    private final UploadAssessments assessments;
+    private final Clock clock;
+
+    ComplianceResource(UploadAssessments assessments, Clock clock) {
+        this.assessments = assessments;
+        this.clock = clock;
+    }
+
+    @POST
+    @Consumes(MediaType.MULTIPART_FORM_DATA)
+    @Produces({MediaType.APPLICATION_JSON, MediaType.TEXT_PLAIN, "text/csv"})
+    @RunOnVirtualThread
+    @Operation(
+            summary = "Tells of each machine whether it has the newest month's security content",
+            description = "A hotpatch or a cumulative update suffices. Parts: files (one or more), optionally releases,"
+                    + " at, strict. By Accept: application/json, text/csv (one row a machine) or text/plain.")
+    @APIResponse(
+            responseCode = "200",
+            description = "Who has the content",
+            content = {
+                @Content(
+                        mediaType = MediaType.APPLICATION_JSON,
+                        schema = @Schema(implementation = ComplianceReport.class)),
+                @Content(mediaType = MediaType.TEXT_PLAIN),
+                @Content(mediaType = "text/csv")
+            })
+    public Response comply(@BeanParam ComplianceForm form, @Context Request request) {
+        List<Source> files = Uploads.sources(form.files);
+        Instant at = AskedInstant.of(form.at, clock);
+        ComplianceReport report =
+                assessments.run(Uploads.releases(form.releases), rules -> rules.compliance(files, form.strict, at));
+        return Documents.response(Document.of(report), request);
+    }
+}
