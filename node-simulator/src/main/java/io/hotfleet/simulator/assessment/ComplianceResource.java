@@ -1,6 +1,6 @@
 package io.hotfleet.simulator.assessment;
 
-import io.hotfleet.simulator.assessment.AskedInstant;
+import io.hotfleet.assessment.AskedInstant;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.report.ComplianceReport;
 import io.hotfleet.report.Document;

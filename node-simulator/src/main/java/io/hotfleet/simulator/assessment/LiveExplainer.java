@@ -1,7 +1,7 @@
 package io.hotfleet.simulator.assessment;
 
-import io.hotfleet.simulator.assessment.Explainer;
-import io.hotfleet.simulator.assessment.LiveMachine;
+import io.hotfleet.assessment.Explainer;
+import io.hotfleet.assessment.LiveMachine;
 import io.hotfleet.report.Explanation;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;

@@ -1,6 +1,6 @@
 package io.hotfleet.simulator.azure;
 
-import io.hotfleet.simulator.assessment.InventoryView;
+import io.hotfleet.assessment.InventoryView;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.simulator.upload.UploadAssessments;
 import io.hotfleet.simulator.upload.Uploads;

@@ -1,6 +1,6 @@
 package io.hotfleet.simulator.lint;
 
-import io.hotfleet.simulator.assessment.Assessments;
+import io.hotfleet.assessment.Assessments;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.lint.LintReport;
 import io.hotfleet.inventory.lint.Sarif;

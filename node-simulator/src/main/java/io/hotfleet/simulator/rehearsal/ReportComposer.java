@@ -1,8 +1,8 @@
 package io.hotfleet.simulator.rehearsal;
 
-import io.hotfleet.simulator.assessment.Assessment;
-import io.hotfleet.simulator.assessment.EligibilityGroup;
-import io.hotfleet.simulator.assessment.TrackGate;
+import io.hotfleet.assessment.Assessment;
+import io.hotfleet.assessment.EligibilityGroup;
+import io.hotfleet.assessment.TrackGate;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.eligibility.Finding;
 import io.hotfleet.inventory.AssumptionsUsed;

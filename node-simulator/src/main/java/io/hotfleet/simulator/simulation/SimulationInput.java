@@ -1,6 +1,6 @@
 package io.hotfleet.simulator.simulation;
 
-import io.hotfleet.simulator.assessment.Assessment;
+import io.hotfleet.assessment.Assessment;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.hotfleet.simulator.upload;
 
-import io.hotfleet.simulator.assessment.Assessments;
+import io.hotfleet.assessment.Assessments;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.simulator.vendor.ServedVendorData;
 import jakarta.enterprise.context.ApplicationScoped;

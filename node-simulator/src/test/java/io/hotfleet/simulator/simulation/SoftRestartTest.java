@@ -2,7 +2,7 @@ package io.hotfleet.simulator.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.simulator.assessment.Assessor;
+import io.hotfleet.assessment.Assessor;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Sources;

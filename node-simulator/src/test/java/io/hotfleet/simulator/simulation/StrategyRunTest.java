@@ -3,7 +3,7 @@ package io.hotfleet.simulator.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.hotfleet.simulator.assessment.Assessor;
+import io.hotfleet.assessment.Assessor;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.inventory.FactChanges;

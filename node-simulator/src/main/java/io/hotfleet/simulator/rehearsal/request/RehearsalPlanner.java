@@ -1,9 +1,9 @@
 package io.hotfleet.simulator.rehearsal.request;
 
-import io.hotfleet.simulator.assessment.Assessment;
-import io.hotfleet.simulator.assessment.Assessments;
-import io.hotfleet.simulator.assessment.Assessor;
-import io.hotfleet.simulator.assessment.InstalledBuilds;
+import io.hotfleet.assessment.Assessment;
+import io.hotfleet.assessment.Assessments;
+import io.hotfleet.assessment.Assessor;
+import io.hotfleet.assessment.InstalledBuilds;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.SharedHistory;

@@ -1,0 +1,124 @@
+package io.hotfleet.assessment;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.hotfleet.assessment.actuals.Actuals;
+import io.hotfleet.assessment.compliance.Compliance;
+import io.hotfleet.domain.InvalidInput;
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.vendor.VendorData;
+import io.hotfleet.inventory.Evidence;
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.FleetInvalid;
+import io.hotfleet.inventory.Source;
+import io.hotfleet.inventory.lint.LintReport;
+import io.hotfleet.inventory.lint.Sarif;
+import io.hotfleet.inventory.reader.FleetReader;
+import io.hotfleet.report.ActualsReport;
+import io.hotfleet.report.CheckReport;
+import io.hotfleet.report.ComplianceReport;
+import io.hotfleet.report.Document;
+import io.hotfleet.report.Explanation;
+import io.hotfleet.report.Format;
+import io.hotfleet.report.JsonReport;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/// Answers questions about inventory files. The commands `check`, `explain`, `compliance`, `lint`, `actuals` and `azure`
+/// and the REST resources of node-simulator all call this class, so they cannot disagree.
+///
+/// A result depends only on the arguments and the vendor data. Each source is read once. Unusable input causes
+/// [FleetInvalid], [InvalidInput] or [UnknownMachine].
+///
+/// With `strict`, the first unreadable file or row fails the call; without it, that file or row is skipped with a
+/// warning.
+@NullMarked
+public final class Assessments {
+    public static final int EXPLAINED_MACHINES_MAX = 100;
+
+    private final VendorData vendor;
+
+    public Assessments(VendorData vendor) {
+        this.vendor = vendor;
+    }
+
+    /// Merges the files into a fleet of at least one machine.
+    public Fleet fleet(List<Source> sources, boolean strict) {
+        return evidence(sources, strict, List.of()).fleet();
+    }
+
+    /// Which machines can be hotpatched at an instant, what blocks the others, and how to fix it.
+    public CheckReport check(List<Source> sources, boolean strict, Instant at) {
+        Fleet fleet = InstalledBuilds.recognised(fleet(sources, strict), vendor.catalogue(), at);
+        Assessment assessment = Assessor.assess(fleet, vendor.catalogue(), at);
+        List<Diagnostic> diagnostics = Assessment.sorted(assessment.diagnostics());
+        return new CheckReport(
+                fleet.name(),
+                at.toString(),
+                fleet.machines().size(),
+                fleet.clusters().size(),
+                assessment.catalogueEnds(),
+                assessment.eligibility(),
+                assessment.workList(),
+                Diagnostic.messages(diagnostics).stream().distinct().toList(),
+                diagnostics,
+                fleet.inputs(),
+                assessment.machines(),
+                fleet.leftOut().stream()
+                        .map(one -> new CheckReport.LeftOut(one.machine(), one.why()))
+                        .toList());
+    }
+
+    /// The result of [#check] for single machines, in the order of the fleet, with the source of each fact.
+    ///
+    /// @param machines names, with or without domain
+    public List<Explanation> explain(List<String> machines, List<Source> sources, boolean strict, Instant at) {
+        if (machines.isEmpty() || machines.size() > EXPLAINED_MACHINES_MAX) {
+            throw new InvalidInput(
+                    "/machines", "names " + machines.size() + " machines; accepted are 1 to " + EXPLAINED_MACHINES_MAX);
+        }
+        return Explainer.explain(evidence(sources, strict, machines), machines, vendor.catalogue(), at);
+    }
+
+    /// Whether each machine has the security updates of the latest month.
+    public ComplianceReport compliance(List<Source> sources, boolean strict, Instant at) {
+        return Compliance.report(fleet(sources, strict), at, vendor.catalogue());
+    }
+
+    /// Compares installation history with a rehearsal.
+    ///
+    /// @param report what `rehearse --detail --json` wrote
+    public ActualsReport actuals(Source report, List<Source> history) {
+        return Actuals.compare(report, history, vendor.catalogue());
+    }
+
+    /// Contradictory settings in exports, templates and plans.
+    public LintReport lint(List<Source> sources) {
+        return LintReport.of(sources, vendor.images());
+    }
+
+    /// The machines with their facts and Azure resources. Nothing is evaluated.
+    public InventoryView inventory(List<Source> sources, boolean strict) {
+        return InventoryView.of(FleetReader.azureFleet(sources, strict, vendor.images()));
+    }
+
+    /// The formats of a lint report; [Document] has those of the other results.
+    public static Document document(LintReport report) {
+        return new Document(
+                Map.of(
+                        Format.JSON, () -> JsonReport.compact(report),
+                        Format.SARIF, () -> JsonReport.compact(Sarif.of(report)),
+                        Format.TEXT, () -> report.text().getBytes(UTF_8)),
+                List.of());
+    }
+
+    private Evidence evidence(List<Source> sources, boolean strict, List<String> machines) {
+        Evidence evidence = FleetReader.evidence(sources, strict, vendor.images(), machines);
+        if (evidence.fleet().machines().isEmpty()) {
+            throw new FleetInvalid("The files describe no machine; at least one is needed");
+        }
+        return evidence;
+    }
+}

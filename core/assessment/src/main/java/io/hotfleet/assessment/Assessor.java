@@ -1,0 +1,80 @@
+package io.hotfleet.assessment;
+
+import io.hotfleet.domain.InvalidInput;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.MissedBaseline;
+import io.hotfleet.domain.eligibility.Eligibility;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Verdict;
+import io.hotfleet.domain.track.Horizon;
+import io.hotfleet.domain.track.Standing.Told;
+import io.hotfleet.domain.track.TrackAnswer;
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.Machine;
+import java.time.Instant;
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Decides the gates and the track of every machine of a fleet. Machines with equal facts are decided once.
+public final class Assessor {
+    /// Planned baselines are generated month by month up to the instant, so it must be bounded.
+    private static final Instant FIRST = Instant.parse("2000-01-01T00:00:00Z");
+
+    private static final Instant END = Instant.parse("2100-01-01T00:00:00Z");
+
+    private Assessor() {}
+
+    /// @param fleet as [InstalledBuilds] returns it
+    /// @throws InvalidInput if the instant is not in the years 2000 to 2099
+    public static Assessment assess(Fleet fleet, Catalogue catalogue, Instant at) {
+        if (at.isBefore(FIRST) || !at.isBefore(END)) {
+            throw new InvalidInput("/at", at + " is not in the years 2000 to 2099");
+        }
+        List<Machine> distinct = new ArrayList<>();
+        int[] groups = group(fleet, distinct);
+        Set<String> products = new TreeSet<>();
+        distinct.forEach(machine -> products.add(machine.facts().product()));
+        Horizon horizon = Horizon.of(catalogue, products, at);
+        List<EligibilityGroup> standings = distinct.stream()
+                .map(machine -> standing(machine, missedBaseline(fleet, machine), at, horizon))
+                .toList();
+        Map<String, YearMonth> ends = new TreeMap<>();
+        products.forEach(product -> catalogue.newestMonth(product).ifPresent(month -> ends.put(product, month)));
+        return new Assessment(fleet, groups, standings, ends);
+    }
+
+    private static int[] group(Fleet fleet, List<Machine> distinct) {
+        Map<Facts, Integer> known = new HashMap<>();
+        int[] groups = new int[fleet.machines().size()];
+        for (int i = 0; i < groups.length; i++) {
+            Machine machine = fleet.machines().get(i);
+            groups[i] = known.computeIfAbsent(machine.facts(), facts -> {
+                distinct.add(machine);
+                return distinct.size() - 1;
+            });
+        }
+        return groups;
+    }
+
+    private static EligibilityGroup standing(Machine machine, MissedBaseline rule, Instant at, Horizon horizon) {
+        Facts facts = machine.facts();
+        Verdict verdict = Eligibility.decide(facts);
+        Told told =
+                new Told(facts.product(), facts.kb(), null, EligibilityGroup.passes(verdict.gates()), facts.undecided());
+        return EligibilityGroup.of(verdict, TrackAnswer.of(machine.name(), told, at, rule, horizon));
+    }
+
+    private static MissedBaseline missedBaseline(Fleet fleet, Machine machine) {
+        String policy = fleet.policy().missedBaseline();
+        return policy == null
+                ? MissedBaseline.of(machine.facts().product())
+                : MissedBaseline.valueOf(policy.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+}

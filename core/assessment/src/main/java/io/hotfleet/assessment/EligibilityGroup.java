@@ -1,0 +1,96 @@
+package io.hotfleet.assessment;
+
+import io.hotfleet.domain.eligibility.Answer;
+import io.hotfleet.domain.eligibility.Finding;
+import io.hotfleet.domain.eligibility.Gate;
+import io.hotfleet.domain.eligibility.Status;
+import io.hotfleet.domain.eligibility.Verdict;
+import io.hotfleet.domain.track.Track;
+import io.hotfleet.domain.track.TrackAnswer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// How machines with the same facts stand with the gates.
+///
+/// @param fixable whether every gate that does not pass can be made to
+/// @param licensed whether they pass all gates that read facts, whatever their track; null where the facts leave
+///     it open
+/// @param kbKnown false where the catalogue holds no KB that was told
+/// @param trackKnown false where nobody knows whether they are on track
+/// @param tracked false where no track leads to hotpatches: what is installed, or where, takes none
+/// @param wayBack KB of the baseline that gate BASELINE asks for; null where it asks for none
+/// @param gates those that do not pass, in order
+public record EligibilityGroup(
+        Status status,
+        boolean fixable,
+        Boolean licensed,
+        boolean kbKnown,
+        boolean trackKnown,
+        boolean tracked,
+        String wayBack,
+        List<Finding> gates) {
+    static EligibilityGroup of(Verdict verdict, TrackAnswer track) {
+        List<Finding> gates = new ArrayList<>(verdict.gates());
+        boolean tracked = gates.stream()
+                .noneMatch(gate -> gate.answer() == Answer.FAIL && gate.gate().isOfTheInstallation());
+        if (tracked) {
+            TrackGate.of(track).ifPresent(gate -> insert(gates, gate));
+        }
+        boolean trackKnown = !tracked || track.track() != Track.Answer.UNKNOWN;
+        boolean leadsBack = !tracked || TrackGate.of(track).map(Finding::fixable).orElse(true);
+        boolean fixable = leadsBack && (verdict.gates().isEmpty() || verdict.fixable());
+        return new EligibilityGroup(
+                status(gates),
+                fixable,
+                passes(verdict.gates()),
+                track.known(),
+                trackKnown,
+                tracked,
+                tracked ? TrackGate.wayBack(track).orElse(null) : null,
+                List.copyOf(gates));
+    }
+
+    /// Whether machines with these gates pass all of them; null where nobody knows.
+    static Boolean passes(List<Finding> notPassed) {
+        return switch (status(notPassed)) {
+            case ELIGIBLE -> true;
+            case BLOCKED -> false;
+            case UNKNOWN -> null;
+        };
+    }
+
+    /// The gate under which a machine is counted: the first that fails, else the first that is not known.
+    public Optional<Finding> first() {
+        return gates.stream()
+                .filter(gate -> gate.answer() == Answer.FAIL)
+                .findFirst()
+                .or(() -> gates.stream().findFirst());
+    }
+
+    /// The gates that do not pass, as reports name them.
+    public List<String> gateNames() {
+        return gates.stream().map(finding -> finding.gate().name()).toList();
+    }
+
+    /// Their remedies, each once.
+    List<String> remedyNames() {
+        return gates.stream().map(finding -> finding.remedy().name()).distinct().toList();
+    }
+
+    private static void insert(List<Finding> gates, Finding baseline) {
+        int place = 0;
+        while (place < gates.size()
+                && gates.get(place).gate().compareTo(Gate.BASELINE) < 0) {
+            place++;
+        }
+        gates.add(place, baseline);
+    }
+
+    private static Status status(List<Finding> gates) {
+        if (gates.isEmpty()) {
+            return Status.ELIGIBLE;
+        }
+        return gates.stream().anyMatch(gate -> gate.answer() == Answer.FAIL) ? Status.BLOCKED : Status.UNKNOWN;
+    }
+}

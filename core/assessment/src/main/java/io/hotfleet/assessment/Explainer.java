@@ -1,0 +1,325 @@
+package io.hotfleet.assessment;
+
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.MissedBaseline;
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.eligibility.Answer;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Finding;
+import io.hotfleet.domain.eligibility.Gate;
+import io.hotfleet.domain.eligibility.Status;
+import io.hotfleet.domain.eligibility.Verdict;
+import io.hotfleet.domain.track.Horizon;
+import io.hotfleet.domain.track.Standing;
+import io.hotfleet.domain.track.TrackAnswer;
+import io.hotfleet.inventory.Evidence;
+import io.hotfleet.inventory.Evidence.Telling;
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.Machine;
+import io.hotfleet.report.Explanation;
+import io.hotfleet.report.Explanation.Fact;
+import io.hotfleet.report.Explanation.Installed;
+import io.hotfleet.report.Explanation.KnownIssue;
+import io.hotfleet.report.Explanation.Next;
+import io.hotfleet.report.Explanation.Told;
+import io.hotfleet.report.Explanation.Track;
+import io.hotfleet.report.Explanation.Update;
+import io.hotfleet.windows.HostName;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// Answers for single machines why they can hotpatch, or cannot: the same assessment as a check's, with who told what.
+public final class Explainer {
+    private static final String UNKNOWN = "unknown";
+    private static final String UPDATES = "updates";
+
+    private Explainer() {}
+
+    /// @param names at least one, each of which the fleet has
+    static List<Explanation> explain(Evidence evidence, List<String> names, Catalogue known, Instant at) {
+        names.forEach(name -> require(name, evidence));
+        List<Machine> read = evidence.fleet().machines().stream()
+                .filter(machine -> evidence.byMachine().containsKey(machine.name()))
+                .toList();
+        Fleet asked = InstalledBuilds.recognised(evidence.fleet().with(read, List.of()), known, at);
+        Assessment assessment = Assessor.assess(asked, known, at);
+        List<Diagnostic> diagnostics = assessment.diagnostics();
+        OpenIssues open = new OpenIssues(known);
+        List<Explanation> explanations = new ArrayList<>();
+        for (int index = 0; index < read.size(); index++) {
+            Machine machine = asked.machines().get(index);
+            List<Telling> tellings = evidence.byMachine().get(machine.name());
+            EligibilityGroup standing = assessment.of(index);
+            Facts holding = machine.facts();
+            Set<String> kbs = kbs(read.get(index).facts(), holding.kb());
+            OpenIssues.Machine subject = new OpenIssues.Machine(
+                    holding.product(), holding.build(), holding.roles(), holding.updateSource(), standing.status());
+            List<Diagnostic> own = concerning(machine.name(), diagnostics);
+            Found found = new Found(
+                    facts(holding, withWhatFollows(read.get(index).facts(), holding, tellings)),
+                    history(holding.product(), kbs, holding.kb(), known),
+                    open.of(subject, holding.kb(), kbs),
+                    open.update(standing.wayBack(), subject),
+                    Diagnostic.messages(own),
+ own.stream().map(one -> one.about(one.machines().getFirst())).toList());
+            explanations.add(explanation(Asked.of(machine), standing, at, found));
+        }
+        return explanations;
+    }
+
+    private static void require(String name, Evidence evidence) {
+        boolean has = evidence.byMachine().keySet().stream().anyMatch(known -> HostName.mayBeOne(name, known));
+        if (!has) {
+            throw new UnknownMachine(name, concerning(name, evidence.fleet().diagnostics()));
+        }
+    }
+
+    /// The diagnostics that concern a machine, each with that machine first: a message shows only the first few names.
+    private static List<Diagnostic> concerning(String machine, List<Diagnostic> diagnostics) {
+        Comparator<String> itselfFirst = Comparator.comparing(name -> !HostName.mayBeOne(name, machine));
+        return diagnostics.stream()
+                .filter(diagnostic -> diagnostic.concerns(machine))
+                .map(diagnostic -> diagnostic.about(diagnostic.machines().stream().sorted(itselfFirst).toList()))
+                .toList();
+    }
+
+    /// Explains a machine of a live fleet.
+    ///
+    /// @param verdict on its facts, as licensing-service decided
+    public static Explanation explain(LiveMachine machine, Verdict verdict, Catalogue catalogue, Instant at) {
+        EligibilityGroup group = EligibilityGroup.of(verdict, track(machine, verdict, catalogue, at));
+        Set<String> kbs = machine.kb() == null ? Set.of() : Set.of(machine.kb());
+        Facts facts = Facts.fromJson(machine.facts());
+        OpenIssues open = new OpenIssues(catalogue);
+        OpenIssues.Machine subject = new OpenIssues.Machine(
+                machine.product(), facts.build(), facts.roles(), facts.updateSource(), group.status());
+        List<Diagnostic> diagnostics = machine.online()
+                ? List.of()
+                : List.of(Diagnostic.of(DiagnosticCode.MACHINE_OFFLINE).about(machine.name()));
+        Found found = new Found(
+                facts(machine),
+                history(machine.product(), kbs, machine.kb(), catalogue),
+                open.of(subject, machine.kb(), kbs),
+                open.update(group.wayBack(), subject),
+                Diagnostic.messages(diagnostics),
+                diagnostics);
+        return explanation(
+                new Asked(machine.name(), machine.cluster(), machine.product(), machine.kb()), group, at, found);
+    }
+
+    /// Only patch-service knows the order of the installations, so its answer counts; the remedy follows from the
+    /// catalogue.
+    private static TrackAnswer track(LiveMachine machine, Verdict verdict, Catalogue catalogue, Instant at) {
+        String product = machine.product();
+        TrackAnswer byKb = TrackAnswer.of(
+                machine.name(),
+                new Standing.Told(product, machine.kb(), null, EligibilityGroup.passes(verdict.gates())),
+                at,
+                MissedBaseline.of(product),
+                Horizon.of(catalogue, List.of(product), at));
+        return new TrackAnswer(
+                byKb.machine(),
+                byKb.kb(),
+                byKb.known(),
+                machine.track(),
+                byKb.onTrack(),
+                byKb.baseline(),
+                byKb.backOnTrack(),
+                byKb.wayBack(),
+                byKb.reason());
+    }
+
+    private static List<Fact> facts(LiveMachine machine) {
+        List<Fact> facts = new ArrayList<>();
+        machine.facts().forEach((name, value) -> {
+            if (!name.equals("kb")) {
+                facts.add(fact(name, String.valueOf(value), "licensing-service, since " + machine.since()));
+            }
+        });
+        facts.add(fact("kb", machine.kb() == null ? UNKNOWN : machine.kb(), "patch-service"));
+        return facts;
+    }
+
+    private static Fact fact(String name, String value, String place) {
+        return new Fact(name, value, List.of(new Told(place, value, true)));
+    }
+
+    /// @param cluster null for a stand-alone machine
+    record Asked(String machine, String cluster, String product, String kb) {
+        private static Asked of(Machine machine) {
+            return new Asked(
+                    machine.name(),
+                    machine.cluster(),
+                    machine.facts().product(),
+                    machine.facts().kb());
+        }
+    }
+
+    /// What is told beside the gates.
+    ///
+    /// @param issues null where nobody knows what is installed
+    /// @param wayBack the baseline that brings the machine back on track; null where none does
+    record Found(
+            List<Fact> facts, List<Installed> history, List<KnownIssue> issues, Update wayBack, List<String> remarks, List<Diagnostic> diagnostics) {}
+
+    static Explanation explanation(Asked asked, EligibilityGroup standing, Instant at, Found found) {
+        List<Explanation.Gate> gates = standing.gates().stream()
+                .map(gate -> new Explanation.Gate(
+                        gate.gate().name(), gate.answer().name(),
+                        null,
+                        gate.found(),
+                        gate.wanted(), gate.remedy().name(),
+                        gate.restart(),
+                        gate.command()))
+                .toList();
+        return new Explanation(
+                asked.machine(),
+                asked.cluster(),
+                asked.product(),
+                at.toString(),
+                standing.status().name(),
+                verdict(asked.machine(), standing, gates),
+                found.facts(),
+                new Track(track(standing), asked.kb(), found.history()),
+                gates,
+                standing.first()
+                        .map(gate -> next(gate, found.wayBack()))
+                        .orElse(null),
+                found.issues(),
+                found.remarks(),
+ found.diagnostics());
+    }
+
+    private static String verdict(String machine, EligibilityGroup standing, List<Explanation.Gate> gates) {
+        if (standing.status() == Status.ELIGIBLE) {
+            return machine + " can hotpatch: it passes all gates.";
+        }
+        String first = standing.first().orElseThrow().gate().name();
+        Explanation.Gate deciding = gates.stream()
+                .filter(gate -> gate.gate().equals(first))
+                .findFirst()
+                .orElseThrow();
+        String found = deciding.found() == null
+                ? ""
+                : deciding.wanted() == null
+                        ? " (" + deciding.found().replaceAll("\\.$", "") + ")"
+                        : " (found " + deciding.found() + ", wanted " + deciding.wanted() + ")";
+        String more = gates.size() == 1 ? "" : " " + (gates.size() - 1) + " more not passed.";
+        return standing.status() == Status.BLOCKED
+                ? machine + " cannot hotpatch: " + deciding.meaning() + found + ", gate " + first + "." + more
+                : "Nobody knows whether " + machine + " can hotpatch: " + deciding.meaning() + ", gate " + first + "."
+                        + more;
+    }
+
+    private static String track(EligibilityGroup standing) {
+        if (!standing.tracked()) {
+            return "none";
+        }
+        return standing.gates().stream()
+                .filter(gate -> gate.gate() == Gate.BASELINE)
+                .findFirst()
+                .map(gate -> gate.answer() == Answer.FAIL ? "off" : UNKNOWN)
+                .orElse("on");
+    }
+
+    private static Next next(Finding gate, Update wayBack) {
+        return new Next(gate.gate().name(), gate.remedy().name(),
+                null,
+                gate.restart(),
+                cost(gate),
+                gate.command(),
+                gate.gate() == Gate.BASELINE ? wayBack : null);
+    }
+
+    private static String cost(Finding gate) {
+        if (gate.answer() == Answer.UNKNOWN) {
+            return "nothing: it reads, and changes nothing";
+        }
+        if (gate.gate() == Gate.BASELINE && !gate.restart()) {
+            return "time: cumulative updates, with a restart each, until then";
+        }
+        return gate.restart() ? "one restart" : gate.fixable() ? "no restart" : "work by hand, which no command does";
+    }
+
+    private static List<Fact> facts(Facts holding, List<Telling> tellings) {
+        Map<String, String> values = new LinkedHashMap<>();
+        holding.json().forEach((fact, value) -> values.put(fact, text(value)));
+        tellings.forEach(telling -> values.putIfAbsent(telling.fact(), UNKNOWN));
+        List<Fact> facts = new ArrayList<>();
+        values.forEach((fact, value) -> {
+            List<Told> told = tellings.stream()
+                    .filter(telling -> telling.fact().equals(fact) && tells(telling, value))
+                    .map(telling -> new Told(telling.place(), telling.value(), counts(telling, value)))
+                    .toList();
+            boolean isEmptyList = value.isEmpty() && told.isEmpty();
+            if (!isEmptyList) {
+                facts.add(new Fact(fact, fact.equals(UPDATES) ? "all that are listed" : value, told));
+            }
+        });
+        return facts;
+    }
+
+    /// A place that does not know a fact, such as an empty cell, tells nothing against one that does.
+    private static boolean tells(Telling telling, String value) {
+        return value.equals(UNKNOWN) || !telling.value().equals(UNKNOWN);
+    }
+
+    /// What no place tells, and follows from what was measured.
+    private static List<Telling> withWhatFollows(Facts read, Facts holding, List<Telling> tellings) {
+        List<Telling> all = new ArrayList<>(tellings);
+        if (read.installed() != null
+                && holding.kb() != null
+                && tellings.stream().noneMatch(one -> one.fact().equals("kb") && tells(one, holding.kb()))) {
+            all.add(new Telling("kb", holding.kb(), "the catalogue, from updates and build"));
+        }
+        if (holding.build() != null
+                && holding.osBuild() != null
+                && tellings.stream().noneMatch(one -> one.fact().equals("osBuild"))) {
+            all.add(new Telling("osBuild", holding.osBuild(), "the list of builds, from the build"));
+        }
+        return all;
+    }
+
+    /// Lists of updates add up.
+    private static boolean counts(Telling telling, String value) {
+        return telling.fact().equals(UPDATES) || telling.value().equals(value);
+    }
+
+    private static String text(Object value) {
+        return value instanceof List<?> items
+                ? items.stream().map(String::valueOf).collect(Collectors.joining(", "))
+                : String.valueOf(value);
+    }
+
+    private static Set<String> kbs(Facts read, String deciding) {
+        Set<String> kbs = new TreeSet<>();
+        if (read.installed() != null) {
+            read.installed().updates().forEach(update -> kbs.add(update.kb()));
+        }
+        if (deciding != null) {
+            kbs.add(deciding);
+        }
+        return kbs;
+    }
+
+    static List<Installed> history(String product, Set<String> kbs, String deciding, Catalogue known) {
+        return known.releases(product).stream()
+                .filter(release -> kbs.contains(release.kb()))
+                .map(release -> new Installed(
+                        release.kb(),
+                        release.releaseDate() == null
+                                ? null
+                                : release.releaseDate().toString(),
+                        release.kind().name(), release.track().name(),
+                        release.kb().equals(deciding)))
+                .toList();
+    }
+}

@@ -1,0 +1,39 @@
+package io.hotfleet.assessment;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.inventory.AzureFleet;
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.LeftOut;
+import io.hotfleet.inventory.Window;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// The merged inventory on which the `azure` commands plan waves and detect drift.
+///
+/// @param leftOut names of machines that cannot be evaluated, and of files that cannot be read
+@NullMarked
+public record InventoryView(List<InventoryMachine> machines, List<String> leftOut, List<String> warnings) {
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record InventoryMachine(
+            String name,
+            @Nullable String cluster,
+            @Nullable Window window,
+            @Nullable List<String> resourceIds,
+            Facts facts) {}
+
+    static InventoryView of(AzureFleet read) {
+        Fleet fleet = read.fleet();
+        List<InventoryMachine> machines = fleet.machines().stream()
+                .map(one -> new InventoryMachine(
+                        one.name(),
+                        one.cluster(),
+                        one.window(),
+                        read.resourceIds().get(one.name()),
+                        one.facts()))
+                .toList();
+        return new InventoryView(
+                machines, fleet.leftOut().stream().map(LeftOut::machine).toList(), fleet.conflicts());
+    }
+}

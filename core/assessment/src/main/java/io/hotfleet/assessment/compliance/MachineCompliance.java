@@ -1,0 +1,169 @@
+package io.hotfleet.assessment.compliance;
+
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.eligibility.Installed;
+import io.hotfleet.domain.eligibility.Installed.Update;
+import io.hotfleet.report.ComplianceReport.State;
+import io.hotfleet.windows.WindowsBuild;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Whether a machine has what suffices, by the KBs that are listed and by the build that was measured. Where the two
+/// tell different things, nobody knows: a restart may be pending, or one of them was read earlier.
+///
+/// @param kb the newest one that is listed and that the catalogue knows; null where there is none
+/// @param build as it was measured; null where no file tells it
+/// @param why null where the answer needs no reason
+record MachineCompliance(State state, String kb, String build, String why) {
+    private static final Comparator<Release> ORDER =
+            Comparator.comparing(Release::releaseDate).thenComparing(Release::kb);
+
+    /// @param sufficient empty where nothing of the product had appeared
+    /// @param releases of the product, later ones included
+    static MachineCompliance of(Facts facts, Optional<Sufficient> sufficient, List<Release> releases, LocalDate day) {
+        Optional<Release> newest = listed(facts, releases, false);
+        String kb = newest.map(Release::kb).orElse(null);
+        String build = build(facts);
+        if (sufficient.isEmpty()) {
+            return new MachineCompliance(
+                    State.UNKNOWN, kb, build, "the catalogue knows no release of " + facts.product() + " by then");
+        }
+        Sufficient needed = sufficient.get();
+        State byKb = newest.map(row -> byKb(row, needed)).orElse(State.UNKNOWN);
+        State byBuild =
+                build == null || isPreview(facts.product(), build) ? State.UNKNOWN : byBuild(build, needed, releases);
+        boolean open = byKb == State.SUFFICES
+                && listed(facts, releases, true)
+                        .filter(row -> byKb(row, needed) == State.SUFFICES)
+                        .isEmpty();
+        if (open && byBuild != State.SUFFICES) {
+            return new MachineCompliance(
+                    State.UNKNOWN, kb, build, kb + " is listed without a date: it may wait for its restart");
+        }
+        return answer(byKb, byBuild, needed, kb, build).on(day, facts, needed, releases);
+    }
+
+    /// What came after the day that is asked about holds all of that day, and does not tell what the machine had then.
+    private MachineCompliance on(LocalDate day, Facts facts, Sufficient needed, List<Release> releases) {
+        if (state != State.SUFFICES) {
+            return this;
+        }
+        List<Update> listed =
+                facts.installed() == null ? List.of() : facts.installed().updates();
+        List<Release> has = releases.stream()
+                .filter(row -> row.revision() != null && byKb(row, needed) == State.SUFFICES)
+                .filter(row -> row.kb().equals(facts.kb())
+                        || build != null && build.endsWith("." + row.revision())
+                        || listed.stream().anyMatch(one -> one.kb().equals(row.kb())))
+                .toList();
+        boolean late =
+                !has.isEmpty() && has.stream().allMatch(row -> came(row, listed).isAfter(day));
+        return late
+                ? new MachineCompliance(
+                        State.UNKNOWN,
+                        kb,
+                        build,
+                        "what it has suffices, but came after %s: no file tells that it had enough then".formatted(day))
+                : this;
+    }
+
+    /// When it was installed, or else the first day on which it could have been.
+    private static LocalDate came(Release release, List<Update> listed) {
+        return listed.stream()
+                .filter(one -> one.kb().equals(release.kb()) && one.on() != null)
+                .map(Update::on)
+                .filter(release.releaseDate()::isBefore)
+                .findFirst()
+                .orElse(release.releaseDate());
+    }
+
+    private static MachineCompliance answer(State byKb, State byBuild, Sufficient needed, String kb, String build) {
+        if (byKb != byBuild && byKb != State.UNKNOWN && byBuild != State.UNKNOWN) {
+            return new MachineCompliance(
+                    State.UNKNOWN,
+                    kb,
+                    build,
+                    "%s and build %s tell different things: a restart is pending, or one of them was read earlier"
+                            .formatted(kb, build));
+        }
+        State state = byKb == State.UNKNOWN ? byBuild : byKb;
+        if (state == State.SUFFICES && needed.overtaken()) {
+            return new MachineCompliance(
+                    State.UNKNOWN,
+                    kb,
+                    build,
+                    "the catalogue ends with %s, and a later month has appeared".formatted(needed.month()));
+        }
+        return new MachineCompliance(state, kb, build, state == State.UNKNOWN ? unknown(kb, build) : null);
+    }
+
+    private static String unknown(String kb, String build) {
+        if (build == null) {
+            return kb == null ? "no file tells a KB that the catalogue knows, or the build" : null;
+        }
+        return build.contains(".")
+                ? build + " is no release of the catalogue"
+                : "build " + build + " is told without its revision";
+    }
+
+    /// One that patches a component alone, without a build of its own, holds nothing else.
+    ///
+    /// @param dated whether those count alone whose date is told, or that a person wrote
+    private static Optional<Release> listed(Facts facts, List<Release> releases, boolean dated) {
+        Installed installed = facts.installed();
+        Stream<String> measured = installed == null
+                ? Stream.of()
+                : installed.updates().stream()
+                        .filter(one -> one.dated() || !dated)
+                        .map(Update::kb);
+        List<String> kbs =
+                Stream.concat(measured, Stream.ofNullable(facts.kb())).toList();
+        return releases.stream()
+                .filter(row -> kbs.contains(row.kb()) && row.revision() != null)
+                .max(ORDER);
+    }
+
+    private static String build(Facts facts) {
+        return facts.installed() == null || facts.installed().build() == null
+                ? facts.build()
+                : facts.installed().build();
+    }
+
+    /// What follows a product has revisions of its own.
+    private static boolean isPreview(String product, String build) {
+        return WindowsBuild.PREVIEW.equals(WindowsBuild.state(product, build, null));
+    }
+
+    private static State byKb(Release newest, Sufficient needed) {
+        return newest.releaseDate().isBefore(needed.since()) ? State.MISSING : State.SUFFICES;
+    }
+
+    /// Hotpatches have lower revisions than the cumulative update of their month, so one limit would not do.
+    private static State byBuild(String build, Sufficient needed, List<Release> releases) {
+        int point = build.indexOf('.');
+        if (point < 0) {
+            return State.UNKNOWN;
+        }
+        int revision = Integer.parseInt(build.substring(point + 1));
+        List<Release> stands = releases.stream()
+                .filter(row -> row.revision() != null && row.revision() == revision)
+                .toList();
+        if (!stands.isEmpty()) {
+            return byKb(stands.getLast(), needed);
+        }
+        List<Integer> suffice = needed.regular().stream()
+                .map(Release::revision)
+                .filter(one -> one != null)
+                .toList();
+        if (suffice.isEmpty()) {
+            return State.UNKNOWN;
+        }
+        return revision < suffice.getFirst()
+                ? State.MISSING
+                : revision > suffice.getLast() ? State.SUFFICES : State.UNKNOWN;
+    }
+}

@@ -1,0 +1,67 @@
+package io.hotfleet.assessment.compliance;
+
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.Release.Kind;
+import io.hotfleet.domain.time.PatchTuesday;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What suffices for one product at one instant: the regular releases of the newest month that has appeared.
+///
+/// @param month of these releases
+/// @param regular one baseline, or a hotpatch and a cumulative update, or one of the two; in order of revision
+/// @param overtaken whether a later month has appeared that the catalogue does not hold
+record Sufficient(YearMonth month, List<Release> regular, boolean overtaken) {
+    /// Empty where nothing of the product had appeared by then.
+    static Optional<Sufficient> of(String product, Instant at, Catalogue known) {
+        List<Release> appeared = dated(product, known)
+                .filter(row -> !row.appears().isAfter(at))
+                .filter(row -> row.kind() != Kind.OUT_OF_BAND)
+                .toList();
+        return appeared.stream()
+                .map(Release::month)
+                .max(Comparator.naturalOrder())
+                .map(month -> new Sufficient(month, newest(appeared, month), !at.isBefore(next(month))));
+    }
+
+    /// The releases that machines of the product can have, whenever files tell of them.
+    static Stream<Release> dated(String product, Catalogue known) {
+        return known.releases(product).stream().filter(row -> row.releaseDate() != null);
+    }
+
+    /// A baseline is the month's cumulative update, too.
+    private static List<Release> newest(List<Release> appeared, YearMonth month) {
+        return appeared.stream()
+                .filter(row -> row.month().equals(month))
+                .sorted(Comparator.comparing(Release::revision, Comparator.nullsLast(Comparator.naturalOrder()))
+                        .thenComparing(Release::kb))
+                .toList();
+    }
+
+    /// When the month after the given one appears: on its second Tuesday.
+    private static Instant next(YearMonth month) {
+        return PatchTuesday.releaseInstant(PatchTuesday.of(month.plusMonths(1)));
+    }
+
+    /// The first day on which one could have what suffices.
+    LocalDate since() {
+        return regular.stream()
+                .map(Release::releaseDate)
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    Optional<Release> hotpatch() {
+        return regular.stream().filter(Release::patchesInMemory).findFirst();
+    }
+
+    Optional<Release> cumulative() {
+        return regular.stream().filter(row -> !row.patchesInMemory()).reduce((unused, later) -> later);
+    }
+}
