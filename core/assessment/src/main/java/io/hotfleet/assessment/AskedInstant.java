@@ -21,8 +21,7 @@ public final class AskedInstant {
                     ? Instant.parse(text).truncatedTo(ChronoUnit.MINUTES)
                     : LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant();
         } catch (DateTimeParseException e) {
-            throw new InvalidInput(
-                    "/at", "'" + text + "' is not accepted; 2025-11-01 or 2025-11-01T00:00:00Z are");
+            throw new InvalidInput("/at", "'" + text + "' is not accepted; 2025-11-01 or 2025-11-01T00:00:00Z are");
         }
     }
 }

@@ -123,7 +123,7 @@ public final class Assessment {
                     described.facts().product(),
                     standing.status().name(),
                     standing.gateNames(),
- standing.remedyNames(),
+                    standing.remedyNames(),
                     described.facts().build()));
         }
         return lines;
@@ -138,12 +138,14 @@ public final class Assessment {
             Facts facts = described.facts();
             if (!of(machine).kbKnown() && !Facts.UNKNOWN_KB.equals(facts.kb())) {
                 if (causes[groups[machine]] == null) {
-                    causes[groups[machine]] = Diagnostic.of(DiagnosticCode.KB_NOT_IN_CATALOGUE, facts.product(), facts.kb());
+                    causes[groups[machine]] =
+                            Diagnostic.of(DiagnosticCode.KB_NOT_IN_CATALOGUE, facts.product(), facts.kb());
                 }
                 unknownKbs.add(causes[groups[machine]], described.name());
             }
         }
-        return Stream.concat(fleet.diagnostics().stream(), unknownKbs.toList().stream()).toList();
+        return Stream.concat(fleet.diagnostics().stream(), unknownKbs.toList().stream())
+                .toList();
     }
 
     /// The order of diagnostics in reports: by message, and without duplicates.

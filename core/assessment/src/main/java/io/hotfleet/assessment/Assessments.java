@@ -26,8 +26,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/// Answers questions about inventory files. The commands `check`, `explain`, `compliance`, `lint`, `actuals` and `azure`
-/// and the REST resources of node-simulator all call this class, so they cannot disagree.
+/// Answers questions about inventory files. The commands `check`, `explain`, `compliance`, `lint`, `actuals` and
+/// `azure` and the REST resources of node-simulator all call this class, so they cannot disagree.
 ///
 /// A result depends only on the arguments and the vendor data. Each source is read once. Unusable input causes
 /// [FleetInvalid], [InvalidInput] or [UnknownMachine].

@@ -66,8 +66,8 @@ public final class Assessor {
     private static EligibilityGroup standing(Machine machine, MissedBaseline rule, Instant at, Horizon horizon) {
         Facts facts = machine.facts();
         Verdict verdict = Eligibility.decide(facts);
-        Told told =
-                new Told(facts.product(), facts.kb(), null, EligibilityGroup.passes(verdict.gates()), facts.undecided());
+        Told told = new Told(
+                facts.product(), facts.kb(), null, EligibilityGroup.passes(verdict.gates()), facts.undecided());
         return EligibilityGroup.of(verdict, TrackAnswer.of(machine.name(), told, at, rule, horizon));
     }
 

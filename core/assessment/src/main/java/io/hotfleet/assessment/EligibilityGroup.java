@@ -38,7 +38,8 @@ public record EligibilityGroup(
             TrackGate.of(track).ifPresent(gate -> insert(gates, gate));
         }
         boolean trackKnown = !tracked || track.track() != Track.Answer.UNKNOWN;
-        boolean leadsBack = !tracked || TrackGate.of(track).map(Finding::fixable).orElse(true);
+        boolean leadsBack =
+                !tracked || TrackGate.of(track).map(Finding::fixable).orElse(true);
         boolean fixable = leadsBack && (verdict.gates().isEmpty() || verdict.fixable());
         return new EligibilityGroup(
                 status(gates),
@@ -80,8 +81,7 @@ public record EligibilityGroup(
 
     private static void insert(List<Finding> gates, Finding baseline) {
         int place = 0;
-        while (place < gates.size()
-                && gates.get(place).gate().compareTo(Gate.BASELINE) < 0) {
+        while (place < gates.size() && gates.get(place).gate().compareTo(Gate.BASELINE) < 0) {
             place++;
         }
         gates.add(place, baseline);

@@ -69,7 +69,9 @@ public final class Explainer {
                     open.of(subject, holding.kb(), kbs),
                     open.update(standing.wayBack(), subject),
                     Diagnostic.messages(own),
- own.stream().map(one -> one.about(one.machines().getFirst())).toList());
+                    own.stream()
+                            .map(one -> one.about(one.machines().getFirst()))
+                            .toList());
             explanations.add(explanation(Asked.of(machine), standing, at, found));
         }
         return explanations;
@@ -87,7 +89,8 @@ public final class Explainer {
         Comparator<String> itselfFirst = Comparator.comparing(name -> !HostName.mayBeOne(name, machine));
         return diagnostics.stream()
                 .filter(diagnostic -> diagnostic.concerns(machine))
-                .map(diagnostic -> diagnostic.about(diagnostic.machines().stream().sorted(itselfFirst).toList()))
+                .map(diagnostic -> diagnostic.about(
+                        diagnostic.machines().stream().sorted(itselfFirst).toList()))
                 .toList();
     }
 
@@ -168,15 +171,22 @@ public final class Explainer {
     /// @param issues null where nobody knows what is installed
     /// @param wayBack the baseline that brings the machine back on track; null where none does
     record Found(
-            List<Fact> facts, List<Installed> history, List<KnownIssue> issues, Update wayBack, List<String> remarks, List<Diagnostic> diagnostics) {}
+            List<Fact> facts,
+            List<Installed> history,
+            List<KnownIssue> issues,
+            Update wayBack,
+            List<String> remarks,
+            List<Diagnostic> diagnostics) {}
 
     static Explanation explanation(Asked asked, EligibilityGroup standing, Instant at, Found found) {
         List<Explanation.Gate> gates = standing.gates().stream()
                 .map(gate -> new Explanation.Gate(
-                        gate.gate().name(), gate.answer().name(),
+                        gate.gate().name(),
+                        gate.answer().name(),
                         null,
                         gate.found(),
-                        gate.wanted(), gate.remedy().name(),
+                        gate.wanted(),
+                        gate.remedy().name(),
                         gate.restart(),
                         gate.command()))
                 .toList();
@@ -190,12 +200,10 @@ public final class Explainer {
                 found.facts(),
                 new Track(track(standing), asked.kb(), found.history()),
                 gates,
-                standing.first()
-                        .map(gate -> next(gate, found.wayBack()))
-                        .orElse(null),
+                standing.first().map(gate -> next(gate, found.wayBack())).orElse(null),
                 found.issues(),
                 found.remarks(),
- found.diagnostics());
+                found.diagnostics());
     }
 
     private static String verdict(String machine, EligibilityGroup standing, List<Explanation.Gate> gates) {
@@ -231,7 +239,9 @@ public final class Explainer {
     }
 
     private static Next next(Finding gate, Update wayBack) {
-        return new Next(gate.gate().name(), gate.remedy().name(),
+        return new Next(
+                gate.gate().name(),
+                gate.remedy().name(),
                 null,
                 gate.restart(),
                 cost(gate),
@@ -318,7 +328,8 @@ public final class Explainer {
                         release.releaseDate() == null
                                 ? null
                                 : release.releaseDate().toString(),
-                        release.kind().name(), release.track().name(),
+                        release.kind().name(),
+                        release.track().name(),
                         release.kb().equals(deciding)))
                 .toList();
     }

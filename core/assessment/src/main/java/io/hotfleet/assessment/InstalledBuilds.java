@@ -62,7 +62,10 @@ public final class InstalledBuilds {
                     .filter(row -> row.releaseDate() != null)
                     .map(row -> YearMonth.from(row.releaseDate()))
                     .filter(appeared -> appeared.isAfter(asked))
-                    .map(appeared -> new Found(null, release.build(), Diagnostic.of(DiagnosticCode.KB_RELEASED_LATER, facts.product(), kb, appeared, asked)))
+                    .map(appeared -> new Found(
+                            null,
+                            release.build(),
+                            Diagnostic.of(DiagnosticCode.KB_RELEASED_LATER, facts.product(), kb, appeared, asked)))
                     .orElseGet(() -> new Found(kb, release.build(), release.remark()));
         }
     }

@@ -51,7 +51,9 @@ record InstalledRelease(String kb, String build, Diagnostic remark) {
             Optional<Effect> withUndated = effect(listed(false));
             if (withUndated.isPresent()
                     && effect.filter(withUndated.get()::isLike).isEmpty()) {
-                return unknown(because(DiagnosticCode.KB_WITHOUT_DATE, withUndated.get().decides().kb()));
+                return unknown(because(
+                        DiagnosticCode.KB_WITHOUT_DATE,
+                        withUndated.get().decides().kb()));
             }
             String build = facts.installed().build();
             if (build == null || !build.contains(".")) {
@@ -79,7 +81,10 @@ record InstalledRelease(String kb, String build, Diagnostic remark) {
                     newest > revision || newest == revision && dated.stream().anyMatch(stands::contains);
             if (toldAlready && effect.isPresent()) {
                 return contradicts(revision, effect.get())
-                        ? unknown(because(DiagnosticCode.KB_CONTRADICTS_BUILD, effect.get().decides().kb(), build))
+                        ? unknown(because(
+                                DiagnosticCode.KB_CONTRADICTS_BUILD,
+                                effect.get().decides().kb(),
+                                build))
                         : decided(effect.get());
             }
             List<Effect> effects = stands.stream()
@@ -89,14 +94,22 @@ record InstalledRelease(String kb, String build, Diagnostic remark) {
                     .toList();
             if (effects.isEmpty()) {
                 return unknown(
-                        effect.map(one -> because(DiagnosticCode.BUILD_NEWER_THAN_KB, build, one.decides().kb()))
- .orElseGet(() -> because(DiagnosticCode.BUILD_NOT_IN_CATALOGUE, build)),
+                        effect.map(one -> because(
+                                        DiagnosticCode.BUILD_NEWER_THAN_KB,
+                                        build,
+                                        one.decides().kb()))
+                                .orElseGet(() -> because(DiagnosticCode.BUILD_NOT_IN_CATALOGUE, build)),
                         build);
             }
             return effects.stream().allMatch(effects.getFirst()::isLike)
                     ? decided(effects.getLast())
                     : unknown(
-                            because(DiagnosticCode.BUILD_AMBIGUOUS, build, String.join(" or ", stands.stream().map(Release::kb).toList())),
+                            because(
+                                    DiagnosticCode.BUILD_AMBIGUOUS,
+                                    build,
+                                    String.join(
+                                            " or ",
+                                            stands.stream().map(Release::kb).toList())),
                             build);
         }
 
@@ -158,13 +171,17 @@ record InstalledRelease(String kb, String build, Diagnostic remark) {
         }
 
         private InstalledRelease decided(Effect effect) {
-            Release last = listed(false).stream().reduce((unused, later) -> later).orElse(effect.decides());
+            Release last =
+                    listed(false).stream().reduce((unused, later) -> later).orElse(effect.decides());
             boolean overtaken = effect.broken() && ORDER.compare(last, effect.decides()) > 0;
             return new InstalledRelease(
                     effect.decides().kb(),
                     build(effect.decides()),
                     overtaken
-                            ? because(DiagnosticCode.TRACK_DECIDED_BY_OLDER_KB, effect.decides().kb(), last.kb())
+                            ? because(
+                                    DiagnosticCode.TRACK_DECIDED_BY_OLDER_KB,
+                                    effect.decides().kb(),
+                                    last.kb())
                             : null);
         }
 
@@ -191,7 +208,9 @@ record InstalledRelease(String kb, String build, Diagnostic remark) {
 
         /// @param values the arguments that follow the product
         private Diagnostic because(DiagnosticCode code, String... values) {
-            return Diagnostic.of(code, Stream.concat(Stream.of(facts.product()), Stream.of(values)).toArray());
+            return Diagnostic.of(
+                    code,
+                    Stream.concat(Stream.of(facts.product()), Stream.of(values)).toArray());
         }
     }
 }

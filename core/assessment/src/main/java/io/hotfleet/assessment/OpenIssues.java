@@ -73,7 +73,9 @@ record OpenIssues(Catalogue releases) {
         return new Update(
                 kb,
                 release.map(row -> row.releaseDate().toString()).orElse(null),
-                release.map(Release::channels).map(channels -> channels.stream().map(Channel::name).toList()).orElse(null),
+                release.map(Release::channels)
+                        .map(channels -> channels.stream().map(Channel::name).toList())
+                        .orElse(null),
                 release.map(row -> offered(row, machine)).orElse(UNKNOWN));
     }
 
@@ -114,7 +116,8 @@ record OpenIssues(Catalogue releases) {
     /// What nobody told the channels of comes everywhere; hotpatches come to machines that take them alone.
     private static String offered(Release release, Machine machine) {
         List<Channel> channels = release.channels();
-        boolean toHotpatching = release.patchesInMemory() || channels != null && channels.contains(Channel.HOTPATCH_DEVICES);
+        boolean toHotpatching =
+                release.patchesInMemory() || channels != null && channels.contains(Channel.HOTPATCH_DEVICES);
         if (toHotpatching && machine.hotpatches() != Status.ELIGIBLE) {
             return machine.hotpatches() == Status.BLOCKED ? NO : UNKNOWN;
         }

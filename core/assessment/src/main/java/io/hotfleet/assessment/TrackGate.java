@@ -9,11 +9,14 @@ import io.hotfleet.domain.track.TrackAnswer.WayBack;
 import java.time.YearMonth;
 import java.util.Optional;
 
-/// The gate that the installed updates decide, and what helps where it does not open: a baseline by hand, the next hotpatch
-/// month, or waiting. What is not known is read, never changed.
+/// The gate that the installed updates decide, and what helps where it does not open: a baseline by hand, the next
+/// hotpatch month, or waiting. What is not known is read, never changed.
 public final class TrackGate {
     private static final Finding UNKNOWN = new Finding(
-            Gate.BASELINE, Answer.UNKNOWN, null, null,
+            Gate.BASELINE,
+            Answer.UNKNOWN,
+            null,
+            null,
             false,
             false,
             Remedy.FIND_OUT_KB,
@@ -44,7 +47,9 @@ public final class TrackGate {
     private static Finding because(String reason, Finding gate) {
         return new Finding(
                 gate.gate(),
-                gate.answer(), reason, null,
+                gate.answer(),
+                reason,
+                null,
                 gate.fixable(),
                 gate.restart(),
                 gate.remedy(),
@@ -55,7 +60,10 @@ public final class TrackGate {
     private static Finding waiting(YearMonth next) {
         if (next == null) {
             return new Finding(
-                    Gate.BASELINE, Answer.FAIL, null, null,
+                    Gate.BASELINE,
+                    Answer.FAIL,
+                    null,
+                    null,
                     false,
                     false,
                     Remedy.USE_A_BUILD_THAT_HOTPATCHES,

@@ -25,8 +25,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AssessmentTest {
-    private static final TrackAnswer ON = new TrackAnswer("m", "KB1", true, Track.Answer.ON, true, null, null, null, null);
-    private static final TrackAnswer OFF = new TrackAnswer("m", "KB1", true, Track.Answer.OFF, false, null, null, null, null);
+    private static final TrackAnswer ON =
+            new TrackAnswer("m", "KB1", true, Track.Answer.ON, true, null, null, null, null);
+    private static final TrackAnswer OFF =
+            new TrackAnswer("m", "KB1", true, Track.Answer.OFF, false, null, null, null, null);
     private static final String BASELINE = "KB5066835";
     private static final String BREAKS_TRACK = "KB5070881";
 
@@ -113,14 +115,23 @@ class AssessmentTest {
     }
 
     private static Assessment assess(String fleet) {
-        return Assessor.assess(Sources.read(fleet), VendorFiles.shipped().catalogue(), Instant.parse("2025-11-01T00:00:00Z"));
+        return Assessor.assess(
+                Sources.read(fleet), VendorFiles.shipped().catalogue(), Instant.parse("2025-11-01T00:00:00Z"));
     }
 
     private static Verdict verdict(String gates) {
         List<Finding> found = new ArrayList<>();
         for (String gate : gates.isEmpty() ? new String[0] : gates.split(" ")) {
             String[] parts = gate.split(":");
-            found.add(new Finding(Gate.valueOf(parts[0]), Answer.valueOf(parts[1]), null, null, true, false, Remedy.OPT_IN, "command"));
+            found.add(new Finding(
+                    Gate.valueOf(parts[0]),
+                    Answer.valueOf(parts[1]),
+                    null,
+                    null,
+                    true,
+                    false,
+                    Remedy.OPT_IN,
+                    "command"));
         }
         return new Verdict(found.isEmpty() ? Status.ELIGIBLE : Status.BLOCKED, null, true, false, null, found);
     }

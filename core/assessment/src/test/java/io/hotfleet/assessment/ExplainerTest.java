@@ -109,8 +109,9 @@ class ExplainerTest {
         Explanation one = explain(List.of("web-1"), FLEET).getFirst();
 
         assertThat(one.verdict())
-                .isEqualTo("web-1 cannot hotpatch: virtualization-based security is not running (found configured, wanted running), gate"
-                        + " VBS_NOT_RUNNING.");
+                .isEqualTo(
+                        "web-1 cannot hotpatch: virtualization-based security is not running (found configured, wanted running), gate"
+                                + " VBS_NOT_RUNNING.");
         assertThat(one.next().step()).isEqualTo("Switch on VBS");
         assertThat(one.next().cost()).isEqualTo("one restart");
         assertThat(TextReport.render(List.of(one)))
@@ -190,7 +191,8 @@ class ExplainerTest {
     void aBaselineByHandIsToldWithItsChannels() {
         Source behind = source("fleet.yaml", "fleet: f\nservers: [{name: db-1, kb: KB5065474}]");
 
-        Explanation one = explain(Instant.parse("2025-10-20T00:00:00Z"), List.of("db-1"), behind).getFirst();
+        Explanation one = explain(Instant.parse("2025-10-20T00:00:00Z"), List.of("db-1"), behind)
+                .getFirst();
 
         assertThat(one.next().update()).isEqualTo(new Update("KB5066835", "2025-10-14", null, "yes"));
         assertThat(TextReport.render(List.of(one)).replaceAll("\\s+", " "))
@@ -208,7 +210,9 @@ class ExplainerTest {
         assertThat(both.getFirst().remarks()).isEmpty();
         assertThat(both.getFirst().diagnostics()).isEmpty();
         assertThat(both.getLast().remarks()).singleElement().asString().contains("vbs");
-        assertThat(both.getLast().diagnostics()).flatExtracting(Diagnostic::machines).containsExactly("web-10");
+        assertThat(both.getLast().diagnostics())
+                .flatExtracting(Diagnostic::machines)
+                .containsExactly("web-10");
     }
 
     @Test
@@ -240,7 +244,9 @@ class ExplainerTest {
                 track,
                 List.of(gate),
                 null,
-                List.of(), List.of(), List.of())));
+                List.of(),
+                List.of(),
+                List.of())));
     }
 
     private static List<Explanation> explain(List<String> names, Source... files) {
@@ -252,7 +258,12 @@ class ExplainerTest {
     }
 
     private static List<Explanation> explain(Catalogue catalogue, Instant at, List<String> names, Source... files) {
-        return Explainer.explain(FleetReader.evidence(List.of(files), false, VendorFiles.shipped().images(), names), names, catalogue, at);
+        return Explainer.explain(
+                FleetReader.evidence(
+                        List.of(files), false, VendorFiles.shipped().images(), names),
+                names,
+                catalogue,
+                at);
     }
 
     private static Fact fact(Explanation one, String name) {

@@ -47,23 +47,20 @@ class InstalledBuildsTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {
-                "6905 | may be KB5070881 or KB5070893",
-                "6906 | is not in the catalogue"
-            })
+            value = {"6905 | may be KB5070881 or KB5070893", "6906 | is not in the catalogue"})
     void whatABuildDoesNotTellIsSaid(String revision, String told) {
         Fleet fleet = recognised("serverdatacenter", "10.0.26100." + revision);
 
         assertThat(fleet.conflicts())
-                .containsExactly("windows-server-2025: build 26100." + revision + " " + told + ", so the KB is unknown: A");
+                .containsExactly(
+                        "windows-server-2025: build 26100." + revision + " " + told + ", so the KB is unknown: A");
     }
 
     @Test
     void aFleetThatTellsNoBuildIsLeftAlone() {
         Fleet fleet = FleetReader.read(List.of(source("fleet.yaml", "fleet: f\nservers: [a]\n")));
 
-        assertThat(InstalledBuilds.recognised(fleet, CATALOGUE, AT))
-                .isSameAs(fleet);
+        assertThat(InstalledBuilds.recognised(fleet, CATALOGUE, AT)).isSameAs(fleet);
     }
 
     @ParameterizedTest(name = "{0} asked about in {1}: {2}")

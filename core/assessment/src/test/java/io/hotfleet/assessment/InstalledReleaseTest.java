@@ -164,7 +164,8 @@ class InstalledReleaseTest {
     @Test
     void aTrackBreakerThatDecidesAgainstANewerReleaseIsSaid() {
         assertThat(recognised(server(null, "KB5066835 KB5070881 KB5068966")).conflicts())
-                .contains("windows-server-2025: KB5070881 was installed since the last baseline and decides the track," + " although KB5068966 is newer: A");
+                .contains("windows-server-2025: KB5070881 was installed since the last baseline and decides the track,"
+                        + " although KB5068966 is newer: A");
     }
 
     @Test

@@ -65,8 +65,8 @@ class InventoryPropertiesTest {
     }
 
     private static Map<String, Facts> facts(List<Source> sources) {
-        Fleet fleet = InstalledBuilds
-                .recognised(FleetReader.read(sources), RELEASES, Instant.parse("2026-11-30T00:00:00Z"));
+        Fleet fleet =
+                InstalledBuilds.recognised(FleetReader.read(sources), RELEASES, Instant.parse("2026-11-30T00:00:00Z"));
         return fleet.machines().stream()
                 .collect(Collectors.toMap(
                         machine -> machine.name().toLowerCase(Locale.ROOT),

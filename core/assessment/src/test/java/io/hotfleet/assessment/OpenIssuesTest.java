@@ -25,17 +25,17 @@ class OpenIssuesTest {
     private static final String SERVER = "windows-server-2025";
     private static final Machine MAIL =
             new Machine(SERVER, "26100.33730", List.of("exchange"), "windows-update", Status.ELIGIBLE);
-    private static final OpenIssues OPEN = new OpenIssues(Catalogue.of(
-                    List.of(
-                            release("KB30", "2026-08-11", "KEEPS", "KB20"),
-                            release("KB40", "2026-09-08", "SETS", "KB40"),
-                            release("KB41", "2026-09-14", "BREAKS", "KB40", "WSUS", "CATALOG"),
-                            release("KB50", "2026-10-13", "SETS", "KB50"),
-                            release("KB51", "2026-11-10", "KEEPS", "KB50"),
-                            release("KB52", "2026-11-10", "BREAKS", "KB50"),
-                            release("KB53", "2026-11-25", "KEEPS", "KB50"),
-                            release("KB54", "2026-12-08", "KEEPS", "KB50"),
-                            release("KB60", "2027-01-12", "SETS", "KB60"))).withKnownIssues(List.of(
+    private static final OpenIssues OPEN = new OpenIssues(Catalogue.of(List.of(
+                    release("KB30", "2026-08-11", "KEEPS", "KB20"),
+                    release("KB40", "2026-09-08", "SETS", "KB40"),
+                    release("KB41", "2026-09-14", "BREAKS", "KB40", "WSUS", "CATALOG"),
+                    release("KB50", "2026-10-13", "SETS", "KB50"),
+                    release("KB51", "2026-11-10", "KEEPS", "KB50"),
+                    release("KB52", "2026-11-10", "BREAKS", "KB50"),
+                    release("KB53", "2026-11-25", "KEEPS", "KB50"),
+                    release("KB54", "2026-12-08", "KEEPS", "KB50"),
+                    release("KB60", "2027-01-12", "SETS", "KB60")))
+            .withKnownIssues(List.of(
                     new KnownIssue(SERVER, "KB40", "logons hang", List.of("rds"), List.of(), List.of("KB41")),
                     new KnownIssue(SERVER, "KB50", "mail stops", List.of("exchange"), List.of(), List.of("KB52")),
                     new KnownIssue(SERVER, "KB51", "it stops", List.of(), List.of(), List.of("KB53")),
@@ -116,6 +116,8 @@ class OpenIssuesTest {
                 "primary",
                 "test",
                 null,
-                channels.length == 0 ? null : Stream.of(channels).map(Channel::valueOf).toList());
+                channels.length == 0
+                        ? null
+                        : Stream.of(channels).map(Channel::valueOf).toList());
     }
 }

@@ -48,7 +48,8 @@ public final class JsonReport {
         try {
             return MAPPER.writeValueAsBytes(result);
         } catch (IOException e) {
-            throw new IllegalStateException("Cannot write a " + result.getClass().getSimpleName() + " as JSON", e);
+            throw new IllegalStateException(
+                    "Cannot write a " + result.getClass().getSimpleName() + " as JSON", e);
         }
     }
 

@@ -54,7 +54,8 @@ class TextReportTest {
                 List.of("line\rfeed"),
                 List.of(),
                 List.of(),
-                List.of(), List.of());
+                List.of(),
+                List.of());
 
         String text = TextReport.renderCheck(check);
 

@@ -80,7 +80,8 @@ class VerdictTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of(), List.of());
+                List.of(),
+                List.of());
 
         assertThat(Verdict.of(check)).containsExactly(sentence);
     }

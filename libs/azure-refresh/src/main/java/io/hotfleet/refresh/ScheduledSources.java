@@ -1,6 +1,5 @@
 package io.hotfleet.refresh;
 
-import io.hotfleet.assessment.Assessments;
 import io.hotfleet.azure.ArmClient;
 import io.hotfleet.azure.InventoryQuery;
 import io.hotfleet.azure.Retries;

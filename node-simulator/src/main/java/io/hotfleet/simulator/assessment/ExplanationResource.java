@@ -58,8 +58,8 @@ class ExplanationResource {
         List<String> machines = form.machines == null ? List.of() : form.machines;
         List<Source> files = Uploads.sources(form.files);
         Instant at = AskedInstant.of(form.at, clock);
-        List<Explanation> explanations =
-                assessments.run(Uploads.releases(form.releases), rules -> rules.explain(machines, files, form.strict, at));
+        List<Explanation> explanations = assessments.run(
+                Uploads.releases(form.releases), rules -> rules.explain(machines, files, form.strict, at));
         return Documents.response(Document.of(explanations), request);
     }
 }

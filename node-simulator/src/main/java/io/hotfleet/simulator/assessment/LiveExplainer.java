@@ -27,10 +27,7 @@ class LiveExplainer {
     private final Standings standings;
     private final ServedVendorData vendor;
 
-    LiveExplainer(
-            @RestClient Licensing licensing,
-            @RestClient Standings standings,
-            ServedVendorData vendor) {
+    LiveExplainer(@RestClient Licensing licensing, @RestClient Standings standings, ServedVendorData vendor) {
         this.licensing = licensing;
         this.standings = standings;
         this.vendor = vendor;

@@ -163,8 +163,7 @@ public class FleetService {
 
     private void same(LiveFleet stored, FleetForm told, String hash) {
         if (!stored.requestHash.equals(hash)
-                && !FleetDefinition.describes(
-                        told, form(stored), stored.createdAt, this::releases)) {
+                && !FleetDefinition.describes(told, form(stored), stored.createdAt, this::releases)) {
             throw new ProblemException(
                     ProblemType.FLEET_DIFFERS,
                     "A live fleet '" + stored.name + "' was made from another description; it never changes");
@@ -172,7 +171,9 @@ public class FleetService {
     }
 
     private List<Release> releases(String product) {
-        return vendor.catalogue().rows().stream().filter(row -> row.product().equals(product)).toList();
+        return vendor.catalogue().rows().stream()
+                .filter(row -> row.product().equals(product))
+                .toList();
     }
 
     private static FleetForm form(LiveFleet stored) {

@@ -41,8 +41,9 @@ public record Outlook(List<Product> products) {
             if (!open.isEmpty()) {
                 double chance = (of.unplannedBaselines() + 1.0) / (of.slotsKnown() + 2.0);
                 Release newest = known.baselines(of.product()).reversed().stream()
- .filter(baseline -> baseline.releaseDate().isBefore(open.getFirst().date()))
- .findFirst()
+                        .filter(baseline ->
+                                baseline.releaseDate().isBefore(open.getFirst().date()))
+                        .findFirst()
                         .orElse(null);
                 products.add(new Product(
                         of.product(),
@@ -71,7 +72,8 @@ public record Outlook(List<Product> products) {
     }
 
     public boolean isForecast(String month, String product) {
-        return products.stream().anyMatch(one -> one.name().equals(SharedHistory.calendarOf(product)) && one.isOpen(month));
+        return products.stream()
+                .anyMatch(one -> one.name().equals(SharedHistory.calendarOf(product)) && one.isOpen(month));
     }
 
     /// Open months of any product.
@@ -127,7 +129,7 @@ public record Outlook(List<Product> products) {
                 product.name(),
                 month,
                 slot.date(),
- Release.Kind.valueOf(kind),
+                Release.Kind.valueOf(kind),
                 kb,
                 null,
                 null,

@@ -63,8 +63,8 @@ public class VerifiedPackages {
         if (found.fault() != null) {
             return Finding.refused(found.fault());
         }
-        boolean meant =
-                found.manifest().kb().equals(kb) && found.manifest().product().equals(SharedHistory.calendarOf(product));
+        boolean meant = found.manifest().kb().equals(kb)
+                && found.manifest().product().equals(SharedHistory.calendarOf(product));
         return meant
                 ? new Finding(Optional.of(found.manifest()), Optional.empty())
                 : Finding.refused(SignatureFault.MANIFEST_MISMATCH);

@@ -57,7 +57,9 @@ final class ReportComposer {
         for (Strategy strategy : Strategy.values()) {
             strategies.put(strategy.name(), strategy(strategy));
         }
-        List<Diagnostic> diagnostics = Assessment.sorted(Stream.concat(assessment.diagnostics().stream(), assessment.unknownTracks().stream()).toList());
+        List<Diagnostic> diagnostics =
+                Assessment.sorted(Stream.concat(assessment.diagnostics().stream(), assessment.unknownTracks().stream())
+                        .toList());
         return new Report(
                 fleet.name(),
                 terms.period().from().toString(),
@@ -91,7 +93,8 @@ final class ReportComposer {
                 continue;
             }
             Finding gate = TrackGate.byHand(missed.kb(), missed.month(), missed.restarts(), missed.next());
-            items.add(new WorkItem(gate.remedy().name(), gate.restart(), missed.machines(), missed.names(), gate.command()));
+            items.add(new WorkItem(
+                    gate.remedy().name(), gate.restart(), missed.machines(), missed.names(), gate.command()));
         }
         return items;
     }

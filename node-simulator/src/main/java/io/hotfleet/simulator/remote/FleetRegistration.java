@@ -1,6 +1,7 @@
 package io.hotfleet.simulator.remote;
 
 import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.inventory.Machine;
@@ -22,7 +23,6 @@ import io.hotfleet.simulator.client.Patch.FleetMachine;
 import io.hotfleet.simulator.client.Patch.MachineRef;
 import io.hotfleet.simulator.client.Patch.SignedList;
 import io.hotfleet.simulator.client.Patch.Terms;
-import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.simulator.simulation.SimulationInput;
 import io.hotfleet.simulator.simulation.Strategy;
 import java.util.ArrayList;

@@ -39,7 +39,8 @@ public class ServiceFleets implements RunFleets {
             @RestClient Licensing licensing,
             @RestClient Patch patch,
             @RestClient WhatIf whatIf,
-            VerifiedPackages packages, ServedVendorData vendor) {
+            VerifiedPackages packages,
+            ServedVendorData vendor) {
         this.licensing = licensing;
         this.patch = patch;
         this.whatIf = whatIf;

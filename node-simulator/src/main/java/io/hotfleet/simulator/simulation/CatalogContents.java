@@ -40,7 +40,9 @@ public final class CatalogContents implements ReleaseContents {
     }
 
     private Manifest manifest(String product, String kb) {
-        Lineage lineage = catalogue.find(product, kb).flatMap(row -> Lineage.of(catalogue, row))
+        Lineage lineage = catalogue
+                .find(product, kb)
+                .flatMap(row -> Lineage.of(catalogue, row))
                 .orElseThrow(() -> new IllegalArgumentException(kb + " is no dated hotpatch of " + product));
         return synthetic
                 .hotpatch(product, lineage.baseline(), lineage.quarter())

@@ -1,9 +1,9 @@
 package io.hotfleet.simulator.simulation;
 
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.MachineEvent.Upgrade;
 import io.hotfleet.rest.ProblemException;
-import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.windows.WindowsBuild;
 import java.time.DayOfWeek;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.hotfleet.simulator.simulation;
 
-import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.inventory.FactChanges;
 
 /// Something that the fleet file asks for at one minute.
 public sealed interface FleetEvent {

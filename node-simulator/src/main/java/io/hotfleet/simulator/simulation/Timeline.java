@@ -1,11 +1,11 @@
 package io.hotfleet.simulator.simulation;
 
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.MachineEvent;
 import io.hotfleet.rest.ProblemException;
-import io.hotfleet.domain.catalog.Release;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.hotfleet.simulator.simulation;
 
-import io.hotfleet.simulator.client.Command;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.simulator.client.Command;
 import java.util.Optional;
 
 /// What a machine has to do, once.

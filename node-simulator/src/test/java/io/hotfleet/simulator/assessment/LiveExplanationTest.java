@@ -34,7 +34,8 @@ class LiveExplanationTest {
 
     @Test
     void tellsWhatBothServicesKeep() {
-        patch.know(List.of(new KnownIssue("windows-server-2025", "KB2", "it stops", List.of(), List.of(), List.of("KB3"))));
+        patch.know(List.of(
+                new KnownIssue("windows-server-2025", "KB2", "it stops", List.of(), List.of(), List.of("KB3"))));
         licensing.putFleet(new FleetId("live"), new Lifetime(Instant.EPOCH, Instant.EPOCH));
         licensing.putMachines(
                 new FleetId("live"), List.of(new MachineFacts("web-1", null, Fleets.facts("configured", "KB1"))));

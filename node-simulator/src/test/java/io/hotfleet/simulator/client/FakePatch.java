@@ -186,7 +186,9 @@ public class FakePatch implements Patch, WhatIf, Standings, PatchVendorData {
                 1,
                 true,
                 hotpatch ? Release.Restart.NEVER : Release.Restart.ALWAYS,
-                hotpatch ? Release.TrackEffect.KEEPS : "BASELINE".equals(kind) ? Release.TrackEffect.SETS : Release.TrackEffect.BREAKS,
+                hotpatch
+                        ? Release.TrackEffect.KEEPS
+                        : "BASELINE".equals(kind) ? Release.TrackEffect.SETS : Release.TrackEffect.BREAKS,
                 "KB1",
                 "primary",
                 "test",

@@ -222,7 +222,8 @@ class HttpServicesTest {
 
         assertThat(QuarkusRestClientBuilder.newBuilder()
                         .baseUri(address())
-                        .build(PatchVendorData.class).knownIssues()
+                        .build(PatchVendorData.class)
+                        .knownIssues()
                         .items())
                 .containsExactly(new KnownIssue(
                         "windows-11-24h2",
@@ -238,7 +239,12 @@ class HttpServicesTest {
         JsonNode verdict = json("licensing/eligibility-response.json").at("/items/0");
         answers.add(new Answer(200, "{\"machine\": \"m1\", \"eligibility\": " + verdict + "}"));
 
-        assertThat(licensing.machine(new FleetId("f"), "m1").eligibility().gates().getFirst().remedy())
+        assertThat(licensing
+                        .machine(new FleetId("f"), "m1")
+                        .eligibility()
+                        .gates()
+                        .getFirst()
+                        .remedy())
                 .isEqualTo(Remedy.ENABLE_VBS);
     }
 
@@ -246,11 +252,11 @@ class HttpServicesTest {
     void factsTravelWithoutWhatIsNotKnown() {
         answers.add(new Answer(200, "{\"items\": []}"));
 
-        licensing.putMachines(new FleetId("f"), List.of(new Licensing.MachineFacts("m1", null, Fleets.facts(null, null))));
+        licensing.putMachines(
+                new FleetId("f"), List.of(new Licensing.MachineFacts("m1", null, Fleets.facts(null, null))));
 
         assertThat(asked.getFirst().body().at("/0/facts").has("vbs")).isFalse();
-        assertThat(asked.getFirst().body().at("/0/facts/optIn").asBoolean())
-                .isTrue();
+        assertThat(asked.getFirst().body().at("/0/facts/optIn").asBoolean()).isTrue();
     }
 
     private void answer(HttpExchange exchange) throws IOException {

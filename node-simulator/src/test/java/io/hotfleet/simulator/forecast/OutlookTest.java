@@ -23,13 +23,26 @@ class OutlookTest {
         assertThat(outlook(List.of(), "2025-06").planned())
                 .extracting(Release::kb, Release::kind, Release::baseline)
                 .containsExactly(
-                        row("FORECAST-windows-server-2025-2025-04", Release.Kind.BASELINE, "FORECAST-windows-server-2025-2025-04"),
-                        row("FORECAST-windows-server-2025-2025-05", Release.Kind.HOTPATCH, "FORECAST-windows-server-2025-2025-04"),
                         row(
-                                "FORECAST-windows-server-2025-2025-05-CU", Release.Kind.CUMULATIVE, "FORECAST-windows-server-2025-2025-04"),
-                        row("FORECAST-windows-server-2025-2025-06", Release.Kind.HOTPATCH, "FORECAST-windows-server-2025-2025-04"),
+                                "FORECAST-windows-server-2025-2025-04",
+                                Release.Kind.BASELINE,
+                                "FORECAST-windows-server-2025-2025-04"),
                         row(
-                                "FORECAST-windows-server-2025-2025-06-CU", Release.Kind.CUMULATIVE, "FORECAST-windows-server-2025-2025-04"));
+                                "FORECAST-windows-server-2025-2025-05",
+                                Release.Kind.HOTPATCH,
+                                "FORECAST-windows-server-2025-2025-04"),
+                        row(
+                                "FORECAST-windows-server-2025-2025-05-CU",
+                                Release.Kind.CUMULATIVE,
+                                "FORECAST-windows-server-2025-2025-04"),
+                        row(
+                                "FORECAST-windows-server-2025-2025-06",
+                                Release.Kind.HOTPATCH,
+                                "FORECAST-windows-server-2025-2025-04"),
+                        row(
+                                "FORECAST-windows-server-2025-2025-06-CU",
+                                Release.Kind.CUMULATIVE,
+                                "FORECAST-windows-server-2025-2025-04"));
     }
 
     @Test

@@ -3,12 +3,12 @@ package io.hotfleet.simulator.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Sources;
 import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.simulator.client.FakePatch;
-import io.hotfleet.domain.catalog.Release;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.List;

@@ -96,13 +96,13 @@ class SoftRestartTest {
         FakePatch patch = new FakePatch();
         FleetId id = new FleetId("soft");
         SimulationInput input = SimulationInput.of(
-                fleet,
-                Assessor.assess(fleet, Catalogue.of(FakePatch.CATALOGUE), PERIOD.start()),
-                PERIOD,
-                1,
-                List.of());
+                fleet, Assessor.assess(fleet, Catalogue.of(FakePatch.CATALOGUE), PERIOD.start()), PERIOD, 1, List.of());
         new StrategyRunner((in, run) -> new ServiceFleets(
-                                licensing, patch, patch, TestVerifier.of(new FakePackages(), Clock.systemUTC()), new ServedVendorData(patch, new FakeVendorData()))
+                                licensing,
+                                patch,
+                                patch,
+                                TestVerifier.of(new FakePackages(), Clock.systemUTC()),
+                                new ServedVendorData(patch, new FakeVendorData()))
                         .register(id, in, run))
                 .run(input, new RunSpec(strategy.name(), List.of(), "dated", false, new RunProgress(strategy, PERIOD)));
         return patch.fleet(id).reports;

@@ -274,10 +274,15 @@ class StrategyRunTest {
                         .findFirst(),
                 NO_UPGRADE);
         SimulationInput input = SimulationInput.of(
-                fleet, Assessor.assess(fleet, Catalogue.of(FakePatch.CATALOGUE), PERIOD.start()), PERIOD, 1, timeline.events());
+                fleet,
+                Assessor.assess(fleet, Catalogue.of(FakePatch.CATALOGUE), PERIOD.start()),
+                PERIOD,
+                1,
+                timeline.events());
         RunSpec spec = new RunSpec(strategy.name(), List.of(), "dated", detail, new RunProgress(strategy, PERIOD));
         VerifiedPackages verified = TestVerifier.of(packages, Clock.systemUTC());
-        return new StrategyRunner((in, run) -> new ServiceFleets(licensing, patch, patch, verified, new ServedVendorData(patch, new FakeVendorData()))
+        return new StrategyRunner((in, run) -> new ServiceFleets(
+                                licensing, patch, patch, verified, new ServedVendorData(patch, new FakeVendorData()))
                         .register(new FleetId("r1-" + strategy), in, run))
                 .run(input, spec);
     }

@@ -100,7 +100,8 @@ final class HistoryFile {
         StringBuilder line =
                 new StringBuilder("%s: updates %d, names of hosts %d".formatted(name, updates, hosts.size()));
         passedOver.forEach((why, rows) -> line.append("; passed over: " + rows + " " + why));
-        dates.remark().ifPresent(unused -> line.append("; some dates cannot be read for certain, write them as ISO 8601"));
+        dates.remark()
+                .ifPresent(unused -> line.append("; some dates cannot be read for certain, write them as ISO 8601"));
         return line.toString();
     }
 

@@ -38,7 +38,8 @@ import java.util.stream.Stream;
 /// What a rehearsal says that each machine installs under the strategy HOTPATCH.
 ///
 /// @param monthsByKb of the regular releases that it offered, those that a forecast made up among them
-record Prediction(String fleet, YearMonth from, YearMonth to, List<MachineLine> machines, Map<String, YearMonth> monthsByKb) {
+record Prediction(
+        String fleet, YearMonth from, YearMonth to, List<MachineLine> machines, Map<String, YearMonth> monthsByKb) {
     private static final int BYTES_MAX = 32 << 20;
 
     static Prediction read(Source file) {
@@ -58,9 +59,10 @@ record Prediction(String fleet, YearMonth from, YearMonth to, List<MachineLine> 
         Map<String, Map<String, Release>> releases = new HashMap<>();
         List<MachineMonth> compared = new ArrayList<>();
         for (MachineLine machine : machines) {
-            Map<String, Release> its = releases.computeIfAbsent(machine.product(), product -> known.releases(product).stream()
-                    .filter(release -> release.releaseDate() != null)
-                    .collect(Collectors.toMap(Release::kb, release -> release)));
+            Map<String, Release> its =
+                    releases.computeIfAbsent(machine.product(), product -> known.releases(product).stream()
+                            .filter(release -> release.releaseDate() != null)
+                            .collect(Collectors.toMap(Release::kb, release -> release)));
             List<HistoryEntry> history = histories.byMachine().getOrDefault(machine.name(), List.of());
             Set<String> kbs =
                     machine.installs().stream().map(PredictedInstall::kb).collect(Collectors.toSet());
@@ -81,14 +83,7 @@ record Prediction(String fleet, YearMonth from, YearMonth to, List<MachineLine> 
                             "The catalogue lacks %s of %s, so its updates are not recognised; ./hotfleet import adds them."
                                     .formatted(month, product)));
         }
-        return new ActualsReport(
-                fleet,
-                from.toString(),
-                to.toString(),
-                counts,
-                warnings,
-                histories.inputs(),
-                compared);
+        return new ActualsReport(fleet, from.toString(), to.toString(), counts, warnings, histories.inputs(), compared);
     }
 
     private Stream<YearMonth> months() {
@@ -107,7 +102,8 @@ record Prediction(String fleet, YearMonth from, YearMonth to, List<MachineLine> 
     private static Prediction of(Report report) {
         YearMonth from = YearMonth.parse(report.from());
         YearMonth to = YearMonth.parse(report.to());
-        long machineMonths = (ChronoUnit.MONTHS.between(from, to) + 1) * report.machinesInDetail().size();
+        long machineMonths = (ChronoUnit.MONTHS.between(from, to) + 1)
+                * report.machinesInDetail().size();
         if (machineMonths < 1 || machineMonths > Report.MACHINE_MONTHS_MAX) {
             throw refusal();
         }

@@ -3,11 +3,11 @@ package io.hotfleet.assessment.actuals;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.report.ActualsReport.MachineMonth;
 import io.hotfleet.report.ActualsReport.MonthOutcome;
 import io.hotfleet.report.Report;
-import io.hotfleet.domain.catalog.Release;
 import java.io.ByteArrayInputStream;
 import java.time.LocalDate;
 import java.time.YearMonth;

@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Whether machines have what suffices, by the releases as Microsoft published them.
 class ComplianceTest {
     private static ComplianceReport report(Fleet fleet, String day) {
-        return Compliance.report(fleet, Instant.parse(day + "T00:00:00Z"), VendorFiles.shipped().catalogue());
+        return Compliance.report(
+                fleet, Instant.parse(day + "T00:00:00Z"), VendorFiles.shipped().catalogue());
     }
 
     private static Line only(Fleet fleet, String day) {

@@ -1,7 +1,5 @@
 package io.hotfleet.domain.catalog;
 
-import io.hotfleet.domain.catalog.Catalogue;
-import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.Release.TrackEffect;
 import java.util.ArrayList;
 import java.util.List;

@@ -165,17 +165,36 @@ public enum DiagnosticCode {
 
     // Assessment
     KB_NOT_IN_CATALOGUE(WARNING, "{product}: {kb} is not in the catalogue, so the track is unknown: {machines}"),
-    KB_RELEASED_LATER(WARNING, "{product}: {kb} appeared in {released}, so the KB that was installed in {month} is unknown: {machines}"),
-    KB_WITHOUT_DATE(WARNING, "{product}: {kb} has no installation date and would change the result, so the KB is unknown:" + " {machines}"),
-    KB_CONTRADICTS_BUILD(WARNING, "{product}: {kb} and build {build} contradict each other, so the KB is unknown: {machines}"),
-    UPDATES_NOT_IN_CATALOGUE(WARNING, "{product}: none of the installed updates is in the catalogue, so the KB is unknown: {machines}"),
-    BUILD_WITHOUT_REVISION(WARNING, "{product}: build {build} has no revision and no installed update is in the catalogue, so the KB is" + " unknown: {machines}"),
-    BUILD_NOT_IN_CATALOGUE(WARNING, "{product}: build {build} is not in the catalogue, so the KB is unknown: {machines}"),
-    BUILD_NEWER_THAN_KB(WARNING, "{product}: build {build} is not in the catalogue and is newer than {kb}, so the KB is unknown:" + " {machines}"),
+    KB_RELEASED_LATER(
+            WARNING,
+            "{product}: {kb} appeared in {released}, so the KB that was installed in {month} is unknown: {machines}"),
+    KB_WITHOUT_DATE(
+            WARNING,
+            "{product}: {kb} has no installation date and would change the result, so the KB is unknown:"
+                    + " {machines}"),
+    KB_CONTRADICTS_BUILD(
+            WARNING, "{product}: {kb} and build {build} contradict each other, so the KB is unknown: {machines}"),
+    UPDATES_NOT_IN_CATALOGUE(
+            WARNING, "{product}: none of the installed updates is in the catalogue, so the KB is unknown: {machines}"),
+    BUILD_WITHOUT_REVISION(
+            WARNING,
+            "{product}: build {build} has no revision and no installed update is in the catalogue, so the KB is"
+                    + " unknown: {machines}"),
+    BUILD_NOT_IN_CATALOGUE(
+            WARNING, "{product}: build {build} is not in the catalogue, so the KB is unknown: {machines}"),
+    BUILD_NEWER_THAN_KB(
+            WARNING,
+            "{product}: build {build} is not in the catalogue and is newer than {kb}, so the KB is unknown:"
+                    + " {machines}"),
     BUILD_AMBIGUOUS(WARNING, "{product}: build {build} may be {kbs}, so the KB is unknown: {machines}"),
-    TRACK_DECIDED_BY_OLDER_KB(INFO, "{product}: {kb} was installed since the last baseline and decides the track, although {newerKb} is" + " newer: {machines}"),
+    TRACK_DECIDED_BY_OLDER_KB(
+            INFO,
+            "{product}: {kb} was installed since the last baseline and decides the track, although {newerKb} is"
+                    + " newer: {machines}"),
     MACHINE_OFFLINE(WARNING, "patch-service currently receives no heartbeat from {machines}"),
-    TRACK_UNKNOWN(WARNING, "The track of these machines is unknown, so they take cumulative updates until a baseline: {machines}"),
+    TRACK_UNKNOWN(
+            WARNING,
+            "The track of these machines is unknown, so they take cumulative updates until a baseline: {machines}"),
 
 // Rehearsal
 ;

@@ -43,8 +43,7 @@ public class RehearsalPlanner {
     private final Licensing licensing;
     private final Patch patch;
 
-    RehearsalPlanner(
-            ServedVendorData vendor, @RestClient Licensing licensing, @RestClient Patch patch) {
+    RehearsalPlanner(ServedVendorData vendor, @RestClient Licensing licensing, @RestClient Patch patch) {
         this.vendor = vendor;
         this.licensing = licensing;
         this.patch = patch;
@@ -67,10 +66,13 @@ public class RehearsalPlanner {
         Set<String> calendars = new TreeSet<>();
         products.forEach(product -> calendars.add(SharedHistory.calendarOf(product)));
         Optional<YearMonth> first = calendars.stream()
-.flatMap(product -> known.releases(product).stream()).map(Release::month).min(Comparator.naturalOrder());
-checkBegin(terms.period(), first, products);
+                .flatMap(product -> known.releases(product).stream())
+                .map(Release::month)
+                .min(Comparator.naturalOrder());
+        checkBegin(terms.period(), first, products);
         Assessment assessment = Assessor.assess(fleet, known, start);
-        Timeline timeline = Timeline.of(fleet, terms.period(), known::find, product -> known.releases(product).stream());
+        Timeline timeline =
+                Timeline.of(fleet, terms.period(), known::find, product -> known.releases(product).stream());
         List<String> warnings = new ArrayList<>(timeline.warnings());
         request.overlay().stream()
                 .filter(release -> !calendars.contains(release.product())
@@ -78,7 +80,12 @@ checkBegin(terms.period(), first, products);
                 .map(release -> PLAYS_NO_PART.formatted(release.kb(), release.product(), release.month()))
                 .forEach(warnings::add);
         SimulationInput input = SimulationInput.of(fleet, assessment, terms.period(), terms.seed(), timeline.events());
-        return new RehearsalPlan(input, terms, request.overlay(), outlook(terms.period(), known, calendars, first.orElseThrow()), warnings);
+        return new RehearsalPlan(
+                input,
+                terms,
+                request.overlay(),
+                outlook(terms.period(), known, calendars, first.orElseThrow()),
+                warnings);
     }
 
     private void checkPlan(String plan) {
@@ -90,9 +97,8 @@ checkBegin(terms.period(), first, products);
     }
 
     private static void checkBegin(Period period, Optional<YearMonth> firstKnown, Set<String> products) {
-        YearMonth first = firstKnown
-                .orElseThrow(() -> ProblemException.invalid(
-                        "/fleet", "the catalogue holds no release of " + String.join(", ", products)));
+        YearMonth first = firstKnown.orElseThrow(() ->
+                ProblemException.invalid("/fleet", "the catalogue holds no release of " + String.join(", ", products)));
         if (period.from().isBefore(first)) {
             throw ProblemException.invalid(
                     "/from",

@@ -1,7 +1,7 @@
 package io.hotfleet.simulator.rehearsal.request;
 
-import io.hotfleet.inventory.Source;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.inventory.Source;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
