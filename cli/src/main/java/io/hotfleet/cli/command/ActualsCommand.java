@@ -3,6 +3,8 @@ package io.hotfleet.cli.command;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.cli.output.ReportOutputs;
 import io.hotfleet.cli.output.ReportOutputs.Form;
+import io.hotfleet.report.ActualsReport;
+import io.hotfleet.report.Document;
 import io.hotfleet.stack.client.InputFile;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +52,12 @@ final class ActualsCommand implements Runnable {
                 ReportOutputs.checked(new Form("application/json", json), new Form("text/csv", csv));
         InputFile predicted = InputFile.of(report);
         List<InputFile> files = InputFile.all(history);
+        if (server.isLocal()) {
+            ActualsReport compared =
+                    LocalFiles.assessments().actuals(LocalFiles.source(predicted), LocalFiles.sources(files));
+            ReportOutputs.write(wanted, Document.of(compared));
+            return;
+        }
         server.use(
                 quiet.on(),
                 session -> ReportOutputs.write(

@@ -4,9 +4,7 @@ import io.hotfleet.azure.InventoryQuery;
 import io.hotfleet.cli.azure.ExportFolder;
 import io.hotfleet.cli.azure.Permissions;
 import io.hotfleet.cli.output.OutputFile;
-import io.hotfleet.cli.output.ReportOutputs;
 import io.hotfleet.stack.client.InputFile;
-import io.hotfleet.stack.client.Simulator;
 import io.hotfleet.stack.terminal.Messages;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,11 +54,8 @@ final class AzureConnectCommand implements Runnable {
             folder.export(InventoryQuery.INSTALLATIONS).ifPresent(files::add);
             folder.export(InventoryQuery.ASSESSMENTS);
             files.addAll(given);
-            server.use(quiet.on(), session -> {
-                Simulator simulator = session.simulator();
-                ReportOutputs.write(wanted, mediaType -> simulator.check(files, check.at(), check.strict(), mediaType));
-                folder.recordDrift(simulator.inventory(List.of(machines), false), Messages::print);
-            });
+            check.writeCheck(files, wanted, server, quiet.on());
+            folder.recordDrift(server.inventory(List.of(machines), false), Messages::print);
         });
     }
 }

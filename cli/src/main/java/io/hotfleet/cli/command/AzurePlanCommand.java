@@ -92,18 +92,16 @@ final class AzurePlanCommand implements Runnable {
         azure.use((arm, subscriptions) -> {
             subscriptions.ids().forEach(id -> requireWholeView(Permissions.of(arm, id), id));
             files.addFirst(ExportFolder.under(azure.folder(), subscriptions).machines());
-            server.use(quiet.on(), session -> {
-                // Strictly: a file that is left out may be the one that tells a cluster.
-                Topology topology = new Topology(session.simulator().inventory(files, true));
-                topology.addGroupsOfAzure(subscriptions, partialGroups);
-                topology.addGroups(groups);
-                WavePlan plan = new WavePlan(topology, timetable);
-                plan.compareWithSchedulesOf(subscriptions);
-                plan.lines().forEach(System.out::println);
-                if (out != null) {
-                    plan.files().forEach(this::write);
-                }
-            });
+            // Strictly: a file that is left out may be the one that tells a cluster.
+            Topology topology = new Topology(server.inventory(files, true));
+            topology.addGroupsOfAzure(subscriptions, partialGroups);
+            topology.addGroups(groups);
+            WavePlan plan = new WavePlan(topology, timetable);
+            plan.compareWithSchedulesOf(subscriptions);
+            plan.lines().forEach(System.out::println);
+            if (out != null) {
+                plan.files().forEach(this::write);
+            }
         });
     }
 

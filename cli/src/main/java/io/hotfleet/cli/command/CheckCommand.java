@@ -1,7 +1,6 @@
 package io.hotfleet.cli.command;
 
 import io.hotfleet.cli.output.OutputFile;
-import io.hotfleet.cli.output.ReportOutputs;
 import io.hotfleet.stack.client.InputFile;
 import java.util.List;
 import java.util.Map;
@@ -36,10 +35,7 @@ final class CheckCommand implements Callable<Integer> {
         server.check();
         Map<String, OutputFile> wanted = check.outputs();
         List<InputFile> files = InputFile.all(fleet);
-        server.use(
-                quiet.on(),
-                session -> ReportOutputs.write(
-                        wanted, mediaType -> session.simulator().check(files, check.at(), check.strict(), mediaType)));
+        check.writeCheck(files, wanted, server, quiet.on());
         return 0;
     }
 }

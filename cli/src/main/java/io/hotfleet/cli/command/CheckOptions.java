@@ -3,7 +3,11 @@ package io.hotfleet.cli.command;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.cli.output.ReportOutputs;
 import io.hotfleet.cli.output.ReportOutputs.Form;
+import io.hotfleet.report.CheckReport;
+import io.hotfleet.report.Document;
+import io.hotfleet.stack.client.InputFile;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Option;
 
@@ -28,6 +32,20 @@ final class CheckOptions {
 
     boolean strict() {
         return strict;
+    }
+
+    /// Checks the files and writes the result.
+    void writeCheck(List<InputFile> files, Map<String, OutputFile> wanted, ServerOption server, boolean quiet) {
+        if (server.isLocal()) {
+            CheckReport report =
+                    LocalFiles.assessments().check(LocalFiles.sources(files), strict, LocalFiles.instant(at));
+            ReportOutputs.write(wanted, Document.of(report));
+        } else {
+            server.use(
+                    quiet,
+                    session -> ReportOutputs.write(
+                            wanted, mediaType -> session.simulator().check(files, at, strict, mediaType)));
+        }
     }
 
     Map<String, OutputFile> outputs() {

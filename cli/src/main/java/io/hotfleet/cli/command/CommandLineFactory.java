@@ -1,13 +1,66 @@
 package io.hotfleet.cli.command;
 
+import io.hotfleet.assessment.UnknownMachine;
+import io.hotfleet.cli.audit.AuditCommand;
+import io.hotfleet.inventory.FleetInvalid;
+import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.terminal.CommandLines;
+import java.util.List;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IExecutionExceptionHandler;
 
 /// Puts the commands together and turns what goes wrong into one line.
 public final class CommandLineFactory {
+    /// In the order of the help.
+    private static final List<Class<?>> COMMANDS = List.of(
+            RehearseCommand.class,
+            CheckCommand.class,
+            ComplianceCommand.class,
+            LintCommand.class,
+            ExplainCommand.class,
+            ActualsCommand.class,
+            AzureCommand.class,
+            UpCommand.class,
+            DownCommand.class,
+            StatusCommand.class,
+            TokenCommand.class,
+            AuditCommand.class,
+            ImportCommand.class,
+            DevCommand.class,
+            LearnCommand.class);
+
     private CommandLineFactory() {}
 
     public static CommandLine create() {
-        return CommandLines.configure(new CommandLine(new HotfleetCommand()));
+        return of(COMMANDS);
+    }
+
+    /// Runs a command and returns its exit code.
+    ///
+    /// picocli builds its model by reflection, which is a large part of a short run. So only the command that the
+    /// first argument names is built; anything else, such as `--help`, gets all of them.
+    public static int execute(String... args) {
+        for (Class<?> command : COMMANDS) {
+            if (args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0])) {
+                return of(List.of(command)).execute(args);
+            }
+        }
+        return create().execute(args);
+    }
+
+    private static CommandLine of(List<Class<?>> commands) {
+        CommandLine line = new CommandLine(new HotfleetCommand());
+        commands.forEach(line::addSubcommand);
+        IExecutionExceptionHandler usual = CommandLines.configure(line).getExecutionExceptionHandler();
+        return line.setExecutionExceptionHandler(
+                (problem, command, parsed) -> usual.handleExecutionException(translated(problem), command, parsed));
+    }
+
+    /// The rejections for which node-simulator responds with a client error.
+    private static Exception translated(Exception problem) {
+        return problem instanceof FleetInvalid || problem instanceof UnknownMachine
+                ? Failure.badInput(problem.getMessage())
+                : problem;
     }
 }

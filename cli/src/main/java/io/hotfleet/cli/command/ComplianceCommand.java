@@ -3,6 +3,9 @@ package io.hotfleet.cli.command;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.cli.output.ReportOutputs;
+import io.hotfleet.report.ComplianceReport;
+import io.hotfleet.report.ComplianceReport.State;
+import io.hotfleet.report.Document;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.client.InputFile;
 import java.io.IOException;
@@ -48,6 +51,13 @@ final class ComplianceCommand implements Callable<Integer> {
         server.check();
         Map<String, OutputFile> wanted = check.outputs();
         List<InputFile> files = InputFile.all(fleet);
+        if (server.isLocal()) {
+            ComplianceReport report = LocalFiles.assessments()
+                    .compliance(LocalFiles.sources(files), check.strict(), LocalFiles.instant(check.at()));
+            ReportOutputs.write(wanted, Document.of(report));
+            boolean compliant = report.machines().stream().allMatch(line -> line.state() == State.SUFFICES);
+            return fail && !compliant ? 1 : 0;
+        }
         server.use(quiet.on(), session -> {
             ReportOutputs.write(
                     wanted, mediaType -> session.simulator().compliance(files, check.at(), check.strict(), mediaType));

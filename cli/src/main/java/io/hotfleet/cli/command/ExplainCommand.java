@@ -3,6 +3,8 @@ package io.hotfleet.cli.command;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.cli.output.ReportOutputs;
 import io.hotfleet.cli.output.ReportOutputs.Form;
+import io.hotfleet.report.Document;
+import io.hotfleet.report.Explanation;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.client.InputFile;
 import java.nio.file.Files;
@@ -59,6 +61,12 @@ final class ExplainCommand implements Callable<Integer> {
         }
         if (files.isEmpty()) {
             throw Failure.badInput("no fleet is named: none of " + String.join(", ", machines) + " is a file");
+        }
+        if (server.isLocal()) {
+            List<Explanation> explanations = LocalFiles.assessments()
+                    .explain(machines, LocalFiles.sources(files), strict, LocalFiles.instant(at));
+            ReportOutputs.write(wanted, Document.of(explanations));
+            return 0;
         }
         server.use(
                 quiet.on(),

@@ -1,6 +1,5 @@
 package io.hotfleet.cli.command;
 
-import io.hotfleet.cli.audit.AuditCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -28,23 +27,6 @@ import picocli.CommandLine.Spec;
             "HOTFLEET_DATABASE_URL (postgresql://user:password@host:port/ in place of the embedded one),",
             "HOTFLEET_JAVA_OPTIONS (for the command and the services), HOTFLEET_MAVEN_ARGS (options of the builds).",
             ""
-        },
-        subcommands = {
-            RehearseCommand.class,
-            CheckCommand.class,
-            ComplianceCommand.class,
-            LintCommand.class,
-            ExplainCommand.class,
-            ActualsCommand.class,
-            AzureCommand.class,
-            UpCommand.class,
-            DownCommand.class,
-            StatusCommand.class,
-            TokenCommand.class,
-            AuditCommand.class,
-            ImportCommand.class,
-            DevCommand.class,
-            LearnCommand.class
         })
 final class HotfleetCommand implements Runnable {
     @Spec

@@ -1,9 +1,11 @@
 package io.hotfleet.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotfleet.assessment.Assessments;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.cli.output.ReportOutputs;
 import io.hotfleet.cli.output.ReportOutputs.Form;
+import io.hotfleet.inventory.lint.LintReport;
 import io.hotfleet.stack.client.InputFile;
 import java.util.List;
 import java.util.Map;
@@ -62,18 +64,24 @@ final class LintCommand implements Callable<Integer> {
         Map<String, OutputFile> wanted =
                 ReportOutputs.checked(new Form("application/json", json), new Form("application/sarif+json", sarif));
         List<InputFile> inputs = InputFile.all(files);
+        if (server.isLocal()) {
+            LintReport report = LocalFiles.assessments().lint(LocalFiles.sources(inputs));
+            ReportOutputs.write(wanted, Assessments.document(report));
+            return exitCode(report.errors(), report.warnings());
+        }
         server.use(quiet.on(), session -> {
             ReportOutputs.write(wanted, mediaType -> session.simulator().lint(inputs, mediaType));
-            exitCode = exitCode(session.simulator().lint(inputs));
+            JsonNode report = session.simulator().lint(inputs);
+            exitCode = exitCode(
+                    report.path("errors").asInt(), report.path("warnings").asInt());
         });
         return exitCode;
     }
 
-    private int exitCode(JsonNode report) {
+    private int exitCode(int errors, int warnings) {
         return switch (failOn) {
-            case error -> report.path("errors").asInt() > 0 ? 1 : 0;
-            case warning ->
-                report.path("errors").asInt() + report.path("warnings").asInt() > 0 ? 1 : 0;
+            case error -> errors > 0 ? 1 : 0;
+            case warning -> errors + warnings > 0 ? 1 : 0;
             case never -> 0;
         };
     }

@@ -14,7 +14,7 @@ final class Main {
         // libraries would tell on standard error that nobody takes their logs
         System.setProperty("slf4j.internal.verbosity", "ERROR");
         try {
-            return CommandLineFactory.create().execute(args);
+            return CommandLineFactory.execute(args);
         } catch (OutOfMemoryError e) {
             Messages.print("out of memory with a heap of %d MiB; set a larger one, such as HOTFLEET_JAVA_OPTIONS=-Xmx8g"
                     .formatted(Runtime.getRuntime().maxMemory() >> 20));

@@ -1,17 +1,21 @@
 package io.hotfleet.cli.command;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotfleet.stack.Service;
 import io.hotfleet.stack.client.Http;
+import io.hotfleet.stack.client.InputFile;
 import io.hotfleet.stack.client.ServiceClient;
 import io.hotfleet.stack.client.Simulator;
 import io.hotfleet.stack.supervisor.RunningStack;
 import io.hotfleet.stack.terminal.Messages;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
-/// Where the work is done: on a stack of this machine, or by a node-simulator that is deployed somewhere.
+/// Where the work is done: in this process, or by a node-simulator that is deployed somewhere.
 final class ServerOption {
     // a pod is there again well before that
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -21,13 +25,18 @@ final class ServerOption {
             paramLabel = "URL",
             description =
                     "a deployed node-simulator, such as http://127.0.0.1:8083, whose token, if it needs one, is in"
-                            + " HOTFLEET_TOKEN; else a stack is started here")
+                            + " HOTFLEET_TOKEN; without it, the command runs in its own process")
     private String server;
 
     /// A connection to node-simulator.
     ///
     /// @param ifInterrupted takes what is to be done should the work be interrupted from then on
     record Session(Simulator simulator, Consumer<Runnable> ifInterrupted) {}
+
+    /// Whether the work is done in this process.
+    boolean isLocal() {
+        return server == null;
+    }
 
     void use(boolean quiet, Consumer<Session> work) {
         if (server == null) {
@@ -39,6 +48,13 @@ final class ServerOption {
         } else {
             useServer(work);
         }
+    }
+
+    /// The merged inventory of the files, as JSON.
+    JsonNode inventory(List<InputFile> files, boolean strict) {
+        return isLocal()
+                ? new JsonMapper().valueToTree(LocalFiles.assessments().inventory(LocalFiles.sources(files), strict))
+                : simulator().inventory(files, strict);
     }
 
     /// Refuses an address that is none, before anything else is done.
@@ -55,9 +71,12 @@ final class ServerOption {
             parting.get().run();
         });
         Runtime.getRuntime().addShutdownHook(whenEnded);
-        ServiceClient client =
-                ServiceClient.deployed(Service.SIMULATOR.module(), server.replaceAll("/+$", ""), PATIENCE);
-        work.accept(new Session(new Simulator(client), parting::set));
+        work.accept(new Session(simulator(), parting::set));
         parting.set(() -> {});
+    }
+
+    private Simulator simulator() {
+        return new Simulator(
+                ServiceClient.deployed(Service.SIMULATOR.module(), server.replaceAll("/+$", ""), PATIENCE));
     }
 }

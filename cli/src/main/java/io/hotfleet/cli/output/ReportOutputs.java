@@ -2,8 +2,11 @@ package io.hotfleet.cli.output;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.hotfleet.report.Document;
+import io.hotfleet.report.Format;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.terminal.Messages;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.LinkedHashMap;
@@ -48,11 +51,25 @@ public final class ReportOutputs {
         return outputs;
     }
 
+    /// Writes a result that was computed in this process.
+    public static void write(Map<String, OutputFile> outputs, Document document) {
+        outputs.forEach((mediaType, output) ->
+                output.write(new ByteArrayInputStream(document.render(Format.ofMediaType(mediaType)))));
+        if (isCsvOnStandardOutput(outputs)) {
+            document.warnings().forEach(Messages::print);
+        }
+    }
+
+    /// Writes a result that a server renders for each media type.
     public static void write(Map<String, OutputFile> outputs, Function<String, InputStream> report) {
         outputs.forEach((mediaType, output) -> output.write(report.apply(mediaType)));
-        if (outputs.containsKey("text/csv") && outputs.get("text/csv").standardOutput()) {
+        if (isCsvOnStandardOutput(outputs)) {
             warnings(report.apply("application/json")).forEach(Messages::print);
         }
+    }
+
+    private static boolean isCsvOnStandardOutput(Map<String, OutputFile> outputs) {
+        return outputs.containsKey("text/csv") && outputs.get("text/csv").standardOutput();
     }
 
     /// A table has no place for them. The rest, which may have a row for each machine, is passed over.

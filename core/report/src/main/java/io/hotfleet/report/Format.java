@@ -17,6 +17,16 @@ public enum Format {
         this.mediaType = mediaType;
     }
 
+    /// @throws IllegalArgumentException if no format has this media type
+    public static Format ofMediaType(String mediaType) {
+        for (Format format : values()) {
+            if (format.mediaType.equals(mediaType)) {
+                return format;
+            }
+        }
+        throw new IllegalArgumentException("No format has the media type " + mediaType);
+    }
+
     /// The media type, without parameters.
     public String mediaType() {
         return mediaType;
