@@ -60,7 +60,7 @@ public record OwnStack(Cli cli) {
     }
 
     /// A command that uses the stack, and starts one if none runs, until the test breaks or ends it. The benchmark is
-    // the
+    /// the
     /// command that rehearses through the services of this machine.
     public Cli.Running startLongCommand() {
         return cli.start("bench", "rehearsal", "--sizes=4k");
