@@ -1,10 +1,9 @@
 package io.hotfleet.planner;
 
 import io.hotfleet.planner.Node.Memory;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 
 /// What one machine said, its names resolved.
 ///
@@ -29,15 +28,23 @@ public record NodeReport(
     /// In order of time over machines, and of number within each: a clock that was set back in between reorders
     /// nothing, as a report counts for no earlier than those before it.
     public static List<NodeReport> inTime(List<NodeReport> reports) {
-        List<NodeReport> byNumber = reports.stream()
-                .sorted(Comparator.comparingInt(NodeReport::machine).thenComparingInt(NodeReport::seq))
-                .toList();
-        Map<Integer, Long> latest = new HashMap<>();
-        return byNumber.stream()
-                .map(report -> new Timed(latest.merge(report.machine(), report.at(), Math::max), report))
-                .sorted(Comparator.comparingLong(Timed::from))
-                .map(Timed::report)
-                .toList();
+        NodeReport[] byNumber = reports.toArray(new NodeReport[0]);
+        Arrays.sort(
+                byNumber,
+                (a, b) ->
+                        a.machine == b.machine ? Integer.compare(a.seq, b.seq) : Integer.compare(a.machine, b.machine));
+        Timed[] timed = new Timed[byNumber.length];
+        for (int i = 0; i < timed.length; i++) {
+            NodeReport report = byNumber[i];
+            boolean follows = i > 0 && byNumber[i - 1].machine == report.machine;
+            timed[i] = new Timed(follows ? Math.max(timed[i - 1].from, report.at) : report.at, report);
+        }
+        Arrays.sort(timed, (a, b) -> Long.compare(a.from, b.from));
+        List<NodeReport> ordered = new ArrayList<>(timed.length);
+        for (Timed one : timed) {
+            ordered.add(one.report);
+        }
+        return ordered;
     }
 
     private record Timed(long from, NodeReport report) {}

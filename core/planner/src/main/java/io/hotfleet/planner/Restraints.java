@@ -23,6 +23,11 @@ public record Restraints(
 
     public static final Restraints NONE = new Restraints(List.of(), Map.of(), Set.of(), Map.of());
 
+    /// Whether there is no hold, slot or fence. An approval may be missing all the same.
+    boolean isEmpty() {
+        return holds.isEmpty() && slots.isEmpty() && fences.isEmpty();
+    }
+
     /// The reason of the first hold that covers it.
     public Optional<String> hold(Unit unit, Policy policy) {
         for (FleetHold hold : holds) {

@@ -22,6 +22,7 @@ public final class UnitPlanner {
     private final FleetPlan plan;
     private final UpdateSelector selector;
 
+    private final LiveSelector selections;
     private final Restraints restraints;
     private final WindowCache windows = new WindowCache();
 
@@ -32,6 +33,7 @@ public final class UnitPlanner {
     private UnitPlanner(UpdateSelector selector, Restraints restraints) {
         this.plan = selector.plan();
         this.selector = selector;
+        this.selections = new LiveSelector(selector);
         this.restraints = restraints;
     }
 
@@ -116,7 +118,7 @@ public final class UnitPlanner {
         if (fixes) {
             work = node.fix() == Node.Fix.PENDING ? new Work(member, null, null) : null;
         } else {
-            work = new LiveSelector(selector)
+            work = selections
                     .select(node, member, snapshot.unit().ring(), minute)
                     .map(selection -> new Work(member, selection.update(), selection.doubt()))
                     .orElse(null);
@@ -166,6 +168,9 @@ public final class UnitPlanner {
     /// Where others install, a slot is the work going on, not something in its way.
     private Obstacle restraint(Unit unit, Work work) {
         Policy policy = plan.definition().policy();
+        if (restraints.isEmpty() && !policy.needsApproval()) {
+            return work.doubt();
+        }
         return restraints
                 .hold(unit, policy)
                 .map(reason -> new Obstacle(WaitCode.HOLD, reason))
@@ -190,8 +195,8 @@ public final class UnitPlanner {
             Node node = snapshot.nodes().get(i);
             Member member = snapshot.unit().members().get(i);
             if (!node.online()) {
-                Optional<Selection> selected = new LiveSelector(selector)
-                        .select(node, member, snapshot.unit().ring(), minute);
+                Optional<Selection> selected =
+                        selections.select(node, member, snapshot.unit().ring(), minute);
                 if (selected.isPresent()) {
                     return new Obstacle(
                             WaitCode.NODE_DOWN,
@@ -272,8 +277,12 @@ public final class UnitPlanner {
 
     private long nextOffer(Unit unit, long minute) {
         long next = Minutes.NEVER;
+        String previous = null;
         for (Member member : unit.members()) {
-            next = Math.min(next, selector.nextOffer(member.product(), unit.ring(), minute));
+            if (!member.product().equals(previous)) {
+                previous = member.product();
+                next = Math.min(next, selector.nextOffer(previous, unit.ring(), minute));
+            }
         }
         return next;
     }

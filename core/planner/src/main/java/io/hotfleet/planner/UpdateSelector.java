@@ -88,7 +88,11 @@ public record UpdateSelector(FleetPlan plan, Entitlements entitlements, RingGate
     }
 
     private SelectedUpdate regular(List<Offer> offers, Query query) {
-        for (int i = offers.size() - 1; i >= 0; i--) {
+        int first = query.installed() == null
+                ? 0
+                : plan.firstRegularAfter(
+                        query.member().product(), query.installed().appears());
+        for (int i = offers.size() - 1; i >= first; i--) {
             if (offers.get(i) instanceof Regular offer && visible(offer, query)) {
                 SelectedUpdate selected = of(offer, query);
                 if (selected != null
@@ -106,8 +110,8 @@ public record UpdateSelector(FleetPlan plan, Entitlements entitlements, RingGate
     private SelectedUpdate outOfBand(List<Offer> offers, Query query) {
         for (Offer any : offers) {
             if (any instanceof OutOfBand offer
-                    && visible(offer, query)
                     && follows(offer.row(), query.installed())
+                    && visible(offer, query)
                     && !held(offer.row(), query)
                     && offer.row().release().isFoundBy(query.source())
                     && suits(offer, query)) {

@@ -11,6 +11,7 @@ import io.hotfleet.planner.policy.Offer.OutOfBand;
 import io.hotfleet.planner.policy.Offer.Regular;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +34,7 @@ public final class FleetPlan {
     private final Map<String, Map<String, Dated>> rows = new HashMap<>();
     private final Map<String, long[]> appearances = new HashMap<>();
     private final Map<String, long[]> wakings = new HashMap<>();
+    private final Map<String, long[]> newestChoices = new HashMap<>();
     private final long start;
     private final long periodEnd;
     private final long[] monthEnds;
@@ -58,6 +60,7 @@ public final class FleetPlan {
             rows.put(product, rowsOf(product));
             appearances.put(product, appearancesOf(product));
             wakings.put(product, wakingsOf(product));
+            newestChoices.put(product, newestChoicesOf(product));
         }
     }
 
@@ -100,6 +103,17 @@ public final class FleetPlan {
     /// A dated release that the product sees, also one that is never offered; null if there is none.
     public Dated row(String product, String kb) {
         return kb == null ? null : rows.getOrDefault(product, Map.of()).get(kb);
+    }
+
+    /// The index of the first regular offer that can bring a release which appears after a minute; the number of
+    /// offers if there is none. A machine whose release appeared in that minute has no use for the earlier ones.
+    public int firstRegularAfter(String product, long minute) {
+        long[] newest = newestChoices.getOrDefault(product, NEVER_ANY);
+        int index = 0;
+        while (index < newest.length && newest[index] <= minute) {
+            index++;
+        }
+        return index;
     }
 
     /// Where a machine with this release and track stands. A release without a date counts as unknown.
@@ -196,6 +210,23 @@ public final class FleetPlan {
                 .filter(release -> release.releaseDate() != null)
                 .forEach(release -> found.put(release.kb(), Dated.of(release)));
         return found;
+    }
+
+    /// For each regular offer, when the newest release appears that it can bring: one of its own, or the baseline that
+    /// its hotpatch needs.
+    private long[] newestChoicesOf(String product) {
+        long[] newest = new long[offers(product).size()];
+        Arrays.fill(newest, Long.MIN_VALUE);
+        for (Offer offer : offers(product)) {
+            if (offer instanceof Regular month) {
+                Dated baseline = month.hotpatch() == null
+                        ? null
+                        : row(product, month.hotpatch().release().baseline());
+                long own = month.rows().stream().mapToLong(Dated::appears).max().orElseThrow();
+                newest[month.index()] = baseline == null ? own : Math.max(own, baseline.appears());
+            }
+        }
+        return newest;
     }
 
     private long[] wakingsOf(String product) {
