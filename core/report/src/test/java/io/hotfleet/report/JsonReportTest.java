@@ -10,6 +10,7 @@ import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion.VersionFlag;
 import com.networknt.schema.ValidationMessage;
+import io.hotfleet.domain.eligibility.Gate;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;
@@ -109,6 +110,13 @@ class JsonReportTest {
 
     private static ObjectNode strategy(JsonNode report) {
         return (ObjectNode) report.at("/strategies/HOTPATCH");
+    }
+
+    @Test
+    void schemaListsTheGatesInTheirOrder() {
+        assertThat(SCHEMA.getSchemaNode().at("/$defs/gate/enum").valueStream().map(gate -> gate.asText()))
+                .containsExactlyElementsOf(
+                        Stream.of(Gate.values()).map(Gate::name).toList());
     }
 
     private static List<String> errors(String json) {

@@ -22,24 +22,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Every gate of every way to hotpatches, with its fact passing, known to fail, and unknown.
 class RemedyTest {
+    /// The facts for which not every value other than the passing one fails.
     private static final Map<Fact, List<String>> FAILING = Map.ofEntries(
             Map.entry(Fact.EDITION, List.of("essentials")),
-            Map.entry(Fact.OS_BUILD, List.of("preview")),
             Map.entry(Fact.INSTALL_OPTION, List.of()),
-            Map.entry(Fact.PLATFORM, List.of()),
-            Map.entry(Fact.IMAGE, List.of("other")),
-            Map.entry(Fact.FIRMWARE, List.of("uefi", "bios")),
-            Map.entry(Fact.VBS, List.of("off", "configured")),
-            Map.entry(Fact.HOT_PATCH_TABLE, List.of("off")),
-            Map.entry(Fact.ARC, List.of("disconnected", "none")),
-            Map.entry(Fact.SUBSCRIPTION, List.of("none")),
-            Map.entry(Fact.LICENCE, List.of("disabled")),
-            Map.entry(Fact.OPT_IN, List.of("false")),
-            Map.entry(Fact.PATCH_MODE, List.of("other")),
-            Map.entry(Fact.EXTENSION, List.of("missing")),
-            Map.entry(Fact.UPDATE_SOURCE, List.of("wsus")),
-            Map.entry(Fact.POLICY, List.of("off")),
-            Map.entry(Fact.CHPE, List.of("on")));
+            Map.entry(Fact.PLATFORM, List.of()));
 
     /// What a command must not say that changes nothing.
     private static final Pattern CHANGES = Pattern.compile(
@@ -57,7 +44,7 @@ class RemedyTest {
     @MethodSource("gates")
     void anUnknownFactIsReadAndAFailingOneMayBeChanged(Route route, Gate gate, Facts passing) {
         Verdict unknown = Eligibility.decide(with(passing, gate.fact(), Facts.UNKNOWN));
-        List<Verdict> failing = FAILING.get(gate.fact()).stream()
+        List<Verdict> failing = failingValues(gate.fact())
                 .map(value -> Eligibility.decide(with(passing, gate.fact(), value)))
                 .toList();
 
@@ -144,6 +131,10 @@ class RemedyTest {
     void everyRemedyThatReadsIsSomeGatesAnswer() {
         assertThat(Arrays.stream(Remedy.values()).filter(remedy -> remedy.name().startsWith("FIND_OUT")))
                 .hasSize(Gate.values().length);
+    }
+
+    private static Stream<String> failingValues(Fact fact) {
+        return FAILING.getOrDefault(fact, fact.accepted()).stream().filter(value -> !value.equals(fact.passing()));
     }
 
     private static Finding finding(Verdict verdict, Gate gate) {
