@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.cli.publication.PublishedUpdate.Kind;
+import io.hotfleet.domain.calendar.Cadence;
+import io.hotfleet.domain.catalog.Release;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.ArrayList;
@@ -25,7 +27,6 @@ import java.util.stream.Collectors;
 public record CatalogueChange(List<JsonNode> rows, List<String> lines) {
     private static final String PRIMARY = "primary";
     private static final String UNCERTAIN = "uncertain";
-    private static final int MONTHS_OF_A_QUARTER = 3;
 
     /// @param known the catalogue's rows of all products
     /// @param replace whether a publication wins where it has something otherwise
@@ -266,7 +267,7 @@ public record CatalogueChange(List<JsonNode> rows, List<String> lines) {
         }
 
         private static boolean isPlannedBaseline(YearMonth month) {
-            return (month.getMonthValue() - 1) % MONTHS_OF_A_QUARTER == 0;
+            return Cadence.planned(month) == Release.Kind.BASELINE;
         }
 
         /// Null where none is known.

@@ -1,8 +1,10 @@
 package io.hotfleet.cli.publication;
 
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.stack.Failure;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -54,6 +56,8 @@ public record Publication(
                         SupportArticle.isOne(page) ? SupportArticle.read(name, page) : ReleasePage.read(name, page));
             }
             return bare.startsWith("{") ? document(name, in) : Optional.empty();
+        } catch (JsonProcessingException e) {
+            throw Failure.badInput(VendorFiles.invalidJson(name, e).getMessage());
         } catch (IOException e) {
             throw Failure.badInput(name + ": "
                     + String.valueOf(e.getMessage()).lines().findFirst().orElse("cannot be read"));

@@ -5,13 +5,12 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotfleet.cli.publication.PublishedUpdate.Kind;
+import io.hotfleet.domain.time.PatchTuesday;
 import java.io.IOException;
-import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
-import java.time.temporal.TemporalAdjusters;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -169,8 +168,7 @@ final class SecurityDocument {
         List<PublishedUpdate> dated = new ArrayList<>();
         for (PublishedUpdate one : updates.values()) {
             boolean own = month != null && newest.containsValue(one);
-            LocalDate tuesday =
-                    own ? month.atDay(1).with(TemporalAdjusters.dayOfWeekInMonth(2, DayOfWeek.TUESDAY)) : null;
+            LocalDate tuesday = own ? PatchTuesday.of(month) : null;
             dated.add(new PublishedUpdate(
                     one.product(),
                     own ? month : null,

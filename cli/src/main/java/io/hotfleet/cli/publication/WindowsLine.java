@@ -1,10 +1,12 @@
 package io.hotfleet.cli.publication;
 
+import io.hotfleet.domain.Product;
+
 /// Which product's releases a build takes, as the catalogue calls it.
 enum WindowsLine {
-    SERVER_2025("windows-server-2025", true, 26_100),
-    SERVER_2022("windows-server-2022-azure-edition", true, 20_348),
-    CLIENT("windows-11-24h2", false, 26_100, 26_200, 26_300);
+    SERVER_2025(Product.SERVER_2025.id(), true, 26_100),
+    SERVER_2022(Product.SERVER_2022_AZURE_EDITION.id(), true, 20_348),
+    CLIENT(Product.WINDOWS_11.id(), false, 26_100, 26_200, 26_300);
 
     private final String product;
     private final boolean server;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.azure.InventoryQuery;
 import io.hotfleet.azure.Subscriptions;
 import io.hotfleet.cli.azure.AzureMachine;
+import io.hotfleet.domain.Product;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.windows.HostNames;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ public final class Topology {
                 .forEach(name -> doubt("in no wave, as ./hotfleet check leaves them out", name.asText()));
         for (JsonNode machine : inventory.path("machines")) {
             String name = machine.path("name").asText();
-            if (machine.at("/facts/product").asText().startsWith("windows-11")) {
+            if (Product.isClient(machine.at("/facts/product").asText())) {
                 doubt("in no wave, as Update Manager patches no clients", name);
                 continue;
             }

@@ -1,6 +1,9 @@
 package io.hotfleet.console.calendar;
 
 import io.hotfleet.console.session.AsViewer;
+import io.hotfleet.domain.catalog.KnownIssue;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.Supersedence;
 import io.hotfleet.rest.client.Repeated;
 import io.quarkus.rest.client.reactive.ClientQueryParam;
 import jakarta.ws.rs.GET;
@@ -94,32 +97,7 @@ public interface Catalogue {
             List<Release> releases,
             List<Release> outOfBand) {}
 
-    /// @param kind BASELINE | HOTPATCH | CUMULATIVE | OUT_OF_BAND
-    /// @param build null, as revision, where nobody tells it
-    /// @param restart ALWAYS | NEVER | WSUS_ROLE_ONLY
-    /// @param track SETS | KEEPS | BREAKS
-    /// @param baseline whose lineage it belongs to; null where the history does not tell
-    /// @param channels null where nobody told
-    record Release(
-            String product,
-            YearMonth month,
-            LocalDate releaseDate,
-            String kind,
-            String kb,
-            Integer build,
-            Integer revision,
-            boolean planned,
-            String restart,
-            String track,
-            String baseline,
-            String confidence,
-            String source,
-            String note,
-            List<String> channels) {}
-
     record Releases(List<Release> items) {}
-
-    record Supersedence(List<String> supersedes, List<String> supersededBy) {}
 
     /// @param summary in sentences
     /// @param otherwise for the machine that leaves it out
@@ -137,9 +115,6 @@ public interface Catalogue {
     record Step(YearMonth month, String kb, String kind, boolean restart) {}
 
     record KnownIssues(List<KnownIssue> items) {}
-
-    /// @param roles of the machines that it concerns; empty for all
-    record KnownIssue(String kb, String symptom, List<String> roles, List<Integer> builds, List<String> fixedBy) {}
 
     record Contents(boolean synthetic, List<PatchedImage> images) {}
 

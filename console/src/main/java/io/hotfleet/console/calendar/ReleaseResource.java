@@ -1,9 +1,9 @@
 package io.hotfleet.console.calendar;
 
-import io.hotfleet.console.calendar.Catalogue.KnownIssue;
-import io.hotfleet.console.calendar.Catalogue.Release;
-import io.hotfleet.console.calendar.Catalogue.Supersedence;
 import io.hotfleet.console.calendar.Catalogue.WhatIf;
+import io.hotfleet.domain.catalog.KnownIssue;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.Supersedence;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;

@@ -1,5 +1,6 @@
 package io.hotfleet.windows;
 
+import io.hotfleet.domain.Product;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,8 +12,8 @@ import java.util.stream.Collectors;
 /// @param product null where the build hotpatches under no product
 /// @param revisionX64 the smallest revision that hotpatches, `revisionArm64` the same on Arm
 public record WindowsBuild(int build, boolean server, String name, String product, int revisionX64, int revisionArm64) {
-    public static final String SERVER_2022 = "windows-server-2022";
-    public static final String AZURE_EDITION_2022 = "windows-server-2022-azure-edition";
+    public static final String SERVER_2022 = Product.SERVER_2022.id();
+    public static final String AZURE_EDITION_2022 = Product.SERVER_2022_AZURE_EDITION.id();
 
     public static final String RELEASED = "released";
 
@@ -22,8 +23,8 @@ public record WindowsBuild(int build, boolean server, String name, String produc
     /// Released, and older than the smallest one that hotpatches.
     public static final String TOO_OLD = "too-old";
 
-    private static final String SERVER_2025 = "windows-server-2025";
-    private static final String CLIENT = "windows-11-24h2";
+    private static final String SERVER_2025 = Product.SERVER_2025.id();
+    private static final String CLIENT = Product.WINDOWS_11.id();
 
     /// In order of their numbers.
     public static final List<WindowsBuild> LIST = List.of(

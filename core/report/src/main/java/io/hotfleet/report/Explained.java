@@ -51,13 +51,12 @@ final class Explained {
         issue.builds().forEach(build -> whom.add("build " + build));
         String cures = issue.fixedBy().stream().map(Explanation.Update::kb).collect(Collectors.joining(" or "));
         String ways = issue.fixedBy().stream().map(Explained::update).collect(Collectors.joining(" "));
-        return "%s: %s%s. %s fixes it, as does any later cumulative update. %s"
+        String fix = cures.isEmpty()
+                ? "No fix is known."
+                : cures + " fixes it, as does any later cumulative update. " + ways;
+        return "%s: %s%s. %s"
                 .formatted(
-                        issue.kb(),
-                        issue.symptom(),
-                        whom.isEmpty() ? "" : " (" + String.join(", ", whom) + ")",
-                        cures,
-                        ways);
+                        issue.kb(), issue.symptom(), whom.isEmpty() ? "" : " (" + String.join(", ", whom) + ")", fix);
     }
 
     /// Where a release is to be had, and whether this machine gets it by itself.

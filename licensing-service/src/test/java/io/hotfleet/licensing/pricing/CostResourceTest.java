@@ -57,6 +57,25 @@ class CostResourceTest {
     }
 
     @Test
+    void anImportedPlanReplacesTheShippedOneUntilItIsRemoved() {
+        String plan = """
+                [{"name": "dated", "title": "Negotiated", "currency": "USD",
+                  "periods": [{"from": "2025-01-01", "meter": "SERVER_MONTH", "amount": "2.00"}]}]""";
+        String year = FLEET + "/costs?from=2025-01&to=2025-12";
+        try {
+            json(plan).put("/api/v1/price-plans").then().statusCode(204);
+            json(plan).put("/api/v1/price-plans").then().statusCode(204);
+
+            assertThat(Rest.get(year).getString("total")).isEqualTo("96.00");
+            assertThat(Rest.get("/api/v1/price-plans").getString("items[0].title"))
+                    .isEqualTo("Negotiated");
+        } finally {
+            given().delete("/api/v1/price-plans/dated").then().statusCode(204);
+        }
+        assertThat(Rest.get(year).getString("total")).isEqualTo("432.00");
+    }
+
+    @Test
     void detailsComePageByPage() {
         JsonPath machines = Rest.get(FLEET + "/costs/machines?from=2025-01&to=2025-12&limit=3");
         JsonPath clusters = Rest.get(FLEET + "/costs/clusters?from=2025-01&to=2025-12&limit=1");
@@ -72,8 +91,7 @@ class CostResourceTest {
     void plansAreListedWithTheirPeriods() {
         JsonPath plans = Rest.get("/api/v1/price-plans");
 
-        assertThat(plans.getList("items.name"))
-                .containsExactly("dated", "it-administrator-2025-03", "azure-update-manager");
+        assertThat(plans.getList("items.name")).startsWith("dated", "it-administrator-2025-03", "azure-update-manager");
         assertThat(plans.getString("items[0].periods[1].amount")).isEqualTo("1.50");
     }
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.Assumptions.Span;
+import io.hotfleet.domain.Product;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.inventory.Durations;
 import io.hotfleet.node.memory.Setup;
@@ -127,7 +128,7 @@ public record FleetForm(
 
             @Schema(minimum = "1", maximum = "" + FleetDefinition.CORES_MAX)
             Integer cores) {
-        private static final String PRODUCT = "windows-server-2025";
+        private static final String PRODUCT = Product.SERVER_2025.id();
         private static final int CORES = 8;
 
         public GroupForm {

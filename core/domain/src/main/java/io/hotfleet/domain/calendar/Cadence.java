@@ -37,7 +37,7 @@ public final class Cadence {
         return ended ? Kind.CUMULATIVE : planned(month);
     }
 
-    static Kind planned(YearMonth month) {
+    public static Kind planned(YearMonth month) {
         return (month.getMonthValue() - 1) % MONTHS_OF_A_QUARTER == 0 ? Kind.BASELINE : Kind.HOTPATCH;
     }
 

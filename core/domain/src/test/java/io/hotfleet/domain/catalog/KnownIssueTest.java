@@ -2,6 +2,7 @@ package io.hotfleet.domain.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -46,5 +47,21 @@ class KnownIssueTest {
                 .orElseThrow();
 
         assertThat(issue.concerns(Set.of())).isTrue();
+    }
+
+    @Test
+    void anImportedIssueMayUseAnySpellingOfARoleAndLackAFix() {
+        KnownIssue issue =
+                new KnownIssue("windows-server-2025", "KB5066835", "it stops", List.of("dc"), List.of(), List.of());
+
+        assertThat(issue.concerns(Set.of("domain-controller"))).isTrue();
+        assertThat(issue.sentence(CATALOGUE)).endsWith("with the role dc; no fix is known.");
+    }
+
+    @Test
+    void anOverlayKeepsTheKnownIssues() {
+        Catalogue overlaid = CATALOGUE.overlaid(List.of(ShippedReleases.all().getFirst()));
+
+        assertThat(overlaid.knownIssues()).isNotEmpty().isEqualTo(CATALOGUE.knownIssues());
     }
 }

@@ -1,6 +1,7 @@
 package io.hotfleet.planner.policy;
 
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.domain.time.PatchTuesday;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.LocalTime;
@@ -22,7 +23,6 @@ public record MaintenanceWindow(Recurrence recurrence, LocalTime start, int hour
 
     private static final int MINUTES_AN_HOUR = 60;
     private static final String PATCH_TUESDAY = "patch-tuesday+";
-    private static final int PATCH_TUESDAY_OF_MONTH = 2;
     /// An occurrence that holds a minute began as many weeks or months before at most, a later one follows it.
     private static final int PERIODS_BACK = 2;
 
@@ -78,10 +78,7 @@ public record MaintenanceWindow(Recurrence recurrence, LocalTime start, int hour
         return switch (recurrence) {
             case Weekly(DayOfWeek day) -> today.with(TemporalAdjusters.previousOrSame(day))::plusWeeks;
             case AfterPatchTuesday(int days) ->
-                months -> YearMonth.from(today)
-                        .plusMonths(months)
-                        .atDay(1)
-                        .with(TemporalAdjusters.dayOfWeekInMonth(PATCH_TUESDAY_OF_MONTH, DayOfWeek.TUESDAY))
+                months -> PatchTuesday.of(YearMonth.from(today).plusMonths(months))
                         .plusDays(days);
         };
     }

@@ -3,6 +3,7 @@ package io.hotfleet.benchmarks.live;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.hotfleet.domain.Product;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.client.ServiceClient;
 import java.io.IOException;
@@ -22,7 +23,7 @@ import java.util.stream.IntStream;
 record LiveFleet(ServiceClient patch, String id, int machines, String kb) {
     private static final int BATCH = 1_000;
     private static final int POLLS_MAX = 12;
-    private static final String PRODUCT = "windows-server-2025";
+    private static final String PRODUCT = Product.SERVER_2025.id();
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     /// Its machines have what there is, so that none of them has anything to do.

@@ -1,5 +1,6 @@
 package io.hotfleet.scenarios.chaos;
 
+import io.hotfleet.domain.Product;
 import io.hotfleet.scenarios.chaos.SimulatedFleet.Ending;
 import io.hotfleet.scenarios.kubernetes.PodCluster;
 import io.hotfleet.scenarios.kubernetes.PodCluster.Seen;
@@ -17,7 +18,7 @@ import java.util.Map;
 
 /// The baseline of January 2025 on a cluster of pods and on simulated clusters, while something goes wrong.
 public final class BaselineMonth {
-    static final String PRODUCT = "windows-server-2025";
+    static final String PRODUCT = Product.SERVER_2025.id();
     static final String KB_BEFORE = "KB5048667";
     /// Ten minutes before the baseline appears.
     static final String BEGIN = "2025-01-14T17:50:00Z";

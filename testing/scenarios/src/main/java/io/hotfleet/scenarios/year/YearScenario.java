@@ -2,6 +2,7 @@ package io.hotfleet.scenarios.year;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.hotfleet.domain.Product;
 import io.hotfleet.scenarios.kubernetes.CrashLoopBackOff;
 import io.hotfleet.scenarios.kubernetes.PodCluster;
 import io.hotfleet.scenarios.kubernetes.PodCluster.Seen;
@@ -134,7 +135,7 @@ public final class YearScenario {
                                 "machine",
                                 node,
                                 "product",
-                                "windows-server-2025",
+                                Product.SERVER_2025.id(),
                                 "kb",
                                 KB_BEFORE,
                                 "eligible",
