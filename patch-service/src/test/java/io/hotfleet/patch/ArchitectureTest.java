@@ -25,7 +25,7 @@ class ArchitectureTest {
     /// From the ground up.
     private static final List<Set<String>> FLOORS = List.of(
             Set.of("catalog", "entitlement", "leadership"),
-            Set.of("calendar", "packaging", "policy"),
+            Set.of("calendar", "packaging"),
             Set.of("track"),
             Set.of("planner"),
             Set.of("fleet"),
