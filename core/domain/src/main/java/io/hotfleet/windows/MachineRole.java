@@ -58,7 +58,7 @@ public final class MachineRole {
     /// The name under which the role counts. One that nobody knows stays what it is, in small letters and with `-` for
     /// all else.
     public static String named(String told) {
-        String known = SPELLINGS.get(letters(told));
+        String known = DECIDING.contains(told) ? told : SPELLINGS.get(letters(told));
         return known != null
                 ? known
                 : told.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");

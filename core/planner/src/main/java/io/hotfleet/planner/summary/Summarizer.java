@@ -117,8 +117,7 @@ public final class Summarizer {
 
     private int countMachines(String product) {
         return (int) known.topology()
-                .machines()
-                .filter(member -> member.product().equals(product))
+                .machinesLike(member -> member.product().equals(product))
                 .count();
     }
 

@@ -71,8 +71,8 @@ final class Warnings {
         if (!offered) {
             return;
         }
-        List<String> names = topology.machines()
-                .filter(member -> member.product().equals(issue.product()) && issue.concerns(member.roles()))
+        List<String> names = topology.machinesLike(
+                        member -> member.product().equals(issue.product()) && issue.concerns(member.roles()))
                 .map(Member::name)
                 .sorted()
                 .toList();
@@ -89,8 +89,8 @@ final class Warnings {
                 .map(Dated::release)
                 .filter(release -> release.channels() != null)
                 .forEach(release -> {
-                    List<String> names = topology.machines()
-                            .filter(member -> member.product().equals(product) && !release.isFoundBy(member.source()))
+                    List<String> names = topology.machinesLike(
+                                    member -> member.product().equals(product) && !release.isFoundBy(member.source()))
                             .map(Member::name)
                             .sorted()
                             .toList();

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -186,6 +187,22 @@ public final class Topology {
     public Stream<Member> machines() {
         return IntStream.rangeClosed(1, machines.names().last())
                 .filter(machines::has)
+                .mapToObj(machines::member);
+    }
+
+    /// The machines that pass a test, in order of number. The test runs once for each kind of machine, so it must
+    /// ignore name and number.
+    public Stream<Member> machinesLike(Predicate<Member> test) {
+        Boolean[] passes = new Boolean[machines.kinds().size()];
+        return IntStream.rangeClosed(1, machines.names().last())
+                .filter(machines::has)
+                .filter(number -> {
+                    int kind = machines.kindOf()[number];
+                    if (passes[kind] == null) {
+                        passes[kind] = test.test(machines.member(number));
+                    }
+                    return passes[kind];
+                })
                 .mapToObj(machines::member);
     }
 

@@ -25,11 +25,15 @@ class RingProgressTest {
     private static final String SERVER = "windows-server-2025";
     private static final int SOAK = 600;
     private static final Policy POLICY = new Policy(
-            Policy.OutOfBand.NONE, null, 0, List.of(new Policy.Ring("pilot", 50, SOAK), new Policy.Ring("rest", 100, 0)));
+            Policy.OutOfBand.NONE,
+            null,
+            0,
+            List.of(new Policy.Ring("pilot", 50, SOAK), new Policy.Ring("rest", 100, 0)));
 
     private final FleetModel fleet = fourMachines();
     private final Offer offer = fleet.plan().offers(SERVER).getFirst();
-    private final List<Unit> pilots = fleet.topology().units().filter(unit -> unit.ring() == 0).toList();
+    private final List<Unit> pilots =
+            fleet.topology().units().filter(unit -> unit.ring() == 0).toList();
     private final RingProgress.Key key = new RingProgress.Key(SERVER, 0, 0);
 
     @Test
@@ -41,7 +45,8 @@ class RingProgressTest {
         assertThat(progress.opens(offer, 1)).isEqualTo(Minutes.NEVER);
 
         Unit added = pilots.get(1);
-        assertThat(progress.settle(added, UnitState.fresh(added.number(), 0), offer.appears() + 50)).isOne();
+        assertThat(progress.settle(added, UnitState.fresh(added.number(), 0), offer.appears() + 50))
+                .isOne();
         assertThat(progress.opens(offer, 1)).isEqualTo(offer.appears() + 50 + SOAK);
     }
 
@@ -59,8 +64,11 @@ class RingProgressTest {
         YearMonth april = YearMonth.of(2025, 4);
         FleetDefinition definition = FleetDefinition.rehearsal(Strategy.HOTPATCH, april, april, POLICY, null);
         TopologyBuilder topology = new TopologyBuilder(0, 0);
-        IntStream.rangeClosed(1, 4).forEach(machine -> topology.machine(machine, "web-" + machine, machine, SERVER, ""));
+        IntStream.rangeClosed(1, 4)
+                .forEach(machine -> topology.machine(machine, "web-" + machine, machine, SERVER, ""));
         return new FleetModel(
-                new FleetPlan(definition, ShippedReleases.catalogue()), topology.build(1, POLICY, 1), Entitlements.NONE);
+                new FleetPlan(definition, ShippedReleases.catalogue()),
+                topology.build(1, POLICY, 1),
+                Entitlements.NONE);
     }
 }

@@ -44,6 +44,10 @@ class TopologyTest {
         assertThat(fleet.unitOf(3)).isNull();
         assertThat(fleet.find("a")).isEmpty();
         assertThat(fleet.machines()).extracting(Member::number).containsExactly(1, 2, 4);
+        assertThat(fleet.machinesLike(member -> member.roles().isEmpty()))
+                .extracting(Member::number)
+                .containsExactly(1, 4);
+        assertThat(fleet.clusteredMachines()).containsExactly(1, 2);
         assertThat(fleet.products()).containsExactly("windows-server-2022", SERVER);
         assertThat(fleet.units(SERVER, 0)).isOne();
     }
