@@ -138,7 +138,8 @@ public final class HomeImports {
 
     /// Empty while another process is starting or stopping the database.
     private Optional<VendorDocument> storedNow() throws IOException, InterruptedException {
-        Optional<SupervisorState> running = SupervisorState.read(home);
+        // Without the file, a command need not wait for the JSON mapper of SupervisorState to load.
+        Optional<SupervisorState> running = Files.exists(home.state()) ? SupervisorState.read(home) : Optional.empty();
         if (running.isPresent()) {
             return keepsCopiesCurrent(running) ? Optional.of(folder.copies()) : fromRunningDatabase();
         }

@@ -95,11 +95,13 @@ class OneCatalogueTest {
     /// `check` warns about a KB that its catalogue lacks, and cannot determine the machine's track.
     private boolean isKnownLocally(String kb) throws IOException {
         Path fleet = Files.writeString(folder.resolve("fleet.json"), """
-                {"fleet": "probe", "machines": [{"name": "probe", "product": "%s", "kb": "%s"}]}""".formatted(PRODUCT, kb));
+                {"fleet": "probe", "servers": [{"name": "probe", "product": "%s", "kb": "%s"}]}""".formatted(PRODUCT, kb));
         Cli.Result check = CLI.run("check", fleet.toString(), "--json", "-");
         assertThat(check.exitCode()).as("%s", check).isZero();
-        return Json.parse(check.out()).path("warnings").valueStream().noneMatch(line -> line.asText()
-                .contains(kb));
+        return !Json.parse(check.out())
+                .path("diagnostics")
+                .findValuesAsText("code")
+                .contains("KB_NOT_IN_CATALOGUE");
     }
 
     private String file(String kb) throws IOException {
