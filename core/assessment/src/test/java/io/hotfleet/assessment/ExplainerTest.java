@@ -147,7 +147,8 @@ class ExplainerTest {
 
         assertThatThrownBy(() -> explain(List.of("PIX-LT01"), FLEET, registry))
                 .isInstanceOf(UnknownMachine.class)
-                .hasMessageContaining("'PIX-LT01' is no machine of these files: left out, Windows 11 26H1 build 28000");
+                .hasMessageContaining(
+                        "'PIX-LT01' is no machine of these files: Excluded because Windows 11 26H1 build 28000");
     }
 
     @Test

@@ -57,7 +57,7 @@ class InstalledReleaseTest {
         Fleet fleet = recognised(Sources.cases("c11-uk.fleet.yaml", list));
 
         assertThat(fleet.machines().getFirst().facts().kb()).isEqualTo("KB5070893");
-        assertThat(fleet.conflicts()).anyMatch(line -> line.contains("has the day first or the month"));
+        assertThat(fleet.conflicts()).anyMatch(line -> line.contains("may start with the day or with the month"));
     }
 
     @Test
@@ -76,7 +76,7 @@ class InstalledReleaseTest {
                         .getFirst()
                         .on())
                 .isEqualTo("2025-11-05");
-        assertThat(fleet.conflicts()).noneMatch(line -> line.contains("day first"));
+        assertThat(fleet.conflicts()).noneMatch(line -> line.contains("start with the day"));
     }
 
     @Test
@@ -200,6 +200,6 @@ class InstalledReleaseTest {
                   {"osSku": "Windows Server 2025 Standard", "osVersion": "10.0.26100.6899"}}]""".formatted(arc))));
 
         assertThat(kb(fleet)).isEqualTo("KB5070881");
-        assertThat(fleet.inputs().getFirst()).contains("1 machine, 1 joined to their machine, 1 passed over");
+        assertThat(fleet.inputs().getFirst()).contains("1 machine, 1 joined to their machine, 1 skipped");
     }
 }

@@ -25,7 +25,7 @@ class CasesTest {
 
         assertThat(fleet.machines()).extracting(Machine::name).containsExactly("FRA-APP01", "FRA-APP02");
         assertThat(fleet.conflicts())
-                .containsExactly("c01-graph-with-extensions.json: 8 rows read: 2 machines, 6 passed over"
+                .containsExactly("c01-graph-with-extensions.json: 8 rows read: 2 machines, 6 skipped"
                         + " (6 microsoft.hybridcompute/machines/extensions)");
     }
 
@@ -43,7 +43,7 @@ class CasesTest {
 
         assertThat(fleet.machines()).extracting(Machine::name).containsExactly("A");
         assertThat(fleet.inputs().getFirst())
-                .contains("4 rows read: 1 machine, 3 passed over")
+                .contains("4 rows read: 1 machine, 3 skipped")
                 .contains("1 microsoft.connectedvmwarevsphere/virtualmachineinstances")
                 .contains("1 microsoft.hybridcompute/machines/patchassessmentresults")
                 .contains("1 microsoft.sql/servers");
@@ -85,7 +85,8 @@ class CasesTest {
         assertThat(fleet.machines()).hasSize(1);
         assertThat(fleet.conflicts()).anyMatch(line -> line.startsWith("bad.json:1: not JSON"));
         assertThat(fleet.inputs()).hasSize(2);
-        assertThatThrownBy(() -> FleetReader.read(sources, true)).hasMessageStartingWith("bad.json:1: not JSON");
+        assertThatThrownBy(() -> FleetReader.read(sources, true, Sources.IMAGES))
+                .hasMessageStartingWith("bad.json:1: not JSON");
     }
 
     @Test
@@ -97,8 +98,9 @@ class CasesTest {
         Fleet fleet = FleetReader.read(List.of(source));
 
         assertThat(fleet.machines()).hasSize(1);
-        assertThat(fleet.conflicts()).anyMatch(line -> line.contains("2 refused (x.json:1: [0] names the machine"));
-        assertThatThrownBy(() -> FleetReader.read(List.of(source), true)).hasMessageContaining("names the machine");
+        assertThat(fleet.conflicts()).anyMatch(line -> line.contains("2 rejected (x.json:1: [0] names the machine"));
+        assertThatThrownBy(() -> FleetReader.read(List.of(source), true, Sources.IMAGES))
+                .hasMessageContaining("names the machine");
     }
 
     @Test

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
-import io.hotfleet.domain.vendor.ImageList;
 import io.hotfleet.inventory.reader.FleetReader;
-import io.hotfleet.inventory.vendor.VendorFiles;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -19,7 +17,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class DiagnosticsTest {
-    private static final ImageList IMAGES = VendorFiles.shipped().images();
+
     private static final String FLEET = """
             servers: [a, pc]
             clusters: [{name: c, nodes: [n1, n2]}]
@@ -139,7 +137,7 @@ class DiagnosticsTest {
                 .collect(Collectors.joining());
         List<Source> table = List.of(Sources.text("t.csv", "name;product;build\n" + rows));
 
-        List<Diagnostic> diagnostics = FleetReader.evidence(table, false, IMAGES, List.of("m1100"))
+        List<Diagnostic> diagnostics = FleetReader.evidence(table, false, Sources.IMAGES, List.of("m1100"))
                 .fleet()
                 .diagnostics();
 

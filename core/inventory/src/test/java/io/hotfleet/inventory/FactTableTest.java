@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.vendor.ImageList;
 import io.hotfleet.inventory.reader.FleetReader;
-import io.hotfleet.inventory.vendor.VendorFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -67,8 +66,7 @@ class FactTableTest {
     void imageListDecidesWhetherAnImageIsListed() {
         List<Source> export = List.of(Sources.aCase("c15-azure-vms.json"));
 
-        assertThat(FleetReader.read(export, true, VendorFiles.shipped().images())
-                        .machines())
+        assertThat(FleetReader.read(export, true, Sources.IMAGES).machines())
                 .anyMatch(machine -> machine.facts().is(Fact.IMAGE, "listed"));
         assertThat(FleetReader.read(export, true, new ImageList(List.of())).machines())
                 .allMatch(machine -> machine.facts().is(Fact.IMAGE, "other"));

@@ -46,7 +46,7 @@ class NameCasesTest {
         assertThat(fleet.leftOut()).singleElement().satisfies(left -> assertThat(left.why())
                 .startsWith("t.csv:2: name \"")
                 .contains("a name of Latin letters"));
-        assertThat(fleet.inputs()).singleElement().asString().contains("table of 1 machine, 1 refused (t.csv:2");
+        assertThat(fleet.inputs()).singleElement().asString().contains("table of 1 machine, 1 rejected (t.csv:2");
         assertThatThrownBy(() -> names(Sources.text("t.csv", "name;vbs\n" + name + ";off\n")))
                 .hasMessageStartingWith("t.csv:2: name \"");
     }

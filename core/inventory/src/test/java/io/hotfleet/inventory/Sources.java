@@ -1,6 +1,8 @@
 package io.hotfleet.inventory;
 
+import io.hotfleet.domain.vendor.ImageList;
 import io.hotfleet.inventory.reader.FleetReader;
+import io.hotfleet.inventory.vendor.VendorFiles;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import java.util.stream.Stream;
 /// Files for tests: those of the examples, and small ones that the test writes down itself.
 public final class Sources {
     public static final Path EXAMPLES = Path.of("..", "..", "examples");
+    public static final ImageList IMAGES = VendorFiles.shipped().images();
 
     private Sources() {}
 

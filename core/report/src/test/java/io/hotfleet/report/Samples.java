@@ -184,7 +184,7 @@ final class Samples {
                 List.of("web-001: two files tell different editions; the later file wins."),
                 List.of(),
                 List.of(
-                        "graph.json: 149 rows read: 141 machines, 8 passed over (8 microsoft.hybridcompute/machines/extensions)",
+                        "graph.json: 149 rows read: 141 machines, 8 skipped (8 microsoft.hybridcompute/machines/extensions)",
                         "contoso.yaml: fleet file of 3 machines"),
                 List.of(
                         standing("web-001", null, "ELIGIBLE", List.of(), List.of()),

@@ -3,7 +3,6 @@ package io.hotfleet.inventory.lint;
 import io.hotfleet.domain.vendor.ImageList;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.lint.Rule.Level;
-import io.hotfleet.inventory.vendor.VendorFiles;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,10 +33,6 @@ public record LintReport(
 
     /// @param settings whose value is an expression, as the file has it
     public record Unchecked(String resource, String file, int line, Map<String, String> settings, List<String> rules) {}
-
-    public static LintReport of(List<Source> sources) {
-        return of(sources, VendorFiles.shipped().images());
-    }
 
     /// Reads and checks.
     ///

@@ -73,7 +73,7 @@ public final class RowTally {
         return !passedOver.isEmpty() || !unread.isEmpty() || refusedRows > 0;
     }
 
-    /// Such as `8 rows read: 6 passed over (6 microsoft.hybridcompute/machines/extensions)`.
+    /// Such as `8 rows read: 6 skipped (6 microsoft.hybridcompute/machines/extensions)`.
     String line(int machines) {
         List<String> parts = new ArrayList<>();
         parts.add(machines + (machines == 1 ? " machine" : " machines"));
@@ -81,7 +81,7 @@ public final class RowTally {
             parts.add(joined + " joined to their machine");
         }
         if (!passedOver.isEmpty()) {
-            parts.add(sum(passedOver) + " passed over (" + counted(passedOver) + ")");
+            parts.add(sum(passedOver) + " skipped (" + counted(passedOver) + ")");
         }
         refusals().ifPresent(parts::add);
         if (!unread.isEmpty()) {
@@ -90,18 +90,18 @@ public final class RowTally {
         return read + (read == 1 ? " row read: " : " rows read: ") + String.join(", ", parts);
     }
 
-    /// Such as `table of 3 machines, 1 refused (…)`, for what a person wrote.
+    /// Such as `table of 3 machines, 1 rejected (…)`, for what a person wrote.
     String line(String kind, int machines) {
         return kind + " of " + machines + (machines == 1 ? " machine" : " machines")
                 + refusals().map(", "::concat).orElse("");
     }
 
-    /// Such as `1 refused (…)`; empty where none was.
+    /// Such as `1 rejected (…)`; empty where none was.
     private Optional<String> refusals() {
         int more = refusedRows - refused.size();
         return refusedRows == 0
                 ? Optional.empty()
-                : Optional.of(refusedRows + " refused (" + String.join("; ", refused)
+                : Optional.of(refusedRows + " rejected (" + String.join("; ", refused)
                         + (more > 0 ? "; and " + more + " more" : "") + ")");
     }
 

@@ -27,14 +27,9 @@ public final class FleetReader {
 
     private FleetReader() {}
 
-    /// Reads leniently, with the image list of this build.
+    /// Reads leniently, with the image list of this build. Commands and services pass the imported list instead.
     public static Fleet read(List<Source> sources) {
-        return read(sources, false);
-    }
-
-    /// Reads with the image list of this build.
-    public static Fleet read(List<Source> sources, boolean strict) {
-        return read(sources, strict, VendorFiles.shipped().images());
+        return read(sources, false, VendorFiles.shipped().images());
     }
 
     /// @param strict whether a file or a row that cannot be read stops the others; else it is left out with a line
@@ -43,19 +38,11 @@ public final class FleetReader {
         return merge(sources, strict, new ReadOptions(images, List.of())).fleet();
     }
 
-    public static Evidence evidence(List<Source> sources, boolean strict, List<String> machines) {
-        return evidence(sources, strict, VendorFiles.shipped().images(), machines);
-    }
-
     /// The same, with what each place tells of some machines.
     ///
     /// @param machines their names, with or without domain
     public static Evidence evidence(List<Source> sources, boolean strict, ImageList images, List<String> machines) {
         return merge(sources, strict, new ReadOptions(images, machines)).evidence();
-    }
-
-    public static AzureFleet azureFleet(List<Source> sources, boolean strict) {
-        return azureFleet(sources, strict, VendorFiles.shipped().images());
     }
 
     /// The same, with the ids of its machines in Azure.

@@ -1,8 +1,6 @@
 package io.hotfleet.inventory.lint;
 
-import io.hotfleet.inventory.Source;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
+import io.hotfleet.inventory.Sources;
 import java.util.List;
 
 /// Files to lint, and what is found in them.
@@ -36,7 +34,6 @@ public final class Templates {
     }
 
     public static LintReport lint(String name, String content) {
-        return LintReport.of(
-                List.of(new Source(name, () -> new ByteArrayInputStream(content.getBytes(StandardCharsets.UTF_8)))));
+        return LintReport.of(List.of(Sources.text(name, content)), Sources.IMAGES);
     }
 }
