@@ -117,6 +117,11 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables combine.self="override"/>
+          <!-- Tests run commands, which must not see what the developer has imported. -->
+          <environmentVariables>
+            <HOTFLEET_HOME>${project.build.directory}/test-home</HOTFLEET_HOME>
+          </environmentVariables>
+          <excludedEnvironmentVariables>HOTFLEET_DATABASE_URL</excludedEnvironmentVariables>
         </configuration>
       </plugin>
     </plugins>

@@ -30,8 +30,9 @@ final class CacheTraining {
         String html = "--html=" + output.resolve("report.html");
         return List.of(
                 List.of("--help"),
-                List.of("lint", fleet),
+                List.of("lint", examples.resolve("template.json").toString()),
                 List.of("check", fleet, json, csv),
+                List.of("explain", "legacy-01", fleet),
                 List.of("compliance", fleet),
                 List.of("rehearse", fleet, json, csv, html));
     }

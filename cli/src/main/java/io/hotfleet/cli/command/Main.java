@@ -13,6 +13,9 @@ final class Main {
     static int run(String... args) {
         // libraries would tell on standard error that nobody takes their logs
         System.setProperty("slf4j.internal.verbosity", "ERROR");
+        // picocli would search the class path for Groovy and load java.sql for converters that no option uses
+        System.setProperty("picocli.disable.closures", "true");
+        System.setProperty("picocli.converters.excludes", "java\\.sql\\..*");
         try {
             return CommandLineFactory.execute(args);
         } catch (OutOfMemoryError e) {

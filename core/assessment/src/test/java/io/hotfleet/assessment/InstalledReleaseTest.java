@@ -96,7 +96,8 @@ class InstalledReleaseTest {
                 .extracting(machine -> machine.name() + " " + machine.facts().kb())
                 .containsExactly("tro-wsus1 null", "tro-app1 unknown", "tro-app2 KB5068966");
         assertThat(fleet.conflicts())
-                .anyMatch(line -> line.startsWith("windows-server-2025 26100.6905 is KB5070881 or KB5070893"));
+                .anyMatch(
+                        line -> line.startsWith("windows-server-2025: build 26100.6905 may be KB5070881 or KB5070893"));
     }
 
     @ParameterizedTest

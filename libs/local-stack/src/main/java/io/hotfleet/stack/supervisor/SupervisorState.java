@@ -19,7 +19,10 @@ record SupervisorState(ProcessMark supervisor, int port, String secret, boolean 
         this(supervisor, port, secret, false);
     }
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
+    /// Created on first use: most commands only find that there is no state file.
+    private static final class Mapper {
+        static final JsonMapper JSON = JsonMapper.builder().build();
+    }
 
     /// The state of a supervisor that lives.
     static Optional<SupervisorState> read(Home home) {
@@ -27,10 +30,10 @@ record SupervisorState(ProcessMark supervisor, int port, String secret, boolean 
             if (!Files.exists(home.state())) {
                 return Optional.empty();
             }
-            JsonNode file = JSON.readTree(home.state().toFile());
+            JsonNode file = Mapper.JSON.readTree(home.state().toFile());
             boolean outdated = file.has("keeper");
             return Optional.ofNullable(
-                            JSON.treeToValue(file.get(outdated ? "keeper" : "supervisor"), ProcessMark.class))
+                            Mapper.JSON.treeToValue(file.get(outdated ? "keeper" : "supervisor"), ProcessMark.class))
                     .filter(ProcessMark::alive)
                     .map(mark -> new SupervisorState(
                             mark, file.path("port").asInt(), file.path("secret").asText(), outdated));
@@ -43,6 +46,6 @@ record SupervisorState(ProcessMark supervisor, int port, String secret, boolean 
     void write(Home home) throws IOException {
         PrivateFile.write(
                 home.state(),
-                JSON.writeValueAsString(Map.of("supervisor", supervisor, "port", port, "secret", secret)));
+                Mapper.JSON.writeValueAsString(Map.of("supervisor", supervisor, "port", port, "secret", secret)));
     }
 }

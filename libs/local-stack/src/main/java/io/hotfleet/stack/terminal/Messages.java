@@ -1,14 +1,11 @@
 package io.hotfleet.stack.terminal;
 
-import java.io.PrintStream;
-
 /// What is said on standard error, one line each: standard output belongs to reports.
 ///
 /// On a terminal the last line of progress is overwritten by what follows.
 public final class Messages {
     private static final boolean TERMINAL = Boolean.getBoolean("hotfleet.terminal");
     private static final String CLEAR_LINE = "\r\u001b[K";
-    private static final PrintStream OUT = System.err;
     private static boolean transientShown;
     private static boolean muted;
 
@@ -17,15 +14,15 @@ public final class Messages {
     public static synchronized void print(String text) {
         if (!muted) {
             clear();
-            OUT.println("hotfleet: " + text.strip().replaceAll("\\s*\\R\\s*", " "));
+            System.err.println("hotfleet: " + text.strip().replaceAll("\\s*\\R\\s*", " "));
         }
     }
 
     /// Shows a line that the next one replaces; nothing where there is no terminal.
     public static synchronized void show(String text) {
         if (TERMINAL && !muted) {
-            OUT.print(CLEAR_LINE + text);
-            OUT.flush();
+            System.err.print(CLEAR_LINE + text);
+            System.err.flush();
             transientShown = true;
         }
     }
@@ -36,8 +33,8 @@ public final class Messages {
 
     public static synchronized void clear() {
         if (transientShown) {
-            OUT.print(CLEAR_LINE);
-            OUT.flush();
+            System.err.print(CLEAR_LINE);
+            System.err.flush();
             transientShown = false;
         }
     }

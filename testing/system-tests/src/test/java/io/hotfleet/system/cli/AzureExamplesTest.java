@@ -10,7 +10,6 @@ import io.hotfleet.azure.ArmResponse;
 import io.hotfleet.azure.SubscriptionDouble;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.Json;
-import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,16 +21,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The double answers with the examples of Microsoft.HybridCompute's specification. They are Microsoft's, and no part
 /// of this repository: `HOTFLEET_TEST_AZURE_EXAMPLES` names their folder.
-@ExtendWith(SharedStack.class)
 @EnabledIfEnvironmentVariable(named = AzureExamplesTest.VARIABLE, matches = ".+")
 class AzureExamplesTest {
+    private static final Cli CLI = Cli.inTarget("azure home");
+
     static final String VARIABLE = "HOTFLEET_TEST_AZURE_EXAMPLES";
     private static final String OPERATION = "Azure-AsyncOperation";
 
@@ -96,8 +95,7 @@ class AzureExamplesTest {
         rows.add(subscription.addMachine("ours"));
         azure.graph().table("resources", _ -> rows);
 
-        Cli.Result result = SharedStack.CLI
-                .start(azure.environment(), "azure", "connect", "--json=-", "--folder=" + folder)
+        Cli.Result result = CLI.start(azure.environment(), "azure", "connect", "--json=-", "--folder=" + folder)
                 .await();
 
         assertThat(result.exitCode()).as("%s", result.err()).isZero();

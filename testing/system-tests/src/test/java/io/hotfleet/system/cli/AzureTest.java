@@ -9,7 +9,6 @@ import io.hotfleet.azure.ArmDouble.Reply;
 import io.hotfleet.azure.SubscriptionDouble;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.Json;
-import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -22,14 +21,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The commands for Azure as a user runs them, against the double.
-@ExtendWith(SharedStack.class)
 class AzureTest {
+    private static final Cli CLI = Cli.inTarget("azure home");
+
     @AutoClose
     private final ArmDouble azure = new ArmDouble();
 
@@ -114,9 +113,8 @@ class AzureTest {
         subscription.addMachine("a");
         Path list = Files.writeString(folder.resolve("list"), "\uFEFFa\r\n--apply\r\n", charset);
 
-        Cli.Result result = SharedStack.CLI
-                .start(azure.environment(), "azure", "enable", "@" + list)
-                .await();
+        Cli.Result result =
+                CLI.start(azure.environment(), "azure", "enable", "@" + list).await();
 
         assertThat(result.err().getLast()).contains("--apply is no machine");
         assertThat(azure.calls("PUT|PATCH", ".*")).isEmpty();
@@ -133,9 +131,10 @@ class AzureTest {
         String[] command = Stream.of(List.of("azure"), List.of(arguments), List.of("--folder=" + folder))
                 .flatMap(List::stream)
                 .toArray(String[]::new);
-        Cli.Result result = SharedStack.CLI.start(azure.environment(), command).await();
+        Cli.Result result = CLI.start(azure.environment(), command).await();
         assertThat(result.exitCode()).as("%s", result.err()).isZero();
         assertThat(result.toString()).doesNotContain(ArmDouble.SECRET);
+        assertThat(CLI.home().resolve("database")).as("no stack was started").doesNotExist();
         return result;
     }
 }

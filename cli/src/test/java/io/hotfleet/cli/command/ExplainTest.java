@@ -1,33 +1,28 @@
-package io.hotfleet.system.cli;
+package io.hotfleet.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.system.stack.Cli;
-import io.hotfleet.system.stack.Json;
-import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Why single machines can hotpatch, or cannot.
-@ExtendWith(SharedStack.class)
 class ExplainTest {
     private static final String CASES =
-            Cli.ROOT.resolve("core/inventory/src/test/resources/cases").toString();
+            InProcess.ROOT.resolve("core/inventory/src/test/resources/cases").toString();
     private static final String FLEET = CASES + "/c10-offtrack.fleet.yaml";
     private static final String UPDATES = CASES + "/c10-offtrack-dotnet.hotfix.json";
 
     @Test
     void tellsTheUpdateThatDecidesAndWhatToDo() {
-        Cli.Result result =
-                SharedStack.CLI.run("explain", "MUC-APP02", FLEET, UPDATES, "--at", "2025-11-15", "--json", "-");
+        InProcess.Result result =
+                InProcess.run("explain", "MUC-APP02", FLEET, UPDATES, "--at", "2025-11-15", "--json", "-");
 
         assertThat(result.exitCode()).as("said: %s", result.err()).isZero();
-        JsonNode one = Json.parse(result.out()).get(0);
+        JsonNode one = InProcess.json(result.out()).get(0);
         assertThat(one.path("status").asText()).isEqualTo("BLOCKED");
         assertThat(one.path("track").path("answer").asText()).isEqualTo("off");
         assertThat(one.path("track").path("history"))
@@ -46,7 +41,7 @@ class ExplainTest {
 
     @Test
     void readsAsText() {
-        Cli.Result result = SharedStack.CLI.run("explain", "muc-app02", FLEET, UPDATES, "--at", "2025-11-15");
+        InProcess.Result result = InProcess.run("explain", "muc-app02", FLEET, UPDATES, "--at", "2025-11-15");
 
         assertThat(result.exitCode()).as("said: %s", result.err()).isZero();
         assertThat(result.out())
@@ -69,11 +64,11 @@ class ExplainTest {
                   - {name: mail-1, kb: KB5131077, roles: [exchange]}
                 """);
 
-        Cli.Result result = SharedStack.CLI.run(
+        InProcess.Result result = InProcess.run(
                 "explain", "rds-1", "rds-2", "web-1", "mail-1", fleet.toString(), "--at", "2026-11-28", "--json", "-");
 
         assertThat(result.exitCode()).as("said: %s", result.err()).isZero();
-        assertThat(Json.parse(result.out()))
+        assertThat(InProcess.json(result.out()))
                 .extracting(one -> one.path("machine").asText() + issues(one))
                 .containsExactly(
                         "rds-1 KB5122871 KB5129235 no",
@@ -95,7 +90,7 @@ class ExplainTest {
 
     @Test
     void aMachineThatNoFileNamesIsBadInput() {
-        Cli.Result result = SharedStack.CLI.run("explain", "nobody", FLEET);
+        InProcess.Result result = InProcess.run("explain", "nobody", FLEET);
 
         assertThat(result.exitCode()).isEqualTo(2);
         assertThat(result.err()).containsExactly("hotfleet: 'nobody' is no machine of these files.");

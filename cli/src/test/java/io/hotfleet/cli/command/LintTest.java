@@ -1,23 +1,18 @@
-package io.hotfleet.system.cli;
+package io.hotfleet.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.system.stack.Cli;
-import io.hotfleet.system.stack.Json;
-import io.hotfleet.system.stack.SharedStack;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Contradictions in a template, as a pipeline asks for them.
-@ExtendWith(SharedStack.class)
 class LintTest {
     private static final String TEMPLATE =
-            Cli.ROOT.resolve("examples/template.json").toString();
+            InProcess.ROOT.resolve("examples/template.json").toString();
 
     @Test
     void findingsAreLinesAndEndWithOne() {
-        Cli.Result result = SharedStack.CLI.run("lint", TEMPLATE);
+        InProcess.Result result = InProcess.run("lint", TEMPLATE);
 
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.out().lines())
@@ -31,11 +26,11 @@ class LintTest {
 
     @Test
     void sarifAndJsonHoldTheSameFindings() {
-        Cli.Result sarif = SharedStack.CLI.run("lint", TEMPLATE, "--sarif", "-", "--fail-on", "never");
-        Cli.Result json = SharedStack.CLI.run("lint", TEMPLATE, "--json", "-", "--fail-on", "never");
+        InProcess.Result sarif = InProcess.run("lint", TEMPLATE, "--sarif", "-", "--fail-on", "never");
+        InProcess.Result json = InProcess.run("lint", TEMPLATE, "--json", "-", "--fail-on", "never");
 
-        JsonNode results = Json.parse(sarif.out()).path("runs").path(0).path("results");
-        JsonNode findings = Json.parse(json.out()).path("findings");
+        JsonNode results = InProcess.json(sarif.out()).path("runs").path(0).path("results");
+        JsonNode findings = InProcess.json(json.out()).path("findings");
         assertThat(sarif.exitCode()).isZero();
         assertThat(results.findValuesAsText("ruleId"))
                 .isEqualTo(findings.findValuesAsText("rule"))
@@ -44,8 +39,8 @@ class LintTest {
 
     @Test
     void whatIsNoSettingsFileIsBadInput() {
-        Cli.Result result = SharedStack.CLI.run(
-                "lint", Cli.ROOT.resolve("examples/contoso.yaml").toString());
+        InProcess.Result result = InProcess.run(
+                "lint", InProcess.ROOT.resolve("examples/contoso.yaml").toString());
 
         assertThat(result.exitCode()).isEqualTo(2);
         assertThat(String.join(" ", result.err()))

@@ -1,29 +1,23 @@
-package io.hotfleet.system.cli;
+package io.hotfleet.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.system.stack.Cli;
-import io.hotfleet.system.stack.Json;
-import io.hotfleet.system.stack.SharedStack;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Who can hotpatch, without a calendar.
-@ExtendWith(SharedStack.class)
-@Tag("service")
 class CheckTest {
 
     private static final String CONTOSO =
-            Cli.ROOT.resolve("examples/contoso.yaml").toString();
-    private static final String MIXED = Cli.ROOT.resolve("examples/mixed.yaml").toString();
+            InProcess.ROOT.resolve("examples/contoso.yaml").toString();
+    private static final String MIXED =
+            InProcess.ROOT.resolve("examples/mixed.yaml").toString();
     private static final String GRAPH =
-            Cli.ROOT.resolve("examples/inventory/graph.json").toString();
+            InProcess.ROOT.resolve("examples/inventory/graph.json").toString();
 
     @Test
     void contosoIsToldInText() {
-        Cli.Result result = SharedStack.CLI.run("check", CONTOSO, "--at", "2025-01-01");
+        InProcess.Result result = InProcess.run("check", CONTOSO, "--at", "2025-01-01");
 
         assertThat(result.exitCode()).isZero();
         assertThat(result.err()).isEmpty();
@@ -87,8 +81,8 @@ class CheckTest {
     }
 
     private static JsonNode json(String fleet) {
-        Cli.Result result = SharedStack.CLI.run("check", fleet, "--at", "2025-01-01", "--json", "-");
+        InProcess.Result result = InProcess.run("check", fleet, "--at", "2025-01-01", "--json", "-");
         assertThat(result.exitCode()).as("said: %s", result.err()).isZero();
-        return Json.parse(result.out());
+        return InProcess.json(result.out());
     }
 }
