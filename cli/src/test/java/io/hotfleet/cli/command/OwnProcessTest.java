@@ -75,7 +75,9 @@ class OwnProcessTest {
         assertThat(classes)
                 .filteredOn(List.of(PROCESS, SOCKET, UNIX_SOCKET)::contains)
                 .isEmpty();
-        assertThat(classes).filteredOn(name -> name.startsWith("io.quarkus.qute.")).isEmpty();
+        assertThat(classes)
+                .filteredOn(name -> name.startsWith("io.quarkus.qute."))
+                .isEmpty();
         assertThat(folder.resolve("home")).doesNotExist();
     }
 
