@@ -10,6 +10,7 @@ import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion.VersionFlag;
 import com.networknt.schema.ValidationMessage;
+import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.eligibility.Gate;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,6 +43,29 @@ class JsonReportTest {
         byte[] json = JsonReport.render(Samples.check());
 
         Golden.assertSame(Golden.CONTRACT.resolve("check.json"), json);
+    }
+
+    @Test
+    void diagnosticsPassTheSchemaAndAreReadBack() throws IOException {
+        List<Diagnostic> diagnostics = List.of(Samples.UNKNOWN_KB, Samples.UNKNOWN_KB.at("fleet.yaml", 3));
+        ObjectNode json = (ObjectNode) new ObjectMapper().readTree(JsonReport.render(Samples.empty()));
+        json.set("diagnostics", new ObjectMapper().valueToTree(diagnostics));
+
+        assertThat(errors(json.toString())).isEmpty();
+        assertThat(JsonReport.read(json.toString().getBytes(StandardCharsets.UTF_8))
+                        .diagnostics())
+                .isEqualTo(diagnostics);
+    }
+
+    @Test
+    void reportOfAnEarlierVersionHasNoDiagnostics() throws IOException {
+        ObjectNode json = (ObjectNode) new ObjectMapper().readTree(JsonReport.render(Samples.empty()));
+        json.remove("diagnostics");
+
+        assertThat(errors(json.toString())).isEmpty();
+        assertThat(JsonReport.read(json.toString().getBytes(StandardCharsets.UTF_8))
+                        .diagnostics())
+                .isEmpty();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.hotfleet.report;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.report.Report.ClusterLine;
 import io.hotfleet.report.Report.Eligibility;
 import io.hotfleet.report.Report.MachineLine;
@@ -16,6 +18,9 @@ import java.util.stream.IntStream;
 
 /// Reports of fleets that differ in what is hard to show: nothing, unknown facts, hostile names, forecasts, sheer size.
 final class Samples {
+    static final Diagnostic UNKNOWN_KB = Diagnostic.of(
+                    DiagnosticCode.KB_NOT_IN_CATALOGUE, "windows-server-2025", "KB9999999")
+            .about("web-001");
     private static final WorkItem ENABLE_VBS = new WorkItem(
             "ENABLE_VBS",
             true,
@@ -181,8 +186,8 @@ final class Samples {
                 Map.of("windows-11-24h2", "2026-09", "windows-server-2025", "2026-09"),
                 new Eligibility(124, 137, 13, 4, gates),
                 List.of(ENABLE_VBS, OPT_IN),
-                List.of("web-001: two files tell different editions; the later file wins."),
-                List.of(),
+                List.of(UNKNOWN_KB.message()),
+                List.of(UNKNOWN_KB),
                 List.of(
                         "graph.json: 149 rows read: 141 machines, 8 skipped (8 microsoft.hybridcompute/machines/extensions)",
                         "contoso.yaml: fleet file of 3 machines"),

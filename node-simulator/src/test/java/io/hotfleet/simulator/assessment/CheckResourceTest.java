@@ -68,6 +68,36 @@ class CheckResourceTest {
     }
 
     @Test
+    void furtherReleasesOfAJsonRequestAreValidated() {
+        String request = """
+                {"fleet": {"fleet": "x", "servers": [{"name": "a", "kb": "KB9999999"}]}, "at": "2025-02-20",
+                 "releases": [{"product": "windows-server-2025", "month": "2025-02", "releaseDate": "2025-02-18",
+                   "kind": "OUT_OF_BAND", "kb": "KB9999999", "restart": "%s", "track": "BREAKS"}]}""";
+
+        given().contentType("application/json")
+                .body(request.formatted("ALWAYS"))
+                .post("/api/v1/checks")
+                .then()
+                .statusCode(200)
+                .body("machines[0].gates", contains("BASELINE"));
+        given().contentType("application/json")
+                .body(request.formatted("NEVER"))
+                .post("/api/v1/checks")
+                .then()
+                .statusCode(400)
+                .body("errors.pointer", contains("/releases/0/restart"));
+    }
+
+    @Test
+    void explainingAMachineThatNoFileContainsIsAProblem() {
+        given().multiPart("files", "fleet.yaml", FLEET)
+                .multiPart("machines", "web-10")
+                .post("/api/v1/explanations")
+                .then()
+                .body("type", equalTo("urn:hotfleet:problem:unknown-machine"));
+    }
+
+    @Test
     void servesTheSchemaOfReports() {
         given().get("/api/v1/schemas/report").then().statusCode(200).body("type", equalTo("object"));
         given().get("/api/v1/schemas/other").then().statusCode(404);
