@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /// The standing of every machine of a fleet. Machines of equal facts share one.
 public final class Assessment {
     static final int NAMES_SHOWN_MAX = 20;
-    private static final int NAMES_IN_WARNING_MAX = 3;
+    
 
     private final Fleet fleet;
     private final int[] groups;
@@ -171,12 +171,7 @@ public final class Assessment {
                 : Optional.of(Diagnostic.of(DiagnosticCode.TRACK_UNKNOWN).about(names));
     }
 
-    /// The first names, and how many more there are.
-    public static String some(List<String> names) {
-        String shown = String.join(", ", names.subList(0, Math.min(names.size(), NAMES_IN_WARNING_MAX)));
-        int more = names.size() - NAMES_IN_WARNING_MAX;
-        return more > 0 ? shown + " and " + more + " more" : shown;
-    }
+    
 
     /// The same remedy is another command where it is done elsewhere: on an Azure VM, in a client's tenant.
     private record Todo(String remedy, String command) {

@@ -3,6 +3,7 @@ package io.hotfleet.simulator.client;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.Verdict;
+import io.hotfleet.domain.pricing.Costs;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.client.Repeated;
@@ -15,7 +16,6 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.List;
@@ -70,10 +70,7 @@ public interface Licensing {
             @QueryParam("to") YearMonth to,
             @QueryParam("plan") String plan);
 
-    /// The price plans that `costs` accepts.
-    @GET
-    @Path("price-plans")
-    Plans plans();
+    
 
     @DELETE
     @Path("fleets/{fleet}")
@@ -118,22 +115,12 @@ public interface Licensing {
         }
     }
 
-    /// @param updateManager what Azure Update Manager charges where it manages the fleet; null where nobody asked
-    record Costs(
-            String currency,
-            BigDecimal total,
-            BigDecimal wasted,
-            Map<String, BigDecimal> byMonth,
-            Beside updateManager) {}
-
-    record Beside(BigDecimal total) {}
+    
 
     /// @param since when its facts became what they are
     /// @param facts spelt as in the fleet file; those that are unknown are not there
     record KnownMachine(
             String machine, String cluster, Instant since, Map<String, Object> facts, Verdict eligibility) {}
 
-    record Plans(List<Plan> items) {}
-
-    record Plan(String name) {}
+    
 }

@@ -6,6 +6,7 @@ import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.inventory.Cluster.ClusteredRole;
 import io.hotfleet.inventory.Policy;
 import io.hotfleet.inventory.Window;
+import io.hotfleet.planner.summary.FleetSummary;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.client.Repeated;
 import io.quarkus.rest.client.reactive.ClientQueryParam;
@@ -16,7 +17,6 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +58,7 @@ public interface Patch {
     @GET
     @Path("fleets/{fleet}/summary")
     @Repeated(service = "patch-service", wholeFleet = true)
-    Summary summary(@PathParam("fleet") FleetId fleet);
+    FleetSummary summary(@PathParam("fleet") FleetId fleet);
 
     /// @param after null for the first page
     @GET
@@ -66,10 +66,7 @@ public interface Patch {
     @ClientQueryParam(name = "limit", value = "1000")
     MachinePage machines(@PathParam("fleet") FleetId fleet, @QueryParam("after") String after);
 
-    @GET
-    @Path("products/{product}/slots")
-    Slots slots(
-            @PathParam("product") String product, @QueryParam("from") YearMonth from, @QueryParam("to") YearMonth to);
+    
 
     @DELETE
     @Path("fleets/{fleet}")
@@ -121,19 +118,7 @@ public interface Patch {
 
     record MachineRestarts(String machine, int restarts) {}
 
-    /// @param firstMonth null where nothing is known of the product
-    record Slots(
-            String product,
-            YearMonth firstMonth,
-            YearMonth newestMonth,
-            int unplannedBaselines,
-            int slotsKnown,
-            List<Slot> open) {}
-
-    /// A month that the catalogue does not know.
-    ///
-    /// @param kind BASELINE | HOTPATCH, as planned
-    record Slot(YearMonth month, String kind, LocalDate date) {}
+    
 
     /// @param jws as licensing-service gave it
     record SignedList(String jws) {}

@@ -1,11 +1,11 @@
 package io.hotfleet.simulator.forecast;
 
+import io.hotfleet.domain.calendar.Slots.Open;
 import io.hotfleet.domain.catalog.SharedHistory;
 import io.hotfleet.node.kernel.Randoms;
+import io.hotfleet.planner.summary.FleetSummary;
 import io.hotfleet.report.Report.Draw;
 import io.hotfleet.report.Report.Forecast;
-import io.hotfleet.simulator.client.Patch.Slot;
-import io.hotfleet.simulator.client.Summary;
 import io.hotfleet.simulator.forecast.Outlook.Product;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -28,10 +28,10 @@ public final class Draws {
     }
 
     /// @param allBaselines the same as `planned` where no slot is uncertain
-    public Forecast combine(Summary planned, Summary allBaselines, BigDecimal cost) {
+    public Forecast combine(FleetSummary planned, FleetSummary allBaselines, BigDecimal cost) {
         List<Change> changes = new ArrayList<>();
         for (Product product : outlook.products()) {
-            for (Slot slot : product.open()) {
+            for (Open slot : product.open()) {
                 if (Outlook.isHotpatch(slot)) {
                     changes.add(Change.of(product, slot, planned, allBaselines));
                 }
@@ -54,24 +54,24 @@ public final class Draws {
 
     /// What it changes if a slot becomes a baseline.
     private record Change(long product, long month, double chance, long restarts, long minutes) {
-        static Change of(Product product, Slot slot, Summary planned, Summary allBaselines) {
+        static Change of(Product product, Open slot, FleetSummary planned, FleetSummary allBaselines) {
             String month = slot.month().toString();
             long restarts = 0;
             long minutes = 0;
-            for (Summary.Month row : rows(allBaselines, month, product.name())) {
+            for (FleetSummary.Month row : rows(allBaselines, month, product.name())) {
                 restarts += row.restarted();
                 minutes += row.nodeDowntimeMinutes();
             }
-            for (Summary.Month row : rows(planned, month, product.name())) {
+            for (FleetSummary.Month row : rows(planned, month, product.name())) {
                 restarts -= row.restarted();
                 minutes -= row.nodeDowntimeMinutes();
             }
             return new Change(Randoms.key(product.name()), Randoms.key(month), product.chance(), restarts, minutes);
         }
 
-        private static List<Summary.Month> rows(Summary summary, String month, String product) {
+        private static List<FleetSummary.Month> rows(FleetSummary summary, String month, String product) {
             return summary.months().stream()
-                    .filter(row -> row.month().equals(month))
+                    .filter(row -> row.month().toString().equals(month))
                     .filter(row -> SharedHistory.calendarOf(row.product()).equals(product))
                     .toList();
         }

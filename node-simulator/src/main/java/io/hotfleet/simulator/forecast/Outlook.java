@@ -1,10 +1,11 @@
 package io.hotfleet.simulator.forecast;
 
+import io.hotfleet.domain.calendar.Slots;
+import io.hotfleet.domain.calendar.Slots.Open;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.catalog.Release.Kind;
 import io.hotfleet.domain.catalog.SharedHistory;
-import io.hotfleet.simulator.client.Patch.Slot;
-import io.hotfleet.simulator.client.Patch.Slots;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,15 +16,12 @@ import java.util.stream.Stream;
 ///
 /// @param products those with open months, in order of their names
 public record Outlook(List<Product> products) {
-    private static final String HOTPATCH = "HOTPATCH";
-    private static final String BASELINE = "BASELINE";
-    private static final String CUMULATIVE = "CUMULATIVE";
 
     /// @param chance of a planned hotpatch to become a baseline
     /// @param past open months before the period: they count as planned, for the lineage of what comes later
     /// @param open months of the period
     /// @param newestKnownBaseline null where the catalogue has none
-    public record Product(String name, double chance, List<Slot> past, List<Slot> open, Release newestKnownBaseline) {
+    public record Product(String name, double chance, List<Open> past, List<Open> open, Release newestKnownBaseline) {
         boolean isOpen(String month) {
             return open.stream().anyMatch(slot -> slot.month().toString().equals(month));
         }
@@ -34,9 +32,9 @@ public record Outlook(List<Product> products) {
     public static Outlook of(List<Slots> slots, Catalogue known, YearMonth from) {
         List<Product> products = new ArrayList<>();
         for (Slots of : slots) {
-            List<Slot> open = of.open().stream()
+            List<Open> open = of.open().stream()
                     .filter(slot -> !known.covers(of.product(), slot.month()))
-                    .sorted(Comparator.comparing(Slot::month))
+                    .sorted(Comparator.comparing(Open::month))
                     .toList();
             if (!open.isEmpty()) {
                 double chance = (of.unplannedBaselines() + 1.0) / (of.slotsKnown() + 2.0);
@@ -96,8 +94,8 @@ public record Outlook(List<Product> products) {
         return rows(true);
     }
 
-    static boolean isHotpatch(Slot slot) {
-        return HOTPATCH.equals(slot.kind());
+    static boolean isHotpatch(Open slot) {
+        return slot.kind() == Kind.HOTPATCH;
     }
 
     private List<Release> rows(boolean allBaselines) {
@@ -105,40 +103,40 @@ public record Outlook(List<Product> products) {
         for (Product product : products) {
             Release known = product.newestKnownBaseline();
             String baseline = known == null ? null : known.kb();
-            for (Slot slot : Stream.concat(product.past().stream(), product.open().stream())
+            for (Open slot : Stream.concat(product.past().stream(), product.open().stream())
                     .toList()) {
                 String kb = "FORECAST-" + product.name() + "-" + slot.month();
-                if (CUMULATIVE.equals(slot.kind())) {
-                    rows.add(row(product, slot, CUMULATIVE, kb + "-CU", baseline));
+                if (slot.kind() == Kind.CUMULATIVE) {
+                    rows.add(row(product, slot, Kind.CUMULATIVE, kb + "-CU", baseline));
                 } else if (allBaselines && product.open().contains(slot) || !isHotpatch(slot)) {
                     baseline = kb;
-                    rows.add(row(product, slot, BASELINE, kb, baseline));
+                    rows.add(row(product, slot, Kind.BASELINE, kb, baseline));
                 } else {
-                    rows.add(row(product, slot, HOTPATCH, kb, baseline));
-                    rows.add(row(product, slot, CUMULATIVE, kb + "-CU", baseline));
+                    rows.add(row(product, slot, Kind.HOTPATCH, kb, baseline));
+                    rows.add(row(product, slot, Kind.CUMULATIVE, kb + "-CU", baseline));
                 }
             }
         }
         return rows;
     }
 
-    private static Release row(Product product, Slot slot, String kind, String kb, String baseline) {
+    private static Release row(Product product, Open slot, Kind kind, String kb, String baseline) {
         YearMonth month = slot.month();
-        boolean planned = !BASELINE.equals(kind) || !isHotpatch(slot);
+        boolean planned = kind != Kind.BASELINE || !isHotpatch(slot);
         return new Release(
                 product.name(),
                 month,
                 slot.date(),
-                Release.Kind.valueOf(kind),
+                kind,
                 kb,
                 null,
                 null,
                 planned,
-                HOTPATCH.equals(kind) ? Release.Restart.NEVER : Release.Restart.ALWAYS,
+                kind == Kind.HOTPATCH ? Release.Restart.NEVER : Release.Restart.ALWAYS,
                 switch (kind) {
                     case BASELINE -> Release.TrackEffect.SETS;
                     case HOTPATCH -> Release.TrackEffect.KEEPS;
-                    default -> Release.TrackEffect.BREAKS;
+                    case CUMULATIVE, OUT_OF_BAND -> Release.TrackEffect.BREAKS;
                 },
                 baseline,
                 "forecast",

@@ -1,22 +1,16 @@
 package io.hotfleet.simulator.rehearsal;
 
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /// Bounds the machines that are simulated at once: what this and the other services hold in memory follows them.
 /// Runs of small fleets take place beside each other, those of large ones in the order in which they came.
-@ApplicationScoped
-class MachinesAtOnce {
+final class MachinesAtOnce {
     private final int machinesMax;
     private final Semaphore free;
 
-    @Inject
-    MachinesAtOnce(RehearsalConfig config) {
-        this(config.machinesAtOnce());
-    }
+    
 
     MachinesAtOnce(int machinesMax) {
         this.machinesMax = machinesMax;

@@ -8,7 +8,6 @@ import io.hotfleet.rest.PageRequest;
 import io.hotfleet.rest.Parameters;
 import io.hotfleet.simulator.rehearsal.request.RehearsalForm;
 import io.hotfleet.simulator.rehearsal.request.RehearsalJson;
-import io.hotfleet.simulator.rehearsal.request.RehearsalParameters;
 import io.hotfleet.simulator.rehearsal.request.RehearsalRequest;
 import io.hotfleet.simulator.upload.IdempotencyKey;
 import io.hotfleet.simulator.upload.Uploads;
@@ -71,7 +70,7 @@ class RehearsalResource {
         return begin(new RehearsalRequest(
                 Uploads.sources(form.files),
                 Uploads.releases(form.releases),
-                RehearsalParameters.of(form),
+                form.parameters(),
                 IdempotencyKey.checked(idempotencyKey),
                 form.strict));
     }
@@ -93,7 +92,7 @@ class RehearsalResource {
         return begin(new RehearsalRequest(
                 Uploads.sources(json.fleet()),
                 Uploads.validated(json.releases()),
-                RehearsalParameters.of(json),
+                json.parameters(),
                 IdempotencyKey.checked(idempotencyKey)));
     }
 

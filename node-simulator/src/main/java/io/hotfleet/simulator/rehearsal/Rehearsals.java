@@ -1,5 +1,8 @@
 package io.hotfleet.simulator.rehearsal;
 
+import io.hotfleet.assessment.Assessments;
+import io.hotfleet.domain.vendor.VendorData;
+import io.hotfleet.inventory.Fleet;
 import io.hotfleet.report.JsonReport;
 import io.hotfleet.report.Report;
 import io.hotfleet.rest.ProblemException;
@@ -13,6 +16,8 @@ import io.hotfleet.simulator.rehearsal.request.RehearsalRequest;
 import io.hotfleet.simulator.remote.RunFleets;
 import io.hotfleet.simulator.simulation.RunProgress;
 import io.hotfleet.simulator.simulation.StrategyRunner;
+import io.hotfleet.simulator.upload.Uploads;
+import io.hotfleet.simulator.vendor.ServedVendorData;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.logging.Log;
 import io.quarkus.runtime.ShutdownEvent;
@@ -33,7 +38,7 @@ import java.util.function.Supplier;
 @ApplicationScoped
 class Rehearsals {
     private static final int FIRST = 1;
-    private final RehearsalPlanner planner;
+    private final ServedVendorData vendor;
     private final RunFleets fleets;
     private final MachinesAtOnce room;
     private final RehearsalStore store;
@@ -48,16 +53,16 @@ class Rehearsals {
 
     /// What a rehearsal is run with.
     @Singleton
-    record Tools(RunFleets fleets, MachinesAtOnce room, Clock clock, MeterRegistry metrics) {}
+    record Tools(RunFleets fleets, Clock clock, MeterRegistry metrics) {}
 
     /// What is kept of rehearsals, and who has them.
     @Singleton
     record Storage(RehearsalStore store, StoredRequests requests, Ownership ownership, FleetRemoval removals) {}
 
-    Rehearsals(RehearsalPlanner planner, Tools tools, Storage storage, RehearsalConfig config) {
-        this.planner = planner;
+    Rehearsals(ServedVendorData vendor, Tools tools, Storage storage, RehearsalConfig config) {
+        this.vendor = vendor;
         this.fleets = tools.fleets();
-        this.room = tools.room();
+        this.room = new MachinesAtOnce(config.machinesAtOnce());
         this.clock = tools.clock();
         this.metrics = tools.metrics();
         this.store = storage.store();
@@ -86,7 +91,7 @@ class Rehearsals {
         }
         boolean started = false;
         try {
-            RehearsalPlan plan = planner.prepare(request);
+            RehearsalPlan plan = prepare(request);
             String id = store.newId();
             Attempt runs = new Attempt(id, FIRST, new RunSet(plan));
             StoredRehearsal stored = stored(id, plan, runs, fingerprint);
@@ -183,7 +188,13 @@ class Rehearsals {
         underWay.values().forEach(RunningRehearsal::stop);
     }
 
-    private Optional<String> begun(RehearsalRequest request, String fingerprint) {
+    private RehearsalPlan prepare(RehearsalRequest request) {
+VendorData data = vendor.current();
+Fleet fleet = Uploads.reading(() -> new Assessments(data).fleet(request.sources(), request.strict()));
+return RehearsalPlanner.prepare(fleet, request.terms(), data, request.overlay());
+}
+
+private Optional<String> begun(RehearsalRequest request, String fingerprint) {
         String key = request.idempotencyKey();
         if (key == null) {
             return Optional.empty();
@@ -225,7 +236,7 @@ class Rehearsals {
     }
 
     private Attempt again(StoredRehearsal stored, Claim claim) {
-        RehearsalPlan plan = planner.prepare(requests.request(claim));
+        RehearsalPlan plan = prepare(requests.request(claim));
         Log.infof("Rehearsal %s is played again, attempt %d", stored.id(), claim.attempt());
         removals.begin(stored);
         return new Attempt(stored.id(), claim.attempt(), new RunSet(plan));
@@ -278,9 +289,9 @@ class Rehearsals {
         RunSet runs = attempt.runs();
         StrategyRunner runner = new StrategyRunner((input, spec) -> fleets.register(attempt.fleet(spec), input, spec));
         try {
-            return new ReportComposer(runs.plan(), runs.run(runner, room)).compose();
+return runs.report(runner, room, Thread.ofVirtual().factory());
         } finally {
-            for (RunProgress run : runs.progress()) {
+for (RunProgress run : runs.progress()) {
                 String strategy = run.strategy().name();
                 metrics.counter("hotfleet_simulator_reports_sent", "strategy", strategy)
                         .increment(run.reports());

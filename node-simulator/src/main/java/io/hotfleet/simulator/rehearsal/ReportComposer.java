@@ -4,11 +4,16 @@ import io.hotfleet.assessment.Assessment;
 import io.hotfleet.assessment.EligibilityGroup;
 import io.hotfleet.assessment.TrackGate;
 import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Finding;
 import io.hotfleet.inventory.AssumptionsUsed;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.node.kernel.History;
+import io.hotfleet.planner.policy.Strategy;
+import io.hotfleet.planner.summary.FleetSummary;
+import io.hotfleet.planner.summary.FleetSummary.Cluster;
+import io.hotfleet.planner.summary.MissedBaselines;
 import io.hotfleet.report.Report;
 import io.hotfleet.report.Report.ClusterLine;
 import io.hotfleet.report.Report.Forecast;
@@ -17,24 +22,21 @@ import io.hotfleet.report.Report.Month;
 import io.hotfleet.report.Report.OtherRestarts;
 import io.hotfleet.report.Report.Saved;
 import io.hotfleet.report.Report.WorkItem;
-import io.hotfleet.simulator.client.Summary;
-import io.hotfleet.simulator.client.Summary.ClusterFigures;
-import io.hotfleet.simulator.client.Summary.MissedBaseline;
 import io.hotfleet.simulator.forecast.Draws;
 import io.hotfleet.simulator.rehearsal.request.RehearsalParameters;
 import io.hotfleet.simulator.rehearsal.request.RehearsalPlan;
 import io.hotfleet.simulator.simulation.RunResult;
-import io.hotfleet.simulator.simulation.Strategy;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// Puts the report together from what the services counted. Nothing in it depends on the rehearsal's id or on
 /// time.
@@ -57,9 +59,7 @@ final class ReportComposer {
         for (Strategy strategy : Strategy.values()) {
             strategies.put(strategy.name(), strategy(strategy));
         }
-        List<Diagnostic> diagnostics =
-                Assessment.sorted(Stream.concat(assessment.diagnostics().stream(), assessment.unknownTracks().stream())
-                        .toList());
+        List<Diagnostic> diagnostics = diagnostics(assessment);
         return new Report(
                 fleet.name(),
                 terms.period().from().toString(),
@@ -87,7 +87,7 @@ final class ReportComposer {
     /// What is to be done at the start, and what would have spared machines restarts on the way.
     private List<WorkItem> workList(Assessment assessment) {
         List<WorkItem> items = new ArrayList<>(assessment.workList());
-        for (MissedBaseline missed :
+        for (MissedBaselines.Line missed :
                 results.get(Strategy.HOTPATCH.name()).summary().missedBaselines()) {
             if (!TrackGate.spares(missed.restarts())) {
                 continue;
@@ -101,31 +101,31 @@ final class ReportComposer {
 
     private Report.Strategy strategy(Strategy strategy) {
         RunResult result = results.get(strategy.name());
-        Summary summary = result.summary();
+        FleetSummary summary = result.summary();
         return new Report.Strategy(
                 summary.restarts(),
                 summary.fixRestarts(),
-                summary.restartsPerServer(),
+                spread(summary.restartsPerServer()),
                 summary.nodeDowntimeMinutes(),
                 summary.serviceDowntimeMinutes(),
                 summary.roleMoves(),
                 summary.roleInterruptionMinutes(),
                 summary.quorumLosses(),
                 summary.maxNodesDownPerCluster(),
-                summary.exposureDays(),
+                quantiles(summary.exposureDays()),
                 result.costs(),
                 summary.months().stream().map(this::month).toList(),
                 forecast(strategy, result));
     }
 
-    private Month month(Summary.Month row) {
+    private Month month(FleetSummary.Month row) {
         return new Month(
-                row.month(),
+                row.month().toString(),
                 row.product(),
                 row.releases(),
-                row.kind(),
+                row.kind().name(),
                 row.planned(),
-                plan.outlook().isForecast(row.month(), row.product()),
+                plan.outlook().isForecast(row.month().toString(), row.product()),
                 row.hotpatched(),
                 row.restarted(),
                 row.failed(),
@@ -133,7 +133,7 @@ final class ReportComposer {
                 row.offTrack(),
                 row.nodeDowntimeMinutes(),
                 row.hoursTo95Percent(),
-                row.exposureDays());
+                quantiles(row.exposureDays()));
     }
 
     private Forecast forecast(Strategy strategy, RunResult planned) {
@@ -146,7 +146,15 @@ final class ReportComposer {
                 .combine(planned.summary(), all.summary(), planned.costs().total());
     }
 
-    private static Saved saved(Report.Strategy hotpatch, Report.Strategy cumulative) {
+    private static Report.Spread spread(FleetSummary.Spread spread) {
+return new Report.Spread(spread.min(), spread.median(), spread.max());
+}
+
+private static Report.Quantiles quantiles(FleetSummary.Quantiles days) {
+return days == null ? null : new Report.Quantiles(days.median(), days.p90(), days.max());
+}
+
+private static Saved saved(Report.Strategy hotpatch, Report.Strategy cumulative) {
         return new Saved(
                 cumulative.restarts() - hotpatch.restarts(),
                 cumulative.nodeDowntimeMinutes() - hotpatch.nodeDowntimeMinutes(),
@@ -163,9 +171,9 @@ final class ReportComposer {
     }
 
     private List<ClusterLine> clusters() {
-        Map<String, Map<String, ClusterFigures>> byName = new TreeMap<>();
+        Map<String, Map<String, Cluster>> byName = new TreeMap<>();
         for (Strategy strategy : Strategy.values()) {
-            for (ClusterFigures cluster : results.get(strategy.name()).summary().clusters()) {
+            for (Cluster cluster : results.get(strategy.name()).summary().clusters()) {
                 byName.computeIfAbsent(cluster.name(), _ -> new LinkedHashMap<>())
                         .put(strategy.name(), cluster);
             }
@@ -175,15 +183,15 @@ final class ReportComposer {
                 .toList();
     }
 
-    private static ClusterLine line(String name, Map<String, ClusterFigures> of) {
+    private static ClusterLine line(String name, Map<String, Cluster> of) {
         return new ClusterLine(
                 name,
                 of.values().iterator().next().nodes(),
-                each(of, ClusterFigures::restarts),
-                each(of, ClusterFigures::roleMoves),
-                each(of, ClusterFigures::windowOverruns),
-                each(of, ClusterFigures::quorumLosses),
-                each(of, ClusterFigures::serviceDowntimeMinutes));
+                each(of, Cluster::restarts),
+                each(of, Cluster::roleMoves),
+                each(of, Cluster::windowOverruns),
+                each(of, Cluster::quorumLosses),
+                each(of, Cluster::serviceDowntimeMinutes));
     }
 
     private List<MachineLine> machines(Assessment assessment) {
@@ -212,22 +220,28 @@ final class ReportComposer {
     }
 
     private List<String> warnings(List<Diagnostic> diagnostics) {
-        TreeSet<String> warnings = new TreeSet<>(plan.warnings());
-        warnings.addAll(Diagnostic.messages(diagnostics));
-        for (Strategy strategy : Strategy.values()) {
-            RunResult result = results.get(strategy.name());
-            result.summary().warnings().forEach(warning -> warnings.add(warning.text()));
-            result.refusals().forEach(refusal -> warnings.add(strategy.name() + ": " + refusal));
-        }
-        List<String> unpriced = fleet.machines().stream()
+TreeSet<String> warnings = new TreeSet<>(Diagnostic.messages(diagnostics));
+for (Strategy strategy : Strategy.values()) {
+results.get(strategy.name()).summary().warnings().forEach(warning -> warnings.add(warning.text()));
+}
+return List.copyOf(warnings);
+}
+
+private List<Diagnostic> diagnostics(Assessment assessment) {
+Set<Diagnostic> all = new LinkedHashSet<>(assessment.diagnostics());
+assessment.unknownTracks().ifPresent(all::add);
+all.addAll(plan.warnings());
+for (Strategy strategy : Strategy.values()) {
+all.addAll(results.get(strategy.name()).refusals());
+}
+List<String> unpriced = fleet.machines().stream()
                 .filter(machine -> isBilled(machine) && machine.facts().cores() == null)
                 .map(Machine::name)
                 .toList();
         if (!unpriced.isEmpty()) {
-            warnings.add(unpriced.size() + " machines have no known number of cores, their licences cost nothing here: "
-                    + Assessment.some(unpriced) + ".");
-        }
-        return List.copyOf(warnings);
+            all.add(Diagnostic.of(DiagnosticCode.CORES_UNKNOWN).about(unpriced));
+}
+return Assessment.sorted(List.copyOf(all));
     }
 
     private static boolean isBilled(Machine machine) {

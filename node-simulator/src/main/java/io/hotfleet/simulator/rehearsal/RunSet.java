@@ -1,11 +1,12 @@
 package io.hotfleet.simulator.rehearsal;
 
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.planner.policy.Strategy;
+import io.hotfleet.report.Report;
 import io.hotfleet.simulator.rehearsal.request.RehearsalPlan;
 import io.hotfleet.simulator.simulation.RunProgress;
 import io.hotfleet.simulator.simulation.RunResult;
 import io.hotfleet.simulator.simulation.RunSpec;
-import io.hotfleet.simulator.simulation.Strategy;
 import io.hotfleet.simulator.simulation.StrategyRunner;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
 
 /// The runs of one rehearsal: every strategy, and once more with a baseline in every open month where that may
 /// differ.
@@ -50,13 +52,17 @@ final class RunSet {
         return specs.stream().map(RunSpec::progress).toList();
     }
 
-    /// Runs all runs beside each other, as far as there is room. The first that fails stops the others.
-    ///
-    /// @return results by the run's name, in order
-    Map<String, RunResult> run(StrategyRunner runner, MachinesAtOnce room) throws InterruptedException {
+    /// Runs all runs beside each other, as far as there is room, each on a thread of its own. The first that fails stops
+/// the others.
+Report report(StrategyRunner runner, MachinesAtOnce room, ThreadFactory threads) throws InterruptedException {
+return new ReportComposer(plan, run(runner, room, threads)).compose();
+}
+
+/// @return results by the run's name, in order
+private Map<String, RunResult> run(StrategyRunner runner, MachinesAtOnce room, ThreadFactory factory) throws InterruptedException {
         Map<String, RunResult> results = new LinkedHashMap<>();
         specs.forEach(spec -> results.put(spec.name(), null));
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService threads = Executors.newThreadPerTaskExecutor(factory)) {
             CompletionService<Map.Entry<String, RunResult>> running = new ExecutorCompletionService<>(threads);
             int machines = plan.input().names().length;
             specs.forEach(spec -> running.submit(
@@ -68,7 +74,8 @@ final class RunSet {
                 }
             } catch (ExecutionException e) {
                 threads.shutdownNow();
-                throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
+                
+throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
             } catch (InterruptedException e) {
                 threads.shutdownNow();
                 throw e;

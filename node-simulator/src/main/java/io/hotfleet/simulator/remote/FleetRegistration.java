@@ -6,6 +6,7 @@ import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.fact.FactSheet;
+import io.hotfleet.planner.policy.Strategy;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.simulator.client.Batches;
 import io.hotfleet.simulator.client.Licensing;
@@ -24,7 +25,6 @@ import io.hotfleet.simulator.client.Patch.MachineRef;
 import io.hotfleet.simulator.client.Patch.SignedList;
 import io.hotfleet.simulator.client.Patch.Terms;
 import io.hotfleet.simulator.simulation.SimulationInput;
-import io.hotfleet.simulator.simulation.Strategy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +53,7 @@ final class FleetRegistration {
         Batches.of(input.fleet().clusters(), Patch.BATCH_MAX).forEach(this::putClusters);
         Batches.of(IntStream.range(0, input.names().length).boxed().toList(), Patch.BATCH_MAX)
                 .forEach(this::putMachines);
-        if (!strategy.licensed()) {
+        if (!strategy.hotpatches()) {
             return Map.of();
         }
         licensing.putFleet(
@@ -106,7 +106,7 @@ final class FleetRegistration {
                 one.facts().product(),
                 one.facts().kb(),
                 input.assessment().of(index).licensed(),
-                one.facts().roles() == null ? List.of() : one.facts().roles(),
+                one.facts().roles(),
                 one.cluster(),
                 one.cluster() == null ? one.window() : null,
                 source(one),

@@ -3,14 +3,13 @@ package io.hotfleet.simulator.remote;
 import io.hotfleet.hotpatch.signature.SignatureFault;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.node.memory.cost.ReleaseContents;
+import io.hotfleet.planner.summary.FleetSummary;
 import io.hotfleet.report.Report;
 import io.hotfleet.rest.FleetId;
-import io.hotfleet.simulator.client.Batches;
 import io.hotfleet.simulator.client.Command;
 import io.hotfleet.simulator.client.Licensing;
 import io.hotfleet.simulator.client.Patch;
 import io.hotfleet.simulator.client.Step;
-import io.hotfleet.simulator.client.Summary;
 import io.hotfleet.simulator.client.WhatIf;
 import io.hotfleet.simulator.packages.VerifiedPackages;
 import io.hotfleet.simulator.simulation.CatalogContents;
@@ -23,7 +22,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 /// Keeps the fleets of rehearsals in licensing-service and patch-service.
@@ -89,18 +87,17 @@ public class ServiceFleets implements RunFleets {
 
         @Override
         public void changeFacts(List<FactChange> changes) {
-            for (List<FactChange> batch : Batches.of(changes, Licensing.BATCH_MAX)) {
+            
                 licensing.patchMachines(
                         id,
-                        batch.stream()
+                        changes.stream()
                                 .map(one -> new Licensing.FactChange(
                                         one.machine(), Instant.ofEpochSecond(one.minute() * 60), one.facts()))
                                 .toList());
                 List<String> machines =
-                        batch.stream().map(FactChange::machine).distinct().toList();
+                        changes.stream().map(FactChange::machine).distinct().toList();
                 Licensing.Entitlements renewed = licensing.entitlements(id, Licensing.EntitlementRequest.of(machines));
                 patch.putEntitlements(id, new Patch.SignedList(renewed.jws()));
-            }
         }
 
         @Override
@@ -128,20 +125,13 @@ public class ServiceFleets implements RunFleets {
         }
 
         @Override
-        public Summary summary() {
+        public FleetSummary summary() {
             return patch.summary(id);
         }
 
         @Override
         public Report.Cost cost() {
-            Licensing.Costs costs =
-                    licensing.costs(id, input.period().from(), input.period().to(), pricePlan);
-            return new Report.Cost(
-                    costs.currency(),
-                    costs.total(),
-                    costs.wasted(),
-                    new TreeMap<>(costs.byMonth()),
-                    costs.updateManager() == null ? null : costs.updateManager().total());
+            return ManagedFleet.cost(licensing.costs(id, input.period().from(), input.period().to(), pricePlan));
         }
 
         @Override

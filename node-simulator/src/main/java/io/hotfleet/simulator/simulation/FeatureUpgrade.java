@@ -1,9 +1,9 @@
 package io.hotfleet.simulator.simulation;
 
+import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.MachineEvent.Upgrade;
-import io.hotfleet.rest.ProblemException;
 import io.hotfleet.windows.WindowsBuild;
 import java.time.DayOfWeek;
 import java.time.Instant;
@@ -27,7 +27,7 @@ final class FeatureUpgrade {
 
     private FeatureUpgrade() {}
 
-    /// @throws ProblemException where the machine cannot
+    /// @throws InvalidInput where the machine cannot
     static void check(Upgrade event, Machine machine) {
         String product = machine.facts().product();
         if (!product.startsWith(CLIENTS)) {
@@ -59,8 +59,8 @@ final class FeatureUpgrade {
                 .build();
     }
 
-    private static ProblemException refused(Upgrade event, String why) {
-        return ProblemException.invalid(
+    private static InvalidInput refused(Upgrade event, String why) {
+        return new InvalidInput(
                 "/events", "%s upgrades to %s, %s".formatted(event.machine(), event.version(), why));
     }
 }

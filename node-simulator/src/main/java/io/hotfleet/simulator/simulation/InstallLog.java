@@ -1,5 +1,6 @@
 package io.hotfleet.simulator.simulation;
 
+import io.hotfleet.planner.policy.Strategy;
 import io.hotfleet.report.Report;
 import io.hotfleet.simulator.client.NodeReport;
 import java.time.Duration;

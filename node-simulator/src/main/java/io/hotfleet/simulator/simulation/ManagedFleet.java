@@ -1,25 +1,31 @@
 package io.hotfleet.simulator.simulation;
 
+import io.hotfleet.domain.pricing.Costs;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.node.memory.cost.ReleaseContents;
+import io.hotfleet.planner.summary.FleetSummary;
 import io.hotfleet.report.Report;
 import io.hotfleet.simulator.client.Command;
 import io.hotfleet.simulator.client.Step;
-import io.hotfleet.simulator.client.Summary;
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /// The fleet of one run, as a [ControlPlane] manages it. Only that run's thread uses it.
 @NullMarked
 public interface ManagedFleet {
+int CHANGES_MAX = 1_000;
+
     /// Facts of a machine that change at a minute.
     record FactChange(String machine, long minute, FactChanges facts) {}
 
     /// The facts that become true when the machine restarts for its fixes.
     FactChanges fixesAtRestart(String machine);
 
-    /// Records the changes in order, then renews the entitlements of their machines.
+    /// Records up to [#CHANGES_MAX] changes in order, then renews the entitlements of their machines.
     void changeFacts(List<FactChange> changes);
 
     /// Applies the reports, then decides what is due before the step's minute.
@@ -37,11 +43,19 @@ public interface ManagedFleet {
     /// report depends on them.
     Optional<ReleaseContents> contents();
 
-    Summary summary();
+    FleetSummary summary();
 
     /// Only for strategies that take licences.
     Report.Cost cost();
 
     /// The restarts of each machine, in the fleet's order.
     int[] restarts();
+
+/// A bill as the report shows it.
+static Report.Cost cost(Costs costs) {
+Map<String, BigDecimal> byMonth = new TreeMap<>();
+costs.byMonth().forEach((month, amount) -> byMonth.put(month.toString(), new BigDecimal(amount)));
+return new Report.Cost(costs.currency(), new BigDecimal(costs.total()), new BigDecimal(costs.wasted()), byMonth,
+costs.updateManager() == null ? null : new BigDecimal(costs.updateManager().total()));
+}
 }

@@ -1,5 +1,7 @@
 package io.hotfleet.simulator.simulation;
 
+import io.hotfleet.planner.policy.Strategy;
+
 /// How far a run is, readable from any thread.
 public final class RunProgress {
     private final Strategy strategy;

@@ -1,7 +1,8 @@
 package io.hotfleet.simulator.simulation;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.planner.summary.FleetSummary;
 import io.hotfleet.report.Report;
-import io.hotfleet.simulator.client.Summary;
 import java.util.List;
 
 /// What came of a run.
@@ -10,9 +11,9 @@ import java.util.List;
 /// @param refusals installs of the fleet file that could not take place
 /// @param restarts by machine, in the fleet's order; null unless asked for
 public record RunResult(
-        Summary summary,
+        FleetSummary summary,
         Report.Cost costs,
         String digest,
         int[] restarts,
-        List<String> refusals,
+        List<Diagnostic> refusals,
         InstallLog installs) {}

@@ -1,5 +1,7 @@
 package io.hotfleet.simulator.simulation;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.node.kernel.EventQueue;
 import io.hotfleet.node.kernel.History;
@@ -37,13 +39,13 @@ final class StrategyRun {
     private final EventQueue later = new EventQueue(64);
     private final Map<Long, Command> heldCommands = new HashMap<>();
     private final long[] backMinutes;
-    private final List<String> refusals = new ArrayList<>();
+    private final List<Diagnostic> refusals = new ArrayList<>();
     private long cursor;
 
     StrategyRun(SimulationInput input, RunSpec spec, ManagedFleet fleet) {
         this.input = input;
         this.fleet = fleet;
-        this.licensed = spec.progress().strategy().licensed();
+        this.licensed = spec.progress().strategy().hotpatches();
         this.history = new History(spec.name(), input.names());
         this.installs = new InstallLog(input, spec);
         this.nodes = new CommandExecutor(input, fleet.contents(), history, spec.detail());
@@ -91,10 +93,7 @@ final class StrategyRun {
             if (Thread.currentThread().isInterrupted()) {
                 throw new CancellationException("The play was interrupted");
             }
-            if (!factChanges.isEmpty()) {
-                fleet.changeFacts(List.copyOf(factChanges));
-                factChanges.clear();
-            }
+            handOverFacts();
             List<NodeReport> reports = nodes.takeReports();
             reports.forEach(installs::note);
             answer = fleet.step(new Step(until, cursor, reports));
@@ -109,7 +108,16 @@ final class StrategyRun {
         return answer.nextBarrierMinute();
     }
 
-    private void receive(Command command, long until) {
+    /// In batches of the same size for every control plane: each batch renews entitlements once.
+private void handOverFacts() {
+for (int from = 0; from < factChanges.size(); from += ManagedFleet.CHANGES_MAX) {
+int to = Math.min(factChanges.size(), from + ManagedFleet.CHANGES_MAX);
+fleet.changeFacts(List.copyOf(factChanges.subList(from, to)));
+}
+factChanges.clear();
+}
+
+private void receive(Command command, long until) {
         switch (command.action()) {
             case INSTALL, FIX -> {
                 if (command.atMinute() < until) {
@@ -224,12 +232,12 @@ final class StrategyRun {
         if (refusal.isEmpty()) {
             nodes.install(machine, minute, install.release());
         } else {
-            refusals.add("%s does not install %s: %s".formatted(install.machine(), kb, refusal.get()));
+            refusals.add(Diagnostic.of(DiagnosticCode.INSTALL_REFUSED, progress.strategy(), kb, refusal.get()).about(install.machine()));
         }
     }
 
-    /// Installs of the fleet file that could not take place, as a person reads them.
-    List<String> refusals() {
+    /// Installs of the fleet file that could not take place.
+    List<Diagnostic> refusals() {
         return List.copyOf(refusals);
     }
 

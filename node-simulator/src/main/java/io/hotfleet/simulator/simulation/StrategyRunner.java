@@ -24,7 +24,7 @@ public final class StrategyRunner {
         String digest = run.run();
         return new RunResult(
                 fleet.summary(),
-                spec.progress().strategy().licensed() ? fleet.cost() : free(input.period()),
+                spec.progress().strategy().hotpatches() ? fleet.cost() : free(input.period()),
                 digest,
                 spec.detail() ? fleet.restarts() : null,
                 run.refusals(),

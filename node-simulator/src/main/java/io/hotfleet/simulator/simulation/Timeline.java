@@ -1,11 +1,13 @@
 package io.hotfleet.simulator.simulation;
 
+import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.MachineEvent;
-import io.hotfleet.rest.ProblemException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,9 +15,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The fleet file's events as events of a period, in the file's order.
@@ -23,30 +27,21 @@ import java.util.stream.Stream;
 /// An install waits until its KB has appeared. Times away that touch or overlap are one; one that began before
 /// the period begins with it. What lies outside the period is left out, and is told.
 ///
-/// @param warnings events left out, as a person reads it
-public record Timeline(List<FleetEvent> events, List<String> warnings) {
-    private static final String DOWN =
-            "%1$s is down, and no file says until when: here it stays away, and no other node"
-                    + " of its cluster restarts. An event {from, to, machine: %1$s, offline: true} says when it is back.";
-
-    private static final String LATER =
-            "The event of %s that installs %s at %s waits until %s: the release does not exist before.";
-
-    private static final String UPGRADE_UNKNOWN =
-            "The upgrade of %s at %s plays no part: the catalogue does not know the updates of that day.";
-
+/// @param warnings about events that are postponed or left out
+public record Timeline(List<FleetEvent> events, List<Diagnostic> warnings) {
     /// @param releases finds a release by product and KB
     /// @param seenBy all releases of a product
-    /// @throws ProblemException where an event names a KB that cannot be installed
+    /// @throws InvalidInput where an event names a KB that cannot be installed
     public static Timeline of(
             Fleet fleet,
             Period period,
             BiFunction<String, String, Optional<Release>> releases,
             Function<String, Stream<Release>> seenBy) {
-        Map<String, Machine> machines = new HashMap<>();
-        fleet.machines().forEach(machine -> machines.put(machine.name(), machine));
+        Set<String> named = fleet.events().stream().map(MachineEvent::machine).collect(Collectors.toSet());
+Map<String, Machine> machines = new HashMap<>();
+fleet.machines().stream().filter(machine -> named.contains(machine.name())).forEach(machine -> machines.put(machine.name(), machine));
         List<FleetEvent> events = new ArrayList<>();
-        List<String> warnings = new ArrayList<>();
+        List<Diagnostic> warnings = new ArrayList<>();
         Map<String, List<MachineEvent.Offline>> absences = new TreeMap<>();
         for (MachineEvent event : fleet.events()) {
             switch (event) {
@@ -58,7 +53,7 @@ public record Timeline(List<FleetEvent> events, List<String> warnings) {
                     Instant at = install.at();
                     if (at.isBefore(release.appears())) {
                         at = release.appears();
-                        warnings.add(LATER.formatted(install.machine(), install.kb(), install.at(), at));
+                        warnings.add(Diagnostic.of(DiagnosticCode.INSTALL_POSTPONED, install.kb(), install.at(), at).about(install.machine()));
                     }
                     add(
                             at,
@@ -79,7 +74,7 @@ public record Timeline(List<FleetEvent> events, List<String> warnings) {
                                                     Period.minute(upgrade.at()), upgrade.machine(), brought, true),
                                             events,
                                             warnings),
-                                    () -> warnings.add(UPGRADE_UNKNOWN.formatted(upgrade.machine(), upgrade.at())));
+                                    () -> warnings.add(Diagnostic.of(DiagnosticCode.UPGRADE_IGNORED, upgrade.at()).about(upgrade.machine())));
                 }
                 case MachineEvent.Change change ->
                     add(
@@ -95,7 +90,7 @@ public record Timeline(List<FleetEvent> events, List<String> warnings) {
                 .filter(node -> !absences.containsKey(node))
                 .forEach(node -> {
                     absences.put(node, List.of(new MachineEvent.Offline(period.start(), period.settled(), node)));
-                    warnings.add(DOWN.formatted(node));
+                    warnings.add(Diagnostic.of(DiagnosticCode.NODE_STAYS_DOWN).about(node));
                 });
         absences.forEach((machine, offline) -> addAbsences(machine, offline, period, events));
         return new Timeline(events, warnings);
@@ -105,22 +100,22 @@ public record Timeline(List<FleetEvent> events, List<String> warnings) {
             MachineEvent.Install install, Machine machine, BiFunction<String, String, Optional<Release>> releases) {
         String product = machine.facts().product();
         Release release = releases.apply(product, install.kb())
-                .orElseThrow(() -> ProblemException.invalid(
+                .orElseThrow(() -> new InvalidInput(
                         "/events",
                         install.machine() + " installs " + install.kb() + ", which the catalogue does not hold for "
-                                + product + "; a KB of GET /api/v1/releases?product=" + product + " is accepted"));
+                                + product + "; correct the KB, or add the release with --releases or hotfleet import"));
         if (release.releaseDate() == null) {
-            throw ProblemException.invalid(
+            throw new InvalidInput(
                     "/events", install.machine() + " installs " + install.kb() + ", whose release date is not known");
         }
         return release;
     }
 
     private static void add(
-            Instant at, Period period, FleetEvent event, List<FleetEvent> events, List<String> warnings) {
+            Instant at, Period period, FleetEvent event, List<FleetEvent> events, List<Diagnostic> warnings) {
         if (at.isBefore(period.start()) || !at.isBefore(period.end())) {
             warnings.add(
-                    "The event of " + event.machine() + " at " + at + " lies outside the period and plays no part.");
+                    Diagnostic.of(DiagnosticCode.EVENT_OUTSIDE_PERIOD, at).about(event.machine()));
         } else {
             events.add(event);
         }

@@ -7,38 +7,54 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
 
 import io.hotfleet.domain.catalog.KnownIssue;
+import io.hotfleet.domain.eligibility.Eligibility;
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.rest.FleetId;
+import io.hotfleet.rest.client.CallRefused;
 import io.hotfleet.simulator.client.FakePatch;
 import io.hotfleet.simulator.client.Licensing;
-import io.hotfleet.simulator.client.Licensing.Lifetime;
-import io.hotfleet.simulator.client.Licensing.MachineFacts;
-import io.hotfleet.simulator.simulation.Fleets;
+import io.hotfleet.simulator.client.Licensing.KnownMachine;
+import io.quarkus.test.junit.QuarkusMock;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.List;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
 class LiveExplanationTest {
     private static final String MACHINE = "/api/v1/fleets/live/machines/web-1/explain";
 
-    @Inject
-    @RestClient
-    Licensing licensing;
+    
 
     @Inject
     @RestClient
     FakePatch patch;
 
-    @Test
-    void tellsWhatBothServicesKeep() {
+    /// licensing-service with one stored machine.
+@BeforeEach
+void storeMachine() {
+Facts facts = Facts.passing().with(Fact.VBS, "configured");
+InvocationHandler service = (_, method, arguments) -> {
+if (!method.getName().equals("machine") || !arguments[0].equals(new FleetId("live"))) {
+throw new CallRefused("licensing-service", "GET", 404, "There is no such fleet.");
+}
+return new KnownMachine("web-1", null, Instant.EPOCH, facts.json(), Eligibility.decide(facts));
+};
+Licensing stored = (Licensing) Proxy.newProxyInstance(Licensing.class.getClassLoader(), new Class<?>[] {Licensing.class}, service);
+QuarkusMock.installMockForType(stored, Licensing.class, RestClient.LITERAL);
+}
+
+@Test
+void tellsWhatBothServicesKeep() {
         patch.know(List.of(
                 new KnownIssue("windows-server-2025", "KB2", "it stops", List.of(), List.of(), List.of("KB3"))));
-        licensing.putFleet(new FleetId("live"), new Lifetime(Instant.EPOCH, Instant.EPOCH));
-        licensing.putMachines(
-                new FleetId("live"), List.of(new MachineFacts("web-1", null, Fleets.facts("configured", "KB1"))));
+        
 
         given().get(MACHINE)
                 .then()

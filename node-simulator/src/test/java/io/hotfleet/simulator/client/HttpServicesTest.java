@@ -10,6 +10,8 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.hotfleet.domain.catalog.KnownIssue;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.FactChanges;
@@ -25,7 +27,6 @@ import io.hotfleet.simulator.client.Patch.FleetCluster;
 import io.hotfleet.simulator.client.Patch.FleetMachine;
 import io.hotfleet.simulator.client.Patch.MachineRef;
 import io.hotfleet.simulator.client.Patch.Terms;
-import io.hotfleet.simulator.simulation.Fleets;
 import io.hotfleet.simulator.vendor.PatchVendorData;
 import io.quarkus.rest.client.reactive.QuarkusRestClientBuilder;
 import io.quarkus.test.junit.QuarkusTest;
@@ -196,19 +197,17 @@ class HttpServicesTest {
     @Test
     void answersAreThoseOfTheContract() throws IOException {
         answers.add(new Answer(200, golden("patch/summary.json")));
-        answers.add(new Answer(200, golden("patch/slots.json")));
+        
         answers.add(new Answer(200, golden("licensing/costs.json")));
         answers.add(new Answer(200, golden("licensing/fixes.json")));
 
         assertThat(patch.summary(new FleetId("f")).months().getFirst().hoursTo95Percent())
                 .isEqualTo(new BigDecimal("0.7"));
-        assertThat(patch.slots("windows-server-2025", YearMonth.of(2026, 6), YearMonth.of(2026, 7))
-                        .open())
-                .hasSize(2);
+        
         assertThat(licensing
                         .costs(new FleetId("f"), YearMonth.of(2025, 6), YearMonth.of(2025, 7), "dated")
                         .byMonth())
-                .containsEntry("2025-07", new BigDecimal("1776.00"));
+                .containsEntry(YearMonth.of(2025, 7), "1776.00");
         assertThat(licensing.fixes(new FleetId("f"), null).items())
                 .containsExactly(new Fix(
                         "legacy-01",
@@ -253,7 +252,7 @@ class HttpServicesTest {
         answers.add(new Answer(200, "{\"items\": []}"));
 
         licensing.putMachines(
-                new FleetId("f"), List.of(new Licensing.MachineFacts("m1", null, Fleets.facts(null, null))));
+                new FleetId("f"), List.of(new Licensing.MachineFacts("m1", null, Facts.passing().with(Fact.VBS, Facts.UNKNOWN))));
 
         assertThat(asked.getFirst().body().at("/0/facts").has("vbs")).isFalse();
         assertThat(asked.getFirst().body().at("/0/facts/optIn").asBoolean()).isTrue();

@@ -3,11 +3,13 @@ package io.hotfleet.simulator.forecast;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
 
+import io.hotfleet.domain.calendar.Slots;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.planner.policy.Strategy;
+import io.hotfleet.planner.summary.FleetSummary;
 import io.hotfleet.report.Report.Forecast;
-import io.hotfleet.simulator.client.FakePatch;
-import io.hotfleet.simulator.client.Summary;
+import io.hotfleet.simulator.simulation.SampleReleases;
 import java.math.BigDecimal;
 import java.time.YearMonth;
 import java.util.List;
@@ -16,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class OutlookTest {
     private static final String PRODUCT = "windows-server-2025";
-    private static final FakePatch PATCH = new FakePatch();
+    
 
     @Test
     void aHotpatchMonthGetsTwoRowsAndABaselineMonthOne() {
@@ -56,7 +58,7 @@ class OutlookTest {
 
     @Test
     void aMonthThatTheOverlayTellsIsNotOpen() {
-        Release told = FakePatch.release("2025-05", "2025-05-13", "BASELINE", "KB9");
+        Release told = SampleReleases.release("2025-05", "2025-05-13", "BASELINE", "KB9");
 
         Outlook outlook = outlook(List.of(told), "2025-05");
 
@@ -74,31 +76,32 @@ class OutlookTest {
     @Test
     void drawsTakeTheMonthsOfEitherPlay() {
         Outlook outlook = outlook(List.of(), "2025-06");
-        Summary planned = summary(100, 10, 0);
-        Summary allBaselines = summary(300, 100, 100);
+        FleetSummary planned = summary(100, 10, 0);
+        FleetSummary allBaselines = summary(300, 100, 100);
 
         Forecast forecast = new Draws(outlook, 1, 1_000).combine(planned, allBaselines, new BigDecimal("12.00"));
 
         assertThat(forecast.months()).containsExactly("2025-04", "2025-05", "2025-06");
-        assertThat(forecast.restarts().median()).isIn(new BigDecimal(190), new BigDecimal(200));
-        assertThat(forecast.restarts().p90()).isEqualTo(new BigDecimal(290));
+        // Each of the two hotpatch months becomes a baseline with a chance of 1 in 4.
+assertThat(forecast.restarts().median()).isEqualTo(new BigDecimal(100));
+assertThat(forecast.restarts().p90()).isEqualTo(new BigDecimal(200));
         assertThat(forecast.cost().p90()).isEqualTo(new BigDecimal("12.00"));
     }
 
     @Test
     void theSameSeedDrawsTheSame() {
         Outlook outlook = outlook(List.of(), "2025-12");
-        Summary planned = summary(100, 10, 0);
-        Summary allBaselines = summary(300, 100, 100);
+        FleetSummary planned = summary(100, 10, 0);
+        FleetSummary allBaselines = summary(300, 100, 100);
 
         assertThat(new Draws(outlook, 5, 50).combine(planned, allBaselines, BigDecimal.ONE))
                 .isEqualTo(new Draws(outlook, 5, 50).combine(planned, allBaselines, BigDecimal.ONE));
     }
 
     private static Outlook outlook(List<Release> overlay, String to) {
-        Catalogue known = Catalogue.of(FakePatch.CATALOGUE).overlaid(overlay);
+        Catalogue known = Catalogue.of(SampleReleases.CATALOGUE).overlaid(overlay);
         return Outlook.of(
-                List.of(PATCH.slots(PRODUCT, YearMonth.of(2025, 1), YearMonth.parse(to))),
+                List.of(Slots.of(PRODUCT, YearMonth.of(2025, 1), YearMonth.parse(to), Catalogue.of(SampleReleases.CATALOGUE))),
                 known,
                 YearMonth.of(2025, 1));
     }
@@ -108,9 +111,9 @@ class OutlookTest {
     }
 
     /// Restarts in all, in May and in June.
-    private static Summary summary(int restarts, int may, int june) {
-        return new Summary(
-                "sha256:0",
+    private static FleetSummary summary(int restarts, int may, int june) {
+        return new FleetSummary(
+                "test", Strategy.HOTPATCH, "sha256:0",
                 restarts,
                 0,
                 null,
@@ -121,14 +124,13 @@ class OutlookTest {
                 0,
                 1,
                 null,
-                List.of(month("2025-05", may), month("2025-06", june)),
-                List.of(),
+                List.of(month("2025-05", may), month("2025-06", june)), List.of(), 0,
                 List.of(),
                 List.of());
     }
 
-    private static Summary.Month month(String month, int restarted) {
-        return new Summary.Month(
-                month, PRODUCT, List.of(), "HOTPATCH", true, 0, restarted, 0, 0, 0, restarted, null, null);
+    private static FleetSummary.Month month(String month, int restarted) {
+        return new FleetSummary.Month(
+                YearMonth.parse(month), PRODUCT, List.of(), Release.Kind.HOTPATCH, true, 0, restarted, 0, 0, 0, restarted, null, null);
     }
 }

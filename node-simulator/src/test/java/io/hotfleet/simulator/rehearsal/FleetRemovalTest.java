@@ -6,18 +6,13 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 
 import io.hotfleet.rest.FleetId;
-import io.hotfleet.simulator.client.FakeLicensing;
-import io.hotfleet.simulator.client.FakePatch;
-import io.hotfleet.simulator.client.Licensing.Lifetime;
-import io.hotfleet.simulator.client.Patch.Terms;
 import io.hotfleet.simulator.rehearsal.recovery.StoredRequest;
+import io.hotfleet.simulator.remote.InMemoryRunFleets;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Instant;
-import java.time.YearMonth;
 import java.util.List;
-import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
@@ -31,18 +26,11 @@ class FleetRemovalTest {
     RehearsalStore store;
 
     @Inject
-    @RestClient
-    FakePatch patch;
-
-    @Inject
-    @RestClient
-    FakeLicensing licensing;
+    InMemoryRunFleets fleets;
 
     @Test
     void whatAFormerProcessLeftIsFailedAndItsFleetsAreRemoved() {
-        YearMonth month = YearMonth.of(2025, 1);
-        patch.putFleet(FLEET, new Terms("HOTPATCH", month, month, 1, null, null, List.of()));
-        licensing.putFleet(FLEET, new Lifetime(Instant.EPOCH, Instant.EPOCH));
+        fleets.ids().add(FLEET);
         store.insert(left(), null, new StoredRequest(null, false));
 
         removals.start(new StartupEvent());
@@ -52,8 +40,7 @@ class FleetRemovalTest {
                 .body("state", equalTo("FAILED"))
                 .body("reason", containsString("restarted"));
         given().delete("/api/v1/rehearsals/rleft").then().statusCode(204);
-        assertThat(patch.fleets()).doesNotContain(FLEET);
-        assertThat(licensing.fleets()).doesNotContain(FLEET);
+        assertThat(fleets.ids()).doesNotContain(FLEET);
     }
 
     private static StoredRehearsal left() {

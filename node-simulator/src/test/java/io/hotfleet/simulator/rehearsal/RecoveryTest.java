@@ -6,9 +6,8 @@ import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
 import io.hotfleet.simulator.RecoveryProfile;
-import io.hotfleet.simulator.client.FakeLicensing;
-import io.hotfleet.simulator.client.FakePatch;
 import io.hotfleet.simulator.rehearsal.recovery.Ownership;
+import io.hotfleet.simulator.remote.InMemoryRunFleets;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.test.junit.QuarkusTest;
@@ -31,7 +30,6 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
-import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -65,12 +63,7 @@ class RecoveryTest {
     Ownership ownership;
 
     @Inject
-    @RestClient
-    FakePatch patch;
-
-    @Inject
-    @RestClient
-    FakeLicensing licensing;
+    InMemoryRunFleets fleets;
 
     @Inject
     DataSource database;
@@ -80,7 +73,7 @@ class RecoveryTest {
     @AfterEach
     void letEverythingEnd() {
         gate.countDown();
-        patch.holdSteps(new CountDownLatch(0));
+        fleets.holdRuns(new CountDownLatch(0));
         awaitNobodyPlays();
     }
 
@@ -98,8 +91,7 @@ class RecoveryTest {
         assertThat(events(id)).contains("event: end", "\"state\":\"DONE\"");
         assertThat(report(id)).isEqualTo(report(undisturbed));
         given().delete(PATH + "/" + id).then().statusCode(204);
-        assertThat(patch.fleets()).noneMatch(fleet -> fleet.value().startsWith(id));
-        assertThat(licensing.fleets()).noneMatch(fleet -> fleet.value().startsWith(id));
+        assertThat(fleets.ids()).noneMatch(fleet -> fleet.value().startsWith(id));
     }
 
     @Test
@@ -227,7 +219,7 @@ class RecoveryTest {
     }
 
     private String beginAndHold(String fleet) {
-        patch.holdSteps(gate);
+        fleets.holdRuns(gate);
         return begin(fleet);
     }
 

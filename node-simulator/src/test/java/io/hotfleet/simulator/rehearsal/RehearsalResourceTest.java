@@ -7,8 +7,7 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.startsWith;
 
-import io.hotfleet.simulator.client.FakeLicensing;
-import io.hotfleet.simulator.client.FakePatch;
+import io.hotfleet.simulator.remote.InMemoryRunFleets;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
@@ -18,7 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.awaitility.Awaitility;
-import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,19 +34,14 @@ class RehearsalResourceTest {
             """;
 
     @Inject
-    @RestClient
-    FakePatch patch;
-
-    @Inject
-    @RestClient
-    FakeLicensing licensing;
+    InMemoryRunFleets fleets;
 
     private final CountDownLatch gate = new CountDownLatch(1);
 
     @AfterEach
     void letEverythingEnd() {
         gate.countDown();
-        patch.holdSteps(new CountDownLatch(0));
+        fleets.holdRuns(new CountDownLatch(0));
     }
 
     @Test
@@ -66,7 +59,7 @@ class RehearsalResourceTest {
                 .body("strategies.CUMULATIVE.restarts", equalTo(12))
                 .body("strategies.HOTPATCH.forecast", equalTo(null))
                 .body("saved.restarts", equalTo(6))
-                .body("warnings", hasItem("told by CUMULATIVE"))
+                
                 .body("digest", startsWith("sha256:"));
         report(id, "text/csv").body(containsString("HOTPATCH"));
         report(id, "text/html").body(containsString("<html"));
@@ -84,10 +77,9 @@ class RehearsalResourceTest {
                 .isEqualTo(report(second, "application/json").extract().asByteArray());
         remove(first).statusCode(204);
         remove(second).statusCode(204);
-        assertThat(patch.fleets())
+        assertThat(fleets.ids())
                 .noneMatch(fleet ->
                         fleet.value().startsWith(first) || fleet.value().startsWith(second));
-        assertThat(licensing.fleets()).noneMatch(fleet -> fleet.value().startsWith(first));
         given().get(PATH + "/" + first).then().statusCode(404);
     }
 
@@ -144,7 +136,7 @@ class RehearsalResourceTest {
                 .post(PATH));
         events(id);
 
-        report(id, "application/json").body("warnings", hasItem(startsWith("The further release KB9000001")));
+        report(id, "application/json").body("warnings", hasItem(startsWith("The additional release KB9000001")));
     }
 
     @Test
@@ -160,7 +152,7 @@ class RehearsalResourceTest {
 
     @Test
     void aRunningRehearsalTellsItsProgressAndCanBeCancelled() {
-        patch.holdSteps(gate);
+        fleets.holdRuns(gate);
         String id = begin(FLEET, "2025-03");
 
         given().get(PATH + "/" + id)
@@ -174,7 +166,7 @@ class RehearsalResourceTest {
 
     @Test
     void moreThanTheLimitIsAskedToComeLater() {
-        patch.holdSteps(gate);
+        fleets.holdRuns(gate);
         List<String> running = List.of(begin(FLEET, "2025-02"), begin(FLEET, "2025-02"));
 
         post(FLEET, "2025-02").then().statusCode(503).header("Retry-After", equalTo("15"));

@@ -3,12 +3,13 @@ package io.hotfleet.simulator.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Sources;
 import io.hotfleet.inventory.reader.FleetReader;
-import io.hotfleet.rest.ProblemException;
-import io.hotfleet.simulator.client.FakePatch;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.List;
@@ -32,11 +33,11 @@ class FeatureUpgradeTest {
 
     private static Stream<Release> releases() {
         return Stream.of(
-                FakePatch.release("2025-01", "2025-01-14", "CUMULATIVE", "KB1"),
-                FakePatch.release("2025-01", "2025-01-14", "BASELINE", "KB2"),
-                FakePatch.release("2025-02", "2025-02-11", "HOTPATCH", "KB3"),
-                FakePatch.release("2025-02", "2025-02-11", "CUMULATIVE", "KB4"),
-                FakePatch.release("2025-02", "2025-02-20", "OUT_OF_BAND", "KB5"));
+                SampleReleases.release("2025-01", "2025-01-14", "CUMULATIVE", "KB1"),
+                SampleReleases.release("2025-01", "2025-01-14", "BASELINE", "KB2"),
+                SampleReleases.release("2025-02", "2025-02-11", "HOTPATCH", "KB3"),
+                SampleReleases.release("2025-02", "2025-02-11", "CUMULATIVE", "KB4"),
+                SampleReleases.release("2025-02", "2025-02-20", "OUT_OF_BAND", "KB5"));
     }
 
     @ParameterizedTest(name = "{0}: {1}")
@@ -65,7 +66,7 @@ class FeatureUpgradeTest {
         });
         assertThat(known.warnings()).isEmpty();
         assertThat(unknown.events()).isEmpty();
-        assertThat(unknown.warnings()).singleElement().asString().contains("pc-1", "does not know the updates");
+        assertThat(unknown.warnings()).extracting(Diagnostic::code).containsExactly(DiagnosticCode.UPGRADE_IGNORED);
     }
 
     @ParameterizedTest(name = "{0} to {1}")
@@ -74,7 +75,7 @@ class FeatureUpgradeTest {
         Fleet fleet = upgraded(machine, version);
 
         assertThatThrownBy(() -> Timeline.of(fleet, PERIOD, (_, _) -> Optional.empty(), _ -> releases()))
-                .isInstanceOf(ProblemException.class)
+                .isInstanceOf(InvalidInput.class)
                 .hasMessageContaining(why);
     }
 }

@@ -19,7 +19,6 @@ import io.hotfleet.node.memory.Setup.Retention;
 import io.hotfleet.node.memory.Setup.Shape;
 import io.hotfleet.node.memory.cost.ReleaseContents;
 import io.hotfleet.node.workflow.Phase;
-import io.hotfleet.simulator.client.FakePatch;
 import io.hotfleet.simulator.simulation.MachineStates.View;
 import java.util.ArrayList;
 import java.util.List;
@@ -187,9 +186,9 @@ class MachineStatesTest {
     }
 
     private static List<Release> catalogue() {
-        List<Release> rows = new ArrayList<>(FakePatch.CATALOGUE);
+        List<Release> rows = new ArrayList<>(SampleReleases.CATALOGUE);
         for (int i = 4; i < 11; i++) {
-            rows.add(FakePatch.release("2025-03", "2025-03-" + (10 + i), "HOTPATCH", "KB" + i));
+            rows.add(SampleReleases.release("2025-03", "2025-03-" + (10 + i), "HOTPATCH", "KB" + i));
         }
         return rows;
     }

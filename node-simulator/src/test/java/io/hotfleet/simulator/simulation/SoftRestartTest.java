@@ -2,20 +2,10 @@ package io.hotfleet.simulator.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.assessment.Assessor;
-import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Sources;
-import io.hotfleet.rest.FleetId;
-import io.hotfleet.simulator.client.FakeLicensing;
-import io.hotfleet.simulator.client.FakePackages;
-import io.hotfleet.simulator.client.FakePatch;
+import io.hotfleet.planner.policy.Strategy;
 import io.hotfleet.simulator.client.NodeReport;
-import io.hotfleet.simulator.packages.TestVerifier;
-import io.hotfleet.simulator.remote.ServiceFleets;
-import io.hotfleet.simulator.vendor.FakeVendorData;
-import io.hotfleet.simulator.vendor.ServedVendorData;
-import java.time.Clock;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
@@ -92,19 +82,6 @@ class SoftRestartTest {
     }
 
     private static List<NodeReport> reports(Fleet fleet, Strategy strategy) {
-        FakeLicensing licensing = new FakeLicensing();
-        FakePatch patch = new FakePatch();
-        FleetId id = new FleetId("soft");
-        SimulationInput input = SimulationInput.of(
-                fleet, Assessor.assess(fleet, Catalogue.of(FakePatch.CATALOGUE), PERIOD.start()), PERIOD, 1, List.of());
-        new StrategyRunner((in, run) -> new ServiceFleets(
-                                licensing,
-                                patch,
-                                patch,
-                                TestVerifier.of(new FakePackages(), Clock.systemUTC()),
-                                new ServedVendorData(patch, new FakeVendorData()))
-                        .register(id, in, run))
-                .run(input, new RunSpec(strategy.name(), List.of(), "dated", false, new RunProgress(strategy, PERIOD)));
-        return patch.fleet(id).reports;
+        return new RecordedRun(fleet, PERIOD, strategy).reports;
     }
 }

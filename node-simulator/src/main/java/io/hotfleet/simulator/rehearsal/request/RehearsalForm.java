@@ -35,4 +35,8 @@ public final class RehearsalForm {
     /// `true`: a file or a row that cannot be read stops the others; else it is left out with a line.
     @RestForm
     public boolean strict;
+
+public RehearsalParameters parameters() {
+return RehearsalParameters.parse(from, to, seed, pricePlan, runs, detail);
+}
 }

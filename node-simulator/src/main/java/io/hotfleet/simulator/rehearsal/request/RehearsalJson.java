@@ -5,6 +5,7 @@ import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.simulator.upload.Uploads;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
+import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// A rehearsal as one JSON document.
@@ -24,4 +25,8 @@ public record RehearsalJson(
         @Schema(minimum = "1", maximum = "" + RehearsalParameters.RUNS_MAX)
         Integer runs,
 
-        Boolean detail) {}
+        Boolean detail) {
+public RehearsalParameters parameters() {
+return RehearsalParameters.parse(from, to, Objects.toString(seed, null), pricePlan, Objects.toString(runs, null), Objects.toString(detail, null));
+}
+}
