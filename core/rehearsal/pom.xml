@@ -23,6 +23,12 @@
       <groupId>io.hotfleet</groupId>
       <artifactId>planner</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.hotfleet</groupId>
+      <artifactId>inventory</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

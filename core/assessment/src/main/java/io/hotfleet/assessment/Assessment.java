@@ -30,7 +30,6 @@ import java.util.stream.Stream;
 /// The standing of every machine of a fleet. Machines of equal facts share one.
 public final class Assessment {
     static final int NAMES_SHOWN_MAX = 20;
-    
 
     private final Fleet fleet;
     private final int[] groups;
@@ -170,8 +169,6 @@ public final class Assessment {
                 ? Optional.empty()
                 : Optional.of(Diagnostic.of(DiagnosticCode.TRACK_UNKNOWN).about(names));
     }
-
-    
 
     /// The same remedy is another command where it is done elsewhere: on an Azure VM, in a client's tenant.
     private record Todo(String remedy, String command) {

@@ -70,8 +70,6 @@ public interface Licensing {
             @QueryParam("to") YearMonth to,
             @QueryParam("plan") String plan);
 
-    
-
     @DELETE
     @Path("fleets/{fleet}")
     @Repeated(service = "licensing-service", wholeFleet = true)
@@ -115,12 +113,8 @@ public interface Licensing {
         }
     }
 
-    
-
     /// @param since when its facts became what they are
     /// @param facts spelt as in the fleet file; those that are unknown are not there
     record KnownMachine(
             String machine, String cluster, Instant since, Map<String, Object> facts, Verdict eligibility) {}
-
-    
 }

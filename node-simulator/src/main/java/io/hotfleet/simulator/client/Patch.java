@@ -7,6 +7,7 @@ import io.hotfleet.inventory.Cluster.ClusteredRole;
 import io.hotfleet.inventory.Policy;
 import io.hotfleet.inventory.Window;
 import io.hotfleet.planner.summary.FleetSummary;
+import io.hotfleet.rehearsal.simulation.Step;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.client.Repeated;
 import io.quarkus.rest.client.reactive.ClientQueryParam;
@@ -66,8 +67,6 @@ public interface Patch {
     @ClientQueryParam(name = "limit", value = "1000")
     MachinePage machines(@PathParam("fleet") FleetId fleet, @QueryParam("after") String after);
 
-    
-
     @DELETE
     @Path("fleets/{fleet}")
     @Repeated(service = "patch-service", wholeFleet = true)
@@ -117,8 +116,6 @@ public interface Patch {
     record MachinePage(List<MachineRestarts> items, String next) {}
 
     record MachineRestarts(String machine, int restarts) {}
-
-    
 
     /// @param jws as licensing-service gave it
     record SignedList(String jws) {}

@@ -1,8 +1,9 @@
 package io.hotfleet.simulator.rehearsal;
 
+import io.hotfleet.rehearsal.RunSet;
+import io.hotfleet.rehearsal.simulation.RunProgress;
+import io.hotfleet.rehearsal.simulation.RunSpec;
 import io.hotfleet.rest.FleetId;
-import io.hotfleet.simulator.simulation.RunProgress;
-import io.hotfleet.simulator.simulation.RunSpec;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 

@@ -1,5 +1,7 @@
 package io.hotfleet.simulator.rehearsal;
 
+import io.hotfleet.rehearsal.Progress;
+
 /// Where a rehearsal stands. QUEUED and RUNNING end as one of the three others, which are final.
 sealed interface RehearsalState {
     record Queued() implements RehearsalState {}

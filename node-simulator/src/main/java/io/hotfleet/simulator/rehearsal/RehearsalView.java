@@ -1,6 +1,7 @@
 package io.hotfleet.simulator.rehearsal;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.hotfleet.rehearsal.Progress;
 import java.time.Instant;
 
 /// A rehearsal as callers see it.

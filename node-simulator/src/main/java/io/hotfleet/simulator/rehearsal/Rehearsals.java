@@ -3,6 +3,12 @@ package io.hotfleet.simulator.rehearsal;
 import io.hotfleet.assessment.Assessments;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.Fleet;
+import io.hotfleet.rehearsal.MachinesAtOnce;
+import io.hotfleet.rehearsal.RehearsalPlan;
+import io.hotfleet.rehearsal.RehearsalPlanner;
+import io.hotfleet.rehearsal.RunSet;
+import io.hotfleet.rehearsal.simulation.RunProgress;
+import io.hotfleet.rehearsal.simulation.StrategyRunner;
 import io.hotfleet.report.JsonReport;
 import io.hotfleet.report.Report;
 import io.hotfleet.rest.ProblemException;
@@ -10,12 +16,8 @@ import io.hotfleet.rest.ProblemType;
 import io.hotfleet.simulator.rehearsal.recovery.Claim;
 import io.hotfleet.simulator.rehearsal.recovery.Ownership;
 import io.hotfleet.simulator.rehearsal.recovery.StoredRequests;
-import io.hotfleet.simulator.rehearsal.request.RehearsalPlan;
-import io.hotfleet.simulator.rehearsal.request.RehearsalPlanner;
 import io.hotfleet.simulator.rehearsal.request.RehearsalRequest;
 import io.hotfleet.simulator.remote.RunFleets;
-import io.hotfleet.simulator.simulation.RunProgress;
-import io.hotfleet.simulator.simulation.StrategyRunner;
 import io.hotfleet.simulator.upload.Uploads;
 import io.hotfleet.simulator.vendor.ServedVendorData;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -189,12 +191,12 @@ class Rehearsals {
     }
 
     private RehearsalPlan prepare(RehearsalRequest request) {
-VendorData data = vendor.current();
-Fleet fleet = Uploads.reading(() -> new Assessments(data).fleet(request.sources(), request.strict()));
-return RehearsalPlanner.prepare(fleet, request.terms(), data, request.overlay());
-}
+        VendorData data = vendor.current();
+        Fleet fleet = Uploads.reading(() -> new Assessments(data).fleet(request.sources(), request.strict()));
+        return RehearsalPlanner.prepare(fleet, request.terms(), data, request.overlay());
+    }
 
-private Optional<String> begun(RehearsalRequest request, String fingerprint) {
+    private Optional<String> begun(RehearsalRequest request, String fingerprint) {
         String key = request.idempotencyKey();
         if (key == null) {
             return Optional.empty();
@@ -289,9 +291,9 @@ private Optional<String> begun(RehearsalRequest request, String fingerprint) {
         RunSet runs = attempt.runs();
         StrategyRunner runner = new StrategyRunner((input, spec) -> fleets.register(attempt.fleet(spec), input, spec));
         try {
-return runs.report(runner, room, Thread.ofVirtual().factory());
+            return runs.report(runner, room, Thread.ofVirtual().factory());
         } finally {
-for (RunProgress run : runs.progress()) {
+            for (RunProgress run : runs.progress()) {
                 String strategy = run.strategy().name();
                 metrics.counter("hotfleet_simulator_reports_sent", "strategy", strategy)
                         .increment(run.reports());

@@ -1,5 +1,6 @@
 package io.hotfleet.simulator.rehearsal;
 
+import io.hotfleet.rehearsal.Progress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CountDownLatch;

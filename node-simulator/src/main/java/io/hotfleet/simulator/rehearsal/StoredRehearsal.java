@@ -1,5 +1,6 @@
 package io.hotfleet.simulator.rehearsal;
 
+import io.hotfleet.rehearsal.Progress;
 import io.hotfleet.rest.FleetId;
 import java.time.Instant;
 import java.util.LinkedHashSet;

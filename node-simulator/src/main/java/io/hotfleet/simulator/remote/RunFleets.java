@@ -1,9 +1,9 @@
 package io.hotfleet.simulator.remote;
 
+import io.hotfleet.rehearsal.simulation.ManagedFleet;
+import io.hotfleet.rehearsal.simulation.RunSpec;
+import io.hotfleet.rehearsal.simulation.SimulationInput;
 import io.hotfleet.rest.FleetId;
-import io.hotfleet.simulator.simulation.ManagedFleet;
-import io.hotfleet.simulator.simulation.RunSpec;
-import io.hotfleet.simulator.simulation.SimulationInput;
 
 /// Where the fleets of rehearsals are kept. They stay there until they are removed.
 public interface RunFleets {

@@ -4,18 +4,18 @@ import io.hotfleet.hotpatch.signature.SignatureFault;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.node.memory.cost.ReleaseContents;
 import io.hotfleet.planner.summary.FleetSummary;
+import io.hotfleet.rehearsal.simulation.CatalogContents;
+import io.hotfleet.rehearsal.simulation.Command;
+import io.hotfleet.rehearsal.simulation.ManagedFleet;
+import io.hotfleet.rehearsal.simulation.RunSpec;
+import io.hotfleet.rehearsal.simulation.SimulationInput;
+import io.hotfleet.rehearsal.simulation.Step;
 import io.hotfleet.report.Report;
 import io.hotfleet.rest.FleetId;
-import io.hotfleet.simulator.client.Command;
 import io.hotfleet.simulator.client.Licensing;
 import io.hotfleet.simulator.client.Patch;
-import io.hotfleet.simulator.client.Step;
 import io.hotfleet.simulator.client.WhatIf;
 import io.hotfleet.simulator.packages.VerifiedPackages;
-import io.hotfleet.simulator.simulation.CatalogContents;
-import io.hotfleet.simulator.simulation.ManagedFleet;
-import io.hotfleet.simulator.simulation.RunSpec;
-import io.hotfleet.simulator.simulation.SimulationInput;
 import io.hotfleet.simulator.vendor.ServedVendorData;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
@@ -87,17 +87,17 @@ public class ServiceFleets implements RunFleets {
 
         @Override
         public void changeFacts(List<FactChange> changes) {
-            
-                licensing.patchMachines(
-                        id,
-                        changes.stream()
-                                .map(one -> new Licensing.FactChange(
-                                        one.machine(), Instant.ofEpochSecond(one.minute() * 60), one.facts()))
-                                .toList());
-                List<String> machines =
-                        changes.stream().map(FactChange::machine).distinct().toList();
-                Licensing.Entitlements renewed = licensing.entitlements(id, Licensing.EntitlementRequest.of(machines));
-                patch.putEntitlements(id, new Patch.SignedList(renewed.jws()));
+
+            licensing.patchMachines(
+                    id,
+                    changes.stream()
+                            .map(one -> new Licensing.FactChange(
+                                    one.machine(), Instant.ofEpochSecond(one.minute() * 60), one.facts()))
+                            .toList());
+            List<String> machines =
+                    changes.stream().map(FactChange::machine).distinct().toList();
+            Licensing.Entitlements renewed = licensing.entitlements(id, Licensing.EntitlementRequest.of(machines));
+            patch.putEntitlements(id, new Patch.SignedList(renewed.jws()));
         }
 
         @Override
@@ -131,7 +131,8 @@ public class ServiceFleets implements RunFleets {
 
         @Override
         public Report.Cost cost() {
-            return ManagedFleet.cost(licensing.costs(id, input.period().from(), input.period().to(), pricePlan));
+            return ManagedFleet.cost(
+                    licensing.costs(id, input.period().from(), input.period().to(), pricePlan));
         }
 
         @Override

@@ -30,31 +30,29 @@ import org.junit.jupiter.api.Test;
 class LiveExplanationTest {
     private static final String MACHINE = "/api/v1/fleets/live/machines/web-1/explain";
 
-    
-
     @Inject
     @RestClient
     FakePatch patch;
 
     /// licensing-service with one stored machine.
-@BeforeEach
-void storeMachine() {
-Facts facts = Facts.passing().with(Fact.VBS, "configured");
-InvocationHandler service = (_, method, arguments) -> {
-if (!method.getName().equals("machine") || !arguments[0].equals(new FleetId("live"))) {
-throw new CallRefused("licensing-service", "GET", 404, "There is no such fleet.");
-}
-return new KnownMachine("web-1", null, Instant.EPOCH, facts.json(), Eligibility.decide(facts));
-};
-Licensing stored = (Licensing) Proxy.newProxyInstance(Licensing.class.getClassLoader(), new Class<?>[] {Licensing.class}, service);
-QuarkusMock.installMockForType(stored, Licensing.class, RestClient.LITERAL);
-}
+    @BeforeEach
+    void storeMachine() {
+        Facts facts = Facts.passing().with(Fact.VBS, "configured");
+        InvocationHandler service = (_, method, arguments) -> {
+            if (!method.getName().equals("machine") || !arguments[0].equals(new FleetId("live"))) {
+                throw new CallRefused("licensing-service", "GET", 404, "There is no such fleet.");
+            }
+            return new KnownMachine("web-1", null, Instant.EPOCH, facts.json(), Eligibility.decide(facts));
+        };
+        Licensing stored = (Licensing)
+                Proxy.newProxyInstance(Licensing.class.getClassLoader(), new Class<?>[] {Licensing.class}, service);
+        QuarkusMock.installMockForType(stored, Licensing.class, RestClient.LITERAL);
+    }
 
-@Test
-void tellsWhatBothServicesKeep() {
+    @Test
+    void tellsWhatBothServicesKeep() {
         patch.know(List.of(
                 new KnownIssue("windows-server-2025", "KB2", "it stops", List.of(), List.of(), List.of("KB3"))));
-        
 
         given().get(MACHINE)
                 .then()

@@ -27,11 +27,10 @@ public class FakePatch implements Standings, PatchVendorData {
             release("2025-02", "2025-02-11", "CUMULATIVE", "KB2-CU"),
             release("2025-03", "2025-03-11", "HOTPATCH", "KB3"));
 
-    
     private volatile List<Release> shown = CATALOGUE;
     private volatile List<KnownIssue> issues = List.of();
-    
-/// What it lists from now on.
+
+    /// What it lists from now on.
     public void show(List<Release> releases) {
         shown = releases;
     }
@@ -42,7 +41,7 @@ public class FakePatch implements Standings, PatchVendorData {
     }
 
     @Override
-public CataloguePage releases(String after) {
+    public CataloguePage releases(String after) {
         return new CataloguePage(shown, null);
     }
 
@@ -51,14 +50,10 @@ public CataloguePage releases(String after) {
         return new IssueList(issues);
     }
 
-    
-
     @Override
     public Standing machine(FleetId fleet, String machine) {
         return new Standing(machine, "windows-server-2025", "KB2", Track.Answer.OFF, false);
     }
-
-    
 
     public static Release release(String month, String date, String kind, String kb) {
         boolean hotpatch = "HOTPATCH".equals(kind);

@@ -17,11 +17,14 @@ import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.inventory.Policy;
 import io.hotfleet.inventory.Window;
+import io.hotfleet.rehearsal.simulation.Command;
+import io.hotfleet.rehearsal.simulation.NodeReport;
+import io.hotfleet.rehearsal.simulation.NodeReport.Outcome;
+import io.hotfleet.rehearsal.simulation.Step;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.simulator.client.Licensing.FactChange;
 import io.hotfleet.simulator.client.Licensing.Fix;
 import io.hotfleet.simulator.client.Licensing.Lifetime;
-import io.hotfleet.simulator.client.NodeReport.Outcome;
 import io.hotfleet.simulator.client.Patch.Durations;
 import io.hotfleet.simulator.client.Patch.FleetCluster;
 import io.hotfleet.simulator.client.Patch.FleetMachine;
@@ -197,13 +200,13 @@ class HttpServicesTest {
     @Test
     void answersAreThoseOfTheContract() throws IOException {
         answers.add(new Answer(200, golden("patch/summary.json")));
-        
+
         answers.add(new Answer(200, golden("licensing/costs.json")));
         answers.add(new Answer(200, golden("licensing/fixes.json")));
 
         assertThat(patch.summary(new FleetId("f")).months().getFirst().hoursTo95Percent())
                 .isEqualTo(new BigDecimal("0.7"));
-        
+
         assertThat(licensing
                         .costs(new FleetId("f"), YearMonth.of(2025, 6), YearMonth.of(2025, 7), "dated")
                         .byMonth())
@@ -252,7 +255,8 @@ class HttpServicesTest {
         answers.add(new Answer(200, "{\"items\": []}"));
 
         licensing.putMachines(
-                new FleetId("f"), List.of(new Licensing.MachineFacts("m1", null, Facts.passing().with(Fact.VBS, Facts.UNKNOWN))));
+                new FleetId("f"),
+                List.of(new Licensing.MachineFacts("m1", null, Facts.passing().with(Fact.VBS, Facts.UNKNOWN))));
 
         assertThat(asked.getFirst().body().at("/0/facts").has("vbs")).isFalse();
         assertThat(asked.getFirst().body().at("/0/facts/optIn").asBoolean()).isTrue();

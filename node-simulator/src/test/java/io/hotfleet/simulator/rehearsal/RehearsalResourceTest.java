@@ -59,7 +59,6 @@ class RehearsalResourceTest {
                 .body("strategies.CUMULATIVE.restarts", equalTo(12))
                 .body("strategies.HOTPATCH.forecast", equalTo(null))
                 .body("saved.restarts", equalTo(6))
-                
                 .body("digest", startsWith("sha256:"));
         report(id, "text/csv").body(containsString("HOTPATCH"));
         report(id, "text/html").body(containsString("<html"));

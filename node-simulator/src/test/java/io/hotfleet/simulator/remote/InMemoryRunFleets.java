@@ -1,10 +1,10 @@
 package io.hotfleet.simulator.remote;
 
+import io.hotfleet.rehearsal.memory.LocalFleet;
+import io.hotfleet.rehearsal.simulation.ManagedFleet;
+import io.hotfleet.rehearsal.simulation.RunSpec;
+import io.hotfleet.rehearsal.simulation.SimulationInput;
 import io.hotfleet.rest.FleetId;
-import io.hotfleet.simulator.memory.LocalFleet;
-import io.hotfleet.simulator.simulation.ManagedFleet;
-import io.hotfleet.simulator.simulation.RunSpec;
-import io.hotfleet.simulator.simulation.SimulationInput;
 import io.hotfleet.simulator.vendor.ServedVendorData;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -196,17 +196,24 @@ public enum DiagnosticCode {
             WARNING,
             "The track of these machines is unknown, so they take cumulative updates until a baseline: {machines}"),
 
-// Rehearsal
-    NODE_STAYS_DOWN(WARNING, "{machines} is down and no file says until when, so it stays down and no other node of its cluster"
-        + " restarts; add an event with from, to and offline: true to specify when it returns"),
-    INSTALL_POSTPONED(WARNING, "{machines}: the event that installs {kb} at {time} waits until {released}, when the release appears"),
+    // Rehearsal
+    NODE_STAYS_DOWN(
+            WARNING,
+            "{machines} is down and no file says until when, so it stays down and no other node of its cluster"
+                    + " restarts; add an event with from, to and offline: true to specify when it returns"),
+    INSTALL_POSTPONED(
+            WARNING,
+            "{machines}: the event that installs {kb} at {time} waits until {released}, when the release appears"),
     INSTALL_REFUSED(WARNING, "{strategy}: {machines} does not install {kb}: {reason}"),
-    UPGRADE_IGNORED(WARNING, "{machines}: the upgrade at {time} is ignored because the catalogue has no updates for that month"),
+    UPGRADE_IGNORED(
+            WARNING,
+            "{machines}: the upgrade at {time} is ignored because the catalogue has no updates for that month"),
     EVENT_OUTSIDE_PERIOD(WARNING, "{machines}: the event at {time} is outside the period and is ignored"),
-    RELEASE_UNUSED(WARNING, "The additional release {kb} of {product} ({month}) is ignored because no machine uses this product's"
-        + " releases, or because the month is after the period"),
-    CORES_UNKNOWN(WARNING, "The number of cores is unknown, so prices per core are not counted: {machines}")
-;
+    RELEASE_UNUSED(
+            WARNING,
+            "The additional release {kb} of {product} ({month}) is ignored because no machine uses this product's"
+                    + " releases, or because the month is after the period"),
+    CORES_UNKNOWN(WARNING, "The number of cores is unknown, so prices per core are not counted: {machines}");
 
     static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-zA-Z]+)}");
     static final String MACHINES = "machines";

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.inventory.Source;
-import io.hotfleet.simulator.rehearsal.request.RehearsalParameters;
+import io.hotfleet.rehearsal.RehearsalParameters;
 import io.hotfleet.simulator.rehearsal.request.RehearsalRequest;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.ByteArrayInputStream;

@@ -1,5 +1,6 @@
 package io.hotfleet.simulator.rehearsal.request;
 
+import io.hotfleet.rehearsal.RehearsalParameters;
 import java.util.List;
 import org.jboss.resteasy.reactive.RestForm;
 import org.jboss.resteasy.reactive.multipart.FileUpload;
@@ -36,7 +37,7 @@ public final class RehearsalForm {
     @RestForm
     public boolean strict;
 
-public RehearsalParameters parameters() {
-return RehearsalParameters.parse(from, to, seed, pricePlan, runs, detail);
-}
+    public RehearsalParameters parameters() {
+        return RehearsalParameters.parse(from, to, seed, pricePlan, runs, detail);
+    }
 }

@@ -2,6 +2,7 @@ package io.hotfleet.simulator.rehearsal.request;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.rehearsal.RehearsalParameters;
 import io.hotfleet.simulator.upload.Uploads;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
@@ -26,7 +27,13 @@ public record RehearsalJson(
         Integer runs,
 
         Boolean detail) {
-public RehearsalParameters parameters() {
-return RehearsalParameters.parse(from, to, Objects.toString(seed, null), pricePlan, Objects.toString(runs, null), Objects.toString(detail, null));
-}
+    public RehearsalParameters parameters() {
+        return RehearsalParameters.parse(
+                from,
+                to,
+                Objects.toString(seed, null),
+                pricePlan,
+                Objects.toString(runs, null),
+                Objects.toString(detail, null));
+    }
 }

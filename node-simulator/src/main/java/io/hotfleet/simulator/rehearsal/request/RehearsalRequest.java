@@ -2,6 +2,7 @@ package io.hotfleet.simulator.rehearsal.request;
 
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.inventory.Source;
+import io.hotfleet.rehearsal.RehearsalParameters;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

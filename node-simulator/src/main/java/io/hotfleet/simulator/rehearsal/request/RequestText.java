@@ -1,6 +1,7 @@
 package io.hotfleet.simulator.rehearsal.request;
 
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.rehearsal.RehearsalParameters;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

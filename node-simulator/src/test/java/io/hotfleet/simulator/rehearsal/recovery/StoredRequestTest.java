@@ -3,10 +3,10 @@ package io.hotfleet.simulator.rehearsal.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.inventory.Source;
+import io.hotfleet.rehearsal.RehearsalParameters;
+import io.hotfleet.rehearsal.simulation.Period;
 import io.hotfleet.simulator.client.FakePatch;
-import io.hotfleet.simulator.rehearsal.request.RehearsalParameters;
 import io.hotfleet.simulator.rehearsal.request.RehearsalRequest;
-import io.hotfleet.simulator.simulation.Period;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.YearMonth;

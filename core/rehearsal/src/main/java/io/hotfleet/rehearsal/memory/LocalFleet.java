@@ -1,0 +1,149 @@
+package io.hotfleet.rehearsal.memory;
+
+import io.hotfleet.domain.pricing.PricePlans;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.domain.vendor.VendorData;
+import io.hotfleet.inventory.FactChanges;
+import io.hotfleet.node.memory.cost.ReleaseContents;
+import io.hotfleet.planner.Command.Contents;
+import io.hotfleet.planner.NodeReport.Outcome;
+import io.hotfleet.planner.memory.InMemoryFleet;
+import io.hotfleet.planner.policy.Strategy;
+import io.hotfleet.planner.scheduler.StepResult;
+import io.hotfleet.planner.summary.FleetSummary;
+import io.hotfleet.rehearsal.simulation.Command;
+import io.hotfleet.rehearsal.simulation.ManagedFleet;
+import io.hotfleet.rehearsal.simulation.NodeReport;
+import io.hotfleet.rehearsal.simulation.RunSpec;
+import io.hotfleet.rehearsal.simulation.SimulationInput;
+import io.hotfleet.rehearsal.simulation.Step;
+import io.hotfleet.report.Report;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/// The fleet of one run, in this process's memory.
+public final class LocalFleet implements ManagedFleet {
+    private final SimulationInput input;
+    private final PricePlans pricePlans;
+    private final String pricePlan;
+    private final InMemoryFleet planner;
+    private final Licences licences;
+
+    public LocalFleet(SimulationInput input, RunSpec spec, VendorData vendor) {
+        Strategy strategy = spec.progress().strategy();
+        this.input = input;
+        this.pricePlans = vendor.pricePlans();
+        this.pricePlan = spec.plan();
+        this.planner = PlannerInput.fleet(input, spec, vendor.catalogue());
+        this.licences =
+                new Licences(input.fleet().machines(), input.period(), strategy == Strategy.HOTPATCH_AFTER_FIXES);
+        if (strategy.hotpatches()) {
+            for (int machine = 0; machine < input.names().length; machine++) {
+                if (!licences.fixesAtRestart(machine).isEmpty()) {
+                    planner.requireFix(PlannerInput.number(machine));
+                }
+                entitle(machine);
+            }
+        }
+    }
+
+    private void entitle(int machine) {
+        planner.entitle(PlannerInput.number(machine), licences.entitlement(machine));
+    }
+
+    @Override
+    public FactChanges fixesAtRestart(String machine) {
+        return licences.fixesAtRestart(input.index(machine));
+    }
+
+    @Override
+    public void changeFacts(List<FactChange> changes) {
+        changes.forEach(change -> licences.change(input.index(change.machine()), change.minute(), change.facts()));
+        changes.forEach(change -> entitle(input.index(change.machine())));
+    }
+
+    @Override
+    public Step.Answer step(Step step) {
+        StepResult result = planner.step(
+                step.untilMinute(), step.reports().stream().map(this::numbered).toList());
+        long barrier = planner.nextBarrier();
+        return new Step.Answer(
+                result.commands().stream().map(this::named).toList(),
+                result.cursor(),
+                result.more(),
+                barrier == Minutes.NEVER ? -1 : barrier);
+    }
+
+    private io.hotfleet.planner.NodeReport numbered(NodeReport report) {
+        return new io.hotfleet.planner.NodeReport(
+                PlannerInput.number(input.index(report.machine())),
+                report.seq(),
+                report.atMinute(),
+                report.command(),
+                report.kb(),
+                switch (report.outcome()) {
+                    case INSTALLED -> Outcome.INSTALLED;
+                    case RESTARTED -> Outcome.RESTARTED;
+                    case FAILED -> Outcome.FAILED;
+                    case OFFLINE -> Outcome.OFFLINE;
+                    case ONLINE -> Outcome.ONLINE;
+                    case PROGRESS -> Outcome.PROGRESS;
+                },
+                report.flaw(),
+                report.drainSeconds(),
+                report.installSeconds(),
+                report.downSeconds(),
+                null);
+    }
+
+    private Command named(io.hotfleet.planner.Command command) {
+        return new Command(
+                command.id(),
+                input.names()[PlannerInput.index(command.machine())],
+                command.at(),
+                switch (command.action()) {
+                    case INSTALL -> Command.Action.INSTALL;
+                    case FIX -> Command.Action.FIX;
+                },
+                command.kb(),
+                command.contents() == Contents.HOTPATCH,
+                null,
+                command.restart(),
+                command.drainRoles());
+    }
+
+    @Override
+    public Optional<String> refusal(String machine, String kb) {
+        return planner.refusal(PlannerInput.number(input.index(machine)), kb);
+    }
+
+    /// Packages are stored in patch-service. Without it, every hotpatch has an intact package, as those that
+    /// patch-service generates do.
+    @Override
+    public Optional<String> packageFault(String product, Command command) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<ReleaseContents> contents() {
+        return Optional.empty();
+    }
+
+    @Override
+    public FleetSummary summary() {
+        return planner.summary();
+    }
+
+    @Override
+    public Report.Cost cost() {
+        return ManagedFleet.cost(licences.costs(pricePlans, pricePlan));
+    }
+
+    @Override
+    public int[] restarts() {
+        return IntStream.range(0, input.names().length)
+                .map(machine -> planner.restarts(PlannerInput.number(machine)))
+                .toArray();
+    }
+}

@@ -1,0 +1,65 @@
+package io.hotfleet.rehearsal.simulation;
+
+import io.hotfleet.domain.pricing.Costs;
+import io.hotfleet.inventory.FactChanges;
+import io.hotfleet.node.memory.cost.ReleaseContents;
+import io.hotfleet.planner.summary.FleetSummary;
+import io.hotfleet.report.Report;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/// The fleet of one run, as a [ControlPlane] manages it. Only that run's thread uses it.
+@NullMarked
+public interface ManagedFleet {
+    int CHANGES_MAX = 1_000;
+
+    /// Facts of a machine that change at a minute.
+    record FactChange(String machine, long minute, FactChanges facts) {}
+
+    /// The facts that become true when the machine restarts for its fixes.
+    FactChanges fixesAtRestart(String machine);
+
+    /// Records up to [#CHANGES_MAX] changes in order, then renews the entitlements of their machines.
+    void changeFacts(List<FactChange> changes);
+
+    /// Applies the reports, then decides what is due before the step's minute.
+    Step.Answer step(Step step);
+
+    /// Why the machine cannot install the release in its present state; empty if it can.
+    Optional<String> refusal(String machine, String kb);
+
+    /// The code of the signature fault for which machines of the product refuse the hotpatch package of the command;
+    /// empty if they accept it.
+    Optional<String> packageFault(String product, Command command);
+
+    /// The contents of releases, from which nodes derive the memory counters that they report. Empty if the control
+    /// plane keeps neither these counters nor intermediate states; nodes then simulate neither. No figure of the
+    /// report depends on them.
+    Optional<ReleaseContents> contents();
+
+    FleetSummary summary();
+
+    /// Only for strategies that take licences.
+    Report.Cost cost();
+
+    /// The restarts of each machine, in the fleet's order.
+    int[] restarts();
+
+    /// A bill as the report shows it.
+    static Report.Cost cost(Costs costs) {
+        Map<String, BigDecimal> byMonth = new TreeMap<>();
+        costs.byMonth().forEach((month, amount) -> byMonth.put(month.toString(), new BigDecimal(amount)));
+        return new Report.Cost(
+                costs.currency(),
+                new BigDecimal(costs.total()),
+                new BigDecimal(costs.wasted()),
+                byMonth,
+                costs.updateManager() == null
+                        ? null
+                        : new BigDecimal(costs.updateManager().total()));
+    }
+}

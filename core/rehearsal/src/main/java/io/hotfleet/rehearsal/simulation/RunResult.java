@@ -1,0 +1,19 @@
+package io.hotfleet.rehearsal.simulation;
+
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.planner.summary.FleetSummary;
+import io.hotfleet.report.Report;
+import java.util.List;
+
+/// What came of a run.
+///
+/// @param digest of its history, in hexadecimal
+/// @param refusals installs of the fleet file that could not take place
+/// @param restarts by machine, in the fleet's order; null unless asked for
+public record RunResult(
+        FleetSummary summary,
+        Report.Cost costs,
+        String digest,
+        int[] restarts,
+        List<Diagnostic> refusals,
+        InstallLog installs) {}

@@ -1,0 +1,12 @@
+package io.hotfleet.rehearsal.simulation;
+
+import io.hotfleet.domain.catalog.Release;
+import java.util.List;
+
+/// What to run.
+///
+/// @param name what the run is called in the event history; the strategy, and a suffix for a second run of it
+/// @param overlay releases beside the catalogue
+/// @param plan name of the price plan
+/// @param detail whether figures of single machines and reports of every workflow state are wanted
+public record RunSpec(String name, List<Release> overlay, String plan, boolean detail, RunProgress progress) {}

@@ -1,0 +1,252 @@
+package io.hotfleet.rehearsal.simulation;
+
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.inventory.FactChanges;
+import io.hotfleet.node.kernel.EventQueue;
+import io.hotfleet.node.kernel.History;
+import io.hotfleet.rehearsal.simulation.ManagedFleet.FactChange;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+
+/// Plays the calendar for one fleet: exchanges reports for commands until the period's releases are settled.
+///
+/// Time moves from barrier to barrier. Up to a barrier the exchange is repeated until no command before it is
+/// open; then the history is settled, the fleet file's events of that minute take place, and their reports
+/// go out with the step that raises the barrier, so that the service knows of them before it decides at that
+/// minute.
+final class StrategyRun {
+    /// A service that keeps saying `more` without giving or taking anything is not right.
+    static final int IDLE_ROUNDS_MAX = 1_000;
+
+    private final SimulationInput input;
+    private final ManagedFleet fleet;
+    private final History history;
+    private final InstallLog installs;
+    private final CommandExecutor nodes;
+    private final List<FactChange> factChanges = new ArrayList<>();
+    private final boolean licensed;
+    private final RunProgress progress;
+
+    private final EventQueue events;
+    private final EventQueue later = new EventQueue(64);
+    private final Map<Long, Command> heldCommands = new HashMap<>();
+    private final long[] backMinutes;
+    private final List<Diagnostic> refusals = new ArrayList<>();
+    private long cursor;
+
+    StrategyRun(SimulationInput input, RunSpec spec, ManagedFleet fleet) {
+        this.input = input;
+        this.fleet = fleet;
+        this.licensed = spec.progress().strategy().hotpatches();
+        this.history = new History(spec.name(), input.names());
+        this.installs = new InstallLog(input, spec);
+        this.nodes = new CommandExecutor(input, fleet.contents(), history, spec.detail());
+        this.progress = spec.progress();
+        this.events = new EventQueue(Math.max(1, input.events().size()));
+        this.backMinutes = new long[input.names().length];
+        for (int i = 0; i < input.events().size(); i++) {
+            FleetEvent event = input.events().get(i);
+            events.push(event.minute(), input.index(event.machine()), i);
+        }
+    }
+
+    /// Runs to the end.
+    ///
+    /// @return the digest of its history
+    String run() {
+        long until = Period.minute(input.period().start());
+        while (true) {
+            long barrier = exchangeUntil(until);
+            history.settle(until);
+            apply(until);
+            long next = earlier(barrier, events.nextTime());
+            if (next < 0) {
+                break;
+            }
+            if (next <= until) {
+                throw new IllegalStateException("patch-service names the barrier " + next + " again after " + until);
+            }
+            until = next;
+            progress.reached(until);
+        }
+        if (nodes.hasReports()) {
+            exchangeUntil(until);
+        }
+        progress.done();
+        return history.close();
+    }
+
+    /// @return the next barrier; negative where there is none
+    private long exchangeUntil(long until) {
+        releaseHeld(until);
+        Step.Answer answer;
+        int idle = 0;
+        do {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new CancellationException("The play was interrupted");
+            }
+            handOverFacts();
+            List<NodeReport> reports = nodes.takeReports();
+            reports.forEach(installs::note);
+            answer = fleet.step(new Step(until, cursor, reports));
+            cursor = answer.cursor();
+            progress.round(reports.size());
+            answer.commands().forEach(command -> receive(command, until));
+            idle = reports.isEmpty() && answer.commands().isEmpty() ? idle + 1 : 0;
+            if (idle > IDLE_ROUNDS_MAX) {
+                throw new IllegalStateException("patch-service asks for more and gives nothing, " + idle + " times");
+            }
+        } while (answer.more() || nodes.hasReports());
+        return answer.nextBarrierMinute();
+    }
+
+    /// In batches of the same size for every control plane: each batch renews entitlements once.
+    private void handOverFacts() {
+        for (int from = 0; from < factChanges.size(); from += ManagedFleet.CHANGES_MAX) {
+            int to = Math.min(factChanges.size(), from + ManagedFleet.CHANGES_MAX);
+            fleet.changeFacts(List.copyOf(factChanges.subList(from, to)));
+        }
+        factChanges.clear();
+    }
+
+    private void receive(Command command, long until) {
+        switch (command.action()) {
+            case INSTALL, FIX -> {
+                if (command.atMinute() < until) {
+                    carryOut(command);
+                } else {
+                    heldCommands.put(command.id(), command);
+                    later.push(command.atMinute(), input.index(command.machine()), command.id());
+                }
+            }
+            case WITHDRAW ->
+                heldCommands.values().removeIf(held -> held.machine().equals(command.machine()));
+        }
+    }
+
+    private void releaseHeld(long until) {
+        while (later.popBefore(until)) {
+            Command held = heldCommands.remove(later.cargo());
+            if (held != null) {
+                carryOut(held);
+            }
+        }
+    }
+
+    private void carryOut(Command command) {
+        int machine = input.index(command.machine());
+        if (command.action() == Command.Action.INSTALL) {
+            install(machine, command);
+            return;
+        }
+        FactChanges facts = fleet.fixesAtRestart(command.machine());
+        boolean away = nodes.isAway(machine);
+        if (!away) {
+            facts.vbs().ifPresent(vbs -> nodes.vbs(machine, vbs));
+        }
+        long end = nodes.carryOut(machine, command);
+        if (!away && !facts.isEmpty()) {
+            factChanges.add(new FactChange(command.machine(), end, facts));
+        }
+    }
+
+    /// No machine loads a package whose signature is broken, and what a good one holds is what is loaded. One that is
+    /// away does not even fetch it.
+    private void install(int machine, Command command) {
+        if (!command.hotpatch() || nodes.isAway(machine)) {
+            nodes.carryOut(machine, command);
+            return;
+        }
+        String product = input.machine(machine).facts().product();
+        Optional<String> fault = fleet.packageFault(product, command);
+        if (fault.isPresent()) {
+            nodes.refuse(machine, command, fault.get());
+        } else {
+            nodes.carryOut(machine, command);
+        }
+    }
+
+    private void apply(long until) {
+        while (events.popBefore(until + 1)) {
+            int machine = events.subject();
+            long number = events.cargo();
+            long minute = events.time();
+            FleetEvent event = input.events().get((int) number);
+            long free = event instanceof FleetEvent.Change ? minute : freeAt(machine, event);
+            if (free > minute) {
+                events.push(free, machine, number);
+                continue;
+            }
+            apply(event, machine, minute);
+        }
+    }
+
+    /// A machine at work first ends its work; one that is away installs when it is back.
+    private long freeAt(int machine, FleetEvent event) {
+        long busy = nodes.busyUntil(machine);
+        return event instanceof FleetEvent.Install && nodes.isAway(machine)
+                ? Math.max(busy, backMinutes[machine])
+                : busy;
+    }
+
+    private void apply(FleetEvent event, int machine, long minute) {
+        switch (event) {
+            case FleetEvent.Away away -> {
+                if (minute < away.backMinute()) {
+                    backMinutes[machine] = away.backMinute();
+                    nodes.away(machine, minute);
+                }
+            }
+            case FleetEvent.Back unused -> {
+                if (nodes.isAway(machine)) {
+                    nodes.back(machine, minute);
+                }
+            }
+            case FleetEvent.Install install -> install(install, machine, minute);
+            case FleetEvent.Change change -> {
+                change.facts().vbs().ifPresent(vbs -> nodes.vbs(machine, vbs));
+                if (licensed) {
+                    factChanges.add(new FactChange(change.machine(), minute, change.facts()));
+                }
+            }
+        }
+    }
+
+    /// patch-service knows what the machine has: what it cannot install is told, and changes nothing. Another version
+    /// of Windows brings its updates whatever there is.
+    private void install(FleetEvent.Install install, int machine, long minute) {
+        if (install.upgrade()) {
+            nodes.install(machine, minute, install.release());
+            return;
+        }
+        String kb = install.release().kb();
+        Optional<String> refusal = fleet.refusal(install.machine(), kb);
+        if (refusal.isEmpty()) {
+            nodes.install(machine, minute, install.release());
+        } else {
+            refusals.add(Diagnostic.of(DiagnosticCode.INSTALL_REFUSED, progress.strategy(), kb, refusal.get())
+                    .about(install.machine()));
+        }
+    }
+
+    /// Installs of the fleet file that could not take place.
+    List<Diagnostic> refusals() {
+        return List.copyOf(refusals);
+    }
+
+    InstallLog installs() {
+        return installs;
+    }
+
+    private static long earlier(long barrier, long event) {
+        if (barrier < 0 || event < 0) {
+            return Math.max(barrier, event);
+        }
+        return Math.min(barrier, event);
+    }
+}

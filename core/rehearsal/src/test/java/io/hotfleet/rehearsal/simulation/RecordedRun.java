@@ -1,0 +1,74 @@
+package io.hotfleet.rehearsal.simulation;
+
+import io.hotfleet.assessment.Assessor;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.domain.vendor.VendorData;
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.planner.policy.Strategy;
+import io.hotfleet.rehearsal.memory.LocalFleet;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// One strategy run on [SampleReleases] with the real scheduler, which records what the nodes report. Like
+/// patch-service, it receives their memory counters and intermediate states.
+final class RecordedRun {
+    /// The reports that end a piece of work.
+    final List<NodeReport> reports = new ArrayList<>();
+
+    final List<NodeReport> progress = new ArrayList<>();
+    /// Those reports and the changes of facts, in the order in which they arrived.
+    final List<String> log = new ArrayList<>();
+
+    final RunResult result;
+
+    RecordedRun(Fleet fleet, Period period, Strategy strategy) {
+        this(fleet, period, strategy, false, Optional.empty());
+    }
+
+    RecordedRun(Fleet fleet, Period period, Strategy strategy, boolean detail, Optional<String> packageFault) {
+        VendorData vendor = SampleReleases.vendorData();
+        Catalogue catalogue = vendor.catalogue();
+        Timeline timeline =
+                Timeline.of(fleet, period, catalogue::find, product -> catalogue.releases(product).stream());
+        SimulationInput input = SimulationInput.of(
+                fleet, Assessor.assess(fleet, catalogue, period.start()), period, 1, timeline.events());
+        RunSpec spec = new RunSpec(strategy.name(), List.of(), "dated", detail, new RunProgress(strategy, period));
+        ManagedFleet real = new LocalFleet(input, spec, vendor);
+        InvocationHandler recorder = (_, method, arguments) -> switch (method.getName()) {
+            case "contents" -> Optional.of(new CatalogContents(catalogue));
+            case "packageFault" -> packageFault;
+            default -> {
+                note(arguments == null ? null : arguments[0]);
+                yield method.invoke(real, arguments);
+            }
+        };
+        ManagedFleet recorded = (ManagedFleet) Proxy.newProxyInstance(
+                ManagedFleet.class.getClassLoader(), new Class<?>[] {ManagedFleet.class}, recorder);
+        result = new StrategyRunner((_, _) -> recorded).run(input, spec);
+    }
+
+    private void note(Object argument) {
+        if (argument instanceof Step step) {
+            step.reports().forEach(this::noteReport);
+        } else if (argument instanceof List<?> changes) {
+            changes.stream()
+                    .map(ManagedFleet.FactChange.class::cast)
+                    .forEach(change -> log.add("%s %s %s"
+                            .formatted(change.facts().json(), change.machine(), Minutes.instant(change.minute()))));
+        }
+    }
+
+    private void noteReport(NodeReport report) {
+        if (report.outcome() == NodeReport.Outcome.PROGRESS) {
+            progress.add(report);
+        } else {
+            reports.add(report);
+            log.add("%s %s %s %s"
+                    .formatted(report.outcome(), report.machine(), Minutes.instant(report.atMinute()), report.kb()));
+        }
+    }
+}
