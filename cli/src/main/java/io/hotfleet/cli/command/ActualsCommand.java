@@ -58,9 +58,7 @@ final class ActualsCommand implements Runnable {
             ReportOutputs.write(wanted, Document.of(compared));
             return;
         }
-        server.use(
-                quiet.on(),
-                session -> ReportOutputs.write(
-                        wanted, mediaType -> session.simulator().actuals(predicted, files, mediaType)));
+        server.use(session ->
+                ReportOutputs.write(wanted, mediaType -> session.simulator().actuals(predicted, files, mediaType)));
     }
 }

@@ -54,7 +54,7 @@ final class AzureConnectCommand implements Runnable {
             folder.export(InventoryQuery.INSTALLATIONS).ifPresent(files::add);
             folder.export(InventoryQuery.ASSESSMENTS);
             files.addAll(given);
-            check.writeCheck(files, wanted, server, quiet.on());
+            check.writeCheck(files, wanted, server);
             folder.recordDrift(server.inventory(List.of(machines), false), Messages::print);
         });
     }

@@ -35,7 +35,7 @@ final class CheckCommand implements Callable<Integer> {
         server.check();
         Map<String, OutputFile> wanted = check.outputs();
         List<InputFile> files = InputFile.all(fleet);
-        check.writeCheck(files, wanted, server, quiet.on());
+        check.writeCheck(files, wanted, server);
         return 0;
     }
 }

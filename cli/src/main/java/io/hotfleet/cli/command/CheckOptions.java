@@ -35,16 +35,14 @@ final class CheckOptions {
     }
 
     /// Checks the files and writes the result.
-    void writeCheck(List<InputFile> files, Map<String, OutputFile> wanted, ServerOption server, boolean quiet) {
+    void writeCheck(List<InputFile> files, Map<String, OutputFile> wanted, ServerOption server) {
         if (server.isLocal()) {
             CheckReport report =
                     LocalFiles.assessments().check(LocalFiles.sources(files), strict, LocalFiles.instant(at));
             ReportOutputs.write(wanted, Document.of(report));
         } else {
-            server.use(
-                    quiet,
-                    session -> ReportOutputs.write(
-                            wanted, mediaType -> session.simulator().check(files, at, strict, mediaType)));
+            server.use(session ->
+                    ReportOutputs.write(wanted, mediaType -> session.simulator().check(files, at, strict, mediaType)));
         }
     }
 

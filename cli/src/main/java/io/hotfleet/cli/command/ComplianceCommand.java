@@ -58,7 +58,7 @@ final class ComplianceCommand implements Callable<Integer> {
             boolean compliant = report.machines().stream().allMatch(line -> line.state() == State.SUFFICES);
             return fail && !compliant ? 1 : 0;
         }
-        server.use(quiet.on(), session -> {
+        server.use(session -> {
             ReportOutputs.write(
                     wanted, mediaType -> session.simulator().compliance(files, check.at(), check.strict(), mediaType));
             exitCode = fail

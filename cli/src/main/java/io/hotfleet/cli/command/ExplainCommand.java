@@ -68,10 +68,8 @@ final class ExplainCommand implements Callable<Integer> {
             ReportOutputs.write(wanted, Document.of(explanations));
             return 0;
         }
-        server.use(
-                quiet.on(),
-                session -> ReportOutputs.write(
-                        wanted, mediaType -> session.simulator().explain(machines, files, at, strict, mediaType)));
+        server.use(session -> ReportOutputs.write(
+                wanted, mediaType -> session.simulator().explain(machines, files, at, strict, mediaType)));
         return 0;
     }
 

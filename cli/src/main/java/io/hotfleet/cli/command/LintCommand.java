@@ -69,7 +69,7 @@ final class LintCommand implements Callable<Integer> {
             ReportOutputs.write(wanted, Assessments.document(report));
             return exitCode(report.errors(), report.warnings());
         }
-        server.use(quiet.on(), session -> {
+        server.use(session -> {
             ReportOutputs.write(wanted, mediaType -> session.simulator().lint(inputs, mediaType));
             JsonNode report = session.simulator().lint(inputs);
             exitCode = exitCode(

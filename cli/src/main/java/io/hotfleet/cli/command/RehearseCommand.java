@@ -2,6 +2,10 @@ package io.hotfleet.cli.command;
 
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.cli.output.ReportOutputs;
+import io.hotfleet.rehearsal.RehearsalParameters;
+import io.hotfleet.report.Document;
+import io.hotfleet.report.Language;
+import io.hotfleet.report.Report;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.client.InputFile;
 import io.hotfleet.stack.client.RehearsalRequest;
@@ -30,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "Example: ./hotfleet rehearse examples/contoso.yaml --html report.html"
         })
 final class RehearseCommand implements Callable<Integer> {
-    private static final int RUNS_MAX = 10_000;
+    private static final int RUNS_MAX = RehearsalParameters.RUNS_MAX;
 
     @Parameters(
             paramLabel = "FLEET",
@@ -86,7 +90,7 @@ final class RehearseCommand implements Callable<Integer> {
     @Option(names = "--lang", paramLabel = "LANGUAGE", description = "of the text and the page: en (the default) or de")
     private String language;
 
-    @Option(names = "--detail", description = "also every machine, and every step in the history")
+    @Option(names = "--detail", description = "add each machine, with the updates that it installs, to the report")
     private boolean detail;
 
     @Option(names = "--strict", description = "a file or a row that cannot be read stops the others")
@@ -103,7 +107,14 @@ final class RehearseCommand implements Callable<Integer> {
         server.check();
         Map<String, OutputFile> wanted = outputs.checked();
         RehearsalRequest request = request();
-        server.use(quiet.on(), session -> run(session, request, wanted));
+        if (server.isLocal()) {
+            Report report = LocalRun.rehearse(request, new ProgressLine(quiet.on()));
+            Document document = Document.of(report, "de".equals(language) ? Language.DE : Language.EN);
+            ReportOutputs.write(wanted, document);
+            LocalRun.publish(document);
+        } else {
+            server.use(session -> run(session, request, wanted));
+        }
         return 0;
     }
 

@@ -7,7 +7,6 @@ import io.hotfleet.stack.client.Http;
 import io.hotfleet.stack.client.InputFile;
 import io.hotfleet.stack.client.ServiceClient;
 import io.hotfleet.stack.client.Simulator;
-import io.hotfleet.stack.supervisor.RunningStack;
 import io.hotfleet.stack.terminal.Messages;
 import java.time.Duration;
 import java.util.List;
@@ -38,18 +37,6 @@ final class ServerOption {
         return server == null;
     }
 
-    void use(boolean quiet, Consumer<Session> work) {
-        if (server == null) {
-            RunningStack.use(quiet, lease -> {
-                ServiceClient client = lease.client(Service.SIMULATOR);
-                work.accept(new Session(new Simulator(client), lease::beforeClose));
-                return null;
-            });
-        } else {
-            useServer(work);
-        }
-    }
-
     /// The merged inventory of the files, as JSON.
     JsonNode inventory(List<InputFile> files, boolean strict) {
         return isLocal()
@@ -64,7 +51,8 @@ final class ServerOption {
         }
     }
 
-    private void useServer(Consumer<Session> work) {
+    /// Does the work with the node-simulator of `--server`.
+    void use(Consumer<Session> work) {
         AtomicReference<Runnable> parting = new AtomicReference<>(() -> {});
         Thread whenEnded = new Thread(() -> {
             Messages.mute();

@@ -3,9 +3,11 @@ package io.hotfleet.cli.output;
 import io.hotfleet.stack.Failure;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /// Where a report goes; looked at before anything is started.
@@ -47,8 +49,12 @@ public record OutputFile(String shown, Path path) {
                 return;
             }
             Path fresh = Files.createTempFile(path.getParent(), ".hotfleet", ".new");
+            // Ctrl-C ends the process without running the finally block.
+            fresh.toFile().deleteOnExit();
             try {
-                Files.copy(content, fresh, StandardCopyOption.REPLACE_EXISTING);
+                try (OutputStream out = Files.newOutputStream(fresh, StandardOpenOption.WRITE)) {
+                    content.transferTo(out);
+                }
                 Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rw-r--r--"));
                 Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             } finally {

@@ -11,6 +11,7 @@ import io.hotfleet.hotpatch.signature.Trust;
 import io.hotfleet.patch.catalog.Catalogues;
 import io.hotfleet.patch.catalog.ReleaseNotFound;
 import io.hotfleet.postgres.EntityTransaction;
+import io.hotfleet.postgres.vendor.ImportedVendorData;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;
 import io.hotfleet.rest.ProblemException;
@@ -29,16 +30,19 @@ class PackageService {
     private final PackageRepository repository;
     private final SigningAuthority authority;
     private final Catalogues catalogues;
+    private final ImportedVendorData imports;
 
     PackageService(
             PackagePublisher packages,
             PackageRepository repository,
             SigningAuthority authority,
-            Catalogues catalogues) {
+            Catalogues catalogues,
+            ImportedVendorData imports) {
         this.packages = packages;
         this.repository = repository;
         this.authority = authority;
         this.catalogues = catalogues;
+        this.imports = imports;
     }
 
     /// The root and the lists that a node needs to verify.
@@ -91,10 +95,12 @@ class PackageService {
     Taken take(Lineage lineage, byte[] bytes, boolean replace) {
         SignedPackage checked = checked(lineage, bytes);
         StoredPackage taken = StoredPackage.of(checked, authority.root(), lineage.baseline(), true);
-        return EntityTransaction.run(() -> repository
+        Taken stored = EntityTransaction.run(() -> repository
                 .raiseVersion()
                 .chain(_ -> repository.imported(authority.root(), lineage))
                 .chain(before -> take(taken, before, replace)));
+        imports.markImportedPackages();
+        return stored;
     }
 
     private Uni<Taken> take(StoredPackage taken, List<PackageView> before, boolean replace) {

@@ -26,11 +26,19 @@ final class Multipart {
 
     /// @param shown the file's name as messages show it
     Multipart file(String name, String shown, Path file) throws FileNotFoundException {
+        return file(name, shown, BodyPublishers.ofFile(file));
+    }
+
+    Multipart file(String name, String shown, byte[] content) {
+        return file(name, shown, BodyPublishers.ofByteArray(content));
+    }
+
+    private Multipart file(String name, String shown, BodyPublisher content) {
         String safe = shown.replace("\"", "%22").replaceAll("\\p{Cntrl}", " ");
         parts.add(text(
                 "--%s\r\nContent-Disposition: form-data; name=\"%s\"; filename=\"%s\"\r\nContent-Type: application/octet-stream\r\n\r\n"
                         .formatted(boundary, name, safe)));
-        parts.add(BodyPublishers.ofFile(file));
+        parts.add(content);
         parts.add(text("\r\n"));
         return this;
     }

@@ -8,6 +8,7 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpRequest;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
@@ -24,6 +25,7 @@ public final class Simulator {
     private static final String INVENTORIES = "/api/v1/inventories";
     private static final String ACTUALS = "/api/v1/actuals";
     private static final String EXPLANATIONS = "/api/v1/explanations";
+    private static final Duration STORE_MAX = Duration.ofSeconds(60);
     private static final int LISTEN_AGAIN_MAX = 1_000;
     private static final long LISTEN_AGAIN_MS = 200;
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -51,6 +53,15 @@ public final class Simulator {
                 .header("Idempotency-Key", UUID.randomUUID().toString())
                 .build()));
         return REHEARSALS + "/" + created.path("id").asText();
+    }
+
+    /// Stores the JSON report of a rehearsal that ran elsewhere, so that it is listed with the others.
+    public void store(byte[] report) {
+        Multipart form = new Multipart().file("report", "report.json", report);
+        ServiceClient.json(client.send(post("/api/v1/rehearsal-reports", form)
+                .timeout(STORE_MAX)
+                .header("Idempotency-Key", UUID.randomUUID().toString())
+                .build()));
     }
 
     /// Waits for the rehearsal's end. A patient client connects again when the service was away, and waits for what

@@ -30,6 +30,8 @@ import java.util.function.Supplier;
 ///   it rewrites its copy before it acknowledges a change. Otherwise only the holder of the home's lock writes it.
 /// - `origin.json` records which database and stack the copies belong to, so that outdated copies are not used.
 ///
+/// The empty file `imported-packages` exists if patch-service stores imported hotpatch packages.
+///
 /// A reader needs no lock if it reads `pending.json` first: an entry leaves that file only after it is in a copy.
 public final class ImportFolder {
     /// The services that store vendor data.
@@ -92,6 +94,26 @@ public final class ImportFolder {
                 .map(this::copyFile)
                 .map(this::read)
                 .reduce(VendorDocument.EMPTY, VendorDocument::overlaid);
+    }
+
+    /// Whether patch-service stores imported hotpatch packages, which only it can offer to nodes.
+    public boolean hasImportedPackages() {
+        return Files.exists(folder.resolve(VendorFiles.IMPORTED_PACKAGES));
+    }
+
+    /// The caller holds the home's lock, and patch-service is not running.
+    public void writeImportedPackages(boolean any) {
+        Path marker = prepare().resolve(VendorFiles.IMPORTED_PACKAGES);
+        try {
+            if (any) {
+                Files.write(marker, new byte[0]);
+                PrivateFile.giveToOwnerOfFolder(marker);
+            } else {
+                Files.deleteIfExists(marker);
+            }
+        } catch (IOException e) {
+            throw Failure.of("cannot write " + marker, e);
+        }
     }
 
     public Path copyFile(Service service) {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class StoredImports {
     private static final String NO_SUCH_DATABASE = "3D000";
+    private static final String NO_SUCH_TABLE = "42P01";
 
     private static final String SCHEMA =
             "select to_regclass('imported_vendor_data') is not null, to_regclass('release') is not null";
@@ -31,6 +32,23 @@ public final class StoredImports {
             from release r where imported order by product, kb""";
 
     private StoredImports() {}
+
+    /// Whether the database of patch-service holds imported hotpatch packages.
+    ///
+    /// @throws Failure if the server is unavailable
+    public static boolean hasPackages(DatabaseAddress server) {
+        try (Connection connection = server.connect(Service.PATCH.database());
+                Statement statement = connection.createStatement();
+                ResultSet found =
+                        statement.executeQuery("select 1 from package where imported and not replaced limit 1")) {
+            return found.next();
+        } catch (SQLException e) {
+            if (NO_SUCH_DATABASE.equals(e.getSQLState()) || NO_SUCH_TABLE.equals(e.getSQLState())) {
+                return false;
+            }
+            throw Failure.of("cannot read the imported packages from PostgreSQL on " + server.shown(), e);
+        }
+    }
 
     /// @return the content of a vendor data file; empty if the service has never run
     /// @throws Failure if the server is unavailable

@@ -250,6 +250,9 @@ public final class HomeImports {
         folder.forgetOrigin();
         for (Service service : stopped) {
             folder.writeCopy(service, StoredImports.read(accounts.apply(service), service));
+            if (service == Service.PATCH) {
+                folder.writeImportedPackages(StoredImports.hasPackages(accounts.apply(service)));
+            }
         }
     }
 

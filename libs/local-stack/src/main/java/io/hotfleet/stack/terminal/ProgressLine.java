@@ -18,19 +18,22 @@ public final class ProgressLine {
 
     /// @param event a rehearsal as node-simulator shows it
     public void show(JsonNode event) {
-        if (quiet || !event.has("percent")) {
+        if (event.has("percent")) {
+            JsonNode progress = event.path("progress");
+            show(
+                    Math.clamp(event.path("percent").asInt(), 0, 100),
+                    progress.path("month").asText(""),
+                    progress.path("strategy").asText(""));
+        }
+    }
+
+    /// @param percent 0 to 100
+    /// @param month that the slowest strategy has reached
+    public void show(int percent, String month, String strategy) {
+        if (quiet) {
             return;
         }
-        int percent = Math.clamp(event.path("percent").asInt(), 0, 100);
-        JsonNode progress = event.path("progress");
-        String text = "%s %s"
-                .formatted(
-                        progress.path("month").asText(""),
-                        progress.path("strategy")
-                                .asText("")
-                                .toLowerCase(Locale.ROOT)
-                                .replace('_', ' '))
-                .strip();
+        String text = (month + " " + strategy.toLowerCase(Locale.ROOT).replace('_', ' ')).strip();
         if (Messages.onTerminal()) {
             int done = percent * BAR_WIDTH / 100;
             Messages.show("[%s%s] %3d %% %s".formatted("#".repeat(done), ".".repeat(BAR_WIDTH - done), percent, text));
