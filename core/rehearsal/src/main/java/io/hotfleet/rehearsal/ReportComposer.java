@@ -31,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -217,7 +218,8 @@ final class ReportComposer {
         return lines;
     }
 
-    private List<String> warnings(List<Diagnostic> diagnostics) {
+    /// A patch-service of an earlier release sends the text of a warning without its diagnostic.
+private List<String> warnings(List<Diagnostic> diagnostics) {
         TreeSet<String> warnings = new TreeSet<>(Diagnostic.messages(diagnostics));
         for (Strategy strategy : Strategy.values()) {
             results.get(strategy.name()).summary().warnings().forEach(warning -> warnings.add(warning.text()));
@@ -230,7 +232,9 @@ final class ReportComposer {
         assessment.unknownTracks().ifPresent(all::add);
         all.addAll(plan.warnings());
         for (Strategy strategy : Strategy.values()) {
-            all.addAll(results.get(strategy.name()).refusals());
+            RunResult result = results.get(strategy.name());
+all.addAll(result.refusals());
+result.summary().warnings().stream().map(FleetSummary.Warning::diagnostic).filter(Objects::nonNull).forEach(all::add);
         }
         List<String> unpriced = fleet.machines().stream()
                 .filter(machine -> isBilled(machine) && machine.facts().cores() == null)

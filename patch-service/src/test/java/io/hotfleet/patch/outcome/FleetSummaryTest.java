@@ -50,7 +50,7 @@ class FleetSummaryTest {
         JsonNode summary = new RehearsalDriver(fleet).summary();
 
         assertThat(summary.get("months").get(0).get("pending").asInt()).isEqualTo(2);
-        assertThat(summary.get("warnings").toString()).contains("WINDOW_TOO_SHORT", "\"c: a cumulative");
+        assertThat(summary.get("warnings").toString()).contains("WINDOW_TOO_SHORT", "so it never starts: c-1");
     }
 
     @Test
@@ -117,8 +117,8 @@ class FleetSummaryTest {
 
         assertThat(summary.get("warnings").findValuesAsText("text"))
                 .containsExactly(
-                        "KB5091157 is to be had from the Microsoft Update Catalog alone. Not known to look there,"
-                                + " and without it until somebody installs it: a.");
+                        "KB5091157 is available only from the Microsoft Update Catalog. These machines are not known to"
++ " look there, so it must be installed manually: a");
         assertThat(summary.get("restarts").asInt()).isEqualTo(1);
     }
 

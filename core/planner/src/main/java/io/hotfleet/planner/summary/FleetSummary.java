@@ -2,6 +2,7 @@ package io.hotfleet.planner.summary;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.catalog.Release.Kind;
+import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.planner.policy.Strategy;
 import java.math.BigDecimal;
 import java.time.YearMonth;
@@ -67,5 +68,6 @@ public record FleetSummary(
             int windowOverruns,
             int quorumLosses) {}
 
-    public record Warning(String code, String text) {}
+    /// @param diagnostic the same as data; absent for a live fleet, whose summary must not grow with its machines
+public record Warning(String code, String text, @JsonInclude(JsonInclude.Include.NON_NULL) Diagnostic diagnostic) {}
 }

@@ -3,6 +3,8 @@ package io.hotfleet.planner.summary;
 import io.hotfleet.domain.catalog.KnownIssue;
 import io.hotfleet.domain.catalog.RegularOffer;
 import io.hotfleet.domain.catalog.Release.Kind;
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.planner.Member;
 import io.hotfleet.planner.Unit;
 import io.hotfleet.planner.policy.Assumptions;
@@ -17,7 +19,7 @@ import java.util.List;
 
 /// What a reader has to know before he believes the figures.
 final class Warnings {
-    private static final int NAMES_MAX = 5;
+    
 
     private final FleetPlan plan;
     private final Topology topology;
@@ -33,7 +35,7 @@ final class Warnings {
         topology.products().forEach(warnings::months);
         if (unknownKbs > 0) {
             warnings.add(
-                    "UNKNOWN_KB", "%d machine(s) have a KB that the catalogue does not know.".formatted(unknownKbs));
+                    Diagnostic.of(DiagnosticCode.UNKNOWN_KB, unknownKbs));
         }
         plan.catalogue().knownIssues().forEach(warnings::issue);
         topology.products().forEach(warnings::outOfReach);
@@ -48,17 +50,13 @@ final class Warnings {
         for (YearMonth month : plan.months()) {
             RegularOffer offer = plan.catalogue().regular(product, month);
             if (offer.isEmpty()) {
-                add("NO_DATA", "%s %s: the catalogue has no regular release.".formatted(product, month));
+                add(Diagnostic.of(DiagnosticCode.NO_DATA, product, month));
             } else if (offer.baseline() == null && offer.hotpatch() == null && hotpatches) {
                 add(
-                        "NO_HOTPATCH",
-                        "%s %s: a cumulative update but no hotpatch; machines on track leave it."
-                                .formatted(product, month));
+                        Diagnostic.of(DiagnosticCode.NO_HOTPATCH, product, month));
             } else if (offer.baseline() == null && offer.cumulative() == null) {
                 add(
-                        "NO_CUMULATIVE",
-                        "%s %s: a hotpatch but no cumulative update; machines that cannot take it wait."
-                                .formatted(product, month));
+                        Diagnostic.of(DiagnosticCode.NO_CUMULATIVE, product, month));
             }
         }
     }
@@ -77,8 +75,8 @@ final class Warnings {
                 .sorted()
                 .toList();
         if (!names.isEmpty()) {
-            String then = plan.definition().policy().holdsKnownIssues() ? "do without it" : "are concerned";
-            add("KNOWN_ISSUE", "%s %s %s.".formatted(issue.sentence(plan.catalogue()), some(names), then));
+            DiagnosticCode code = plan.definition().policy().holdsKnownIssues() ? DiagnosticCode.KNOWN_ISSUE_HELD : DiagnosticCode.KNOWN_ISSUE;
+add(DiagnosticCode.KNOWN_ISSUE, Diagnostic.of(code, issue.sentence(plan.catalogue())).about(names));
         }
     }
 
@@ -96,10 +94,7 @@ final class Warnings {
                             .toList();
                     if (!names.isEmpty()) {
                         add(
-                                "OUT_OF_REACH",
-                                "%s is to be had from %s alone. Not known to look there, and without it until somebody installs it: %s."
-                                        .formatted(
-                                                release.kb(), release.onlyFrom().orElseThrow(), some(names)));
+                                Diagnostic.of(DiagnosticCode.OUT_OF_REACH, release.kb(), release.onlyFrom().orElseThrow()).about(names));
                     }
                 });
     }
@@ -107,21 +102,16 @@ final class Warnings {
     private void windows() {
         List<String> names = topology.units()
                 .filter(this::neverFits)
-                .map(Unit::name)
+                .flatMap(unit -> unit.members().stream()).map(Member::name)
                 .sorted()
                 .toList();
         if (!names.isEmpty()) {
             add(
-                    "WINDOW_TOO_SHORT",
-                    "%s: a cumulative update with its restart may last longer than the whole window, so it never starts."
-                            .formatted(some(names)));
+                    Diagnostic.of(DiagnosticCode.WINDOW_TOO_SHORT).about(names));
         }
     }
 
-    private static String some(List<String> names) {
-        String first = String.join(", ", names.subList(0, Math.min(NAMES_MAX, names.size())));
-        return first + (names.size() > NAMES_MAX ? " and %d more".formatted(names.size() - NAMES_MAX) : "");
-    }
+    
 
     private boolean neverFits(Unit unit) {
         Assumptions assumed = plan.definition().assumptions();
@@ -136,12 +126,15 @@ final class Warnings {
     private void overruns(Cluster cluster) {
         if (cluster.windowOverruns() > 0) {
             add(
-                    "WINDOW_OVERRUN",
-                    "%s: its work needed %d further window(s).".formatted(cluster.name(), cluster.windowOverruns()));
+                    Diagnostic.of(DiagnosticCode.WINDOW_OVERRUN, cluster.name(), cluster.windowOverruns()));
         }
     }
 
-    private void add(String code, String text) {
-        all.add(new Warning(code, text));
-    }
+    private void add(Diagnostic diagnostic) {
+add(diagnostic.code(), diagnostic);
+}
+
+private void add(DiagnosticCode code, Diagnostic diagnostic) {
+all.add(new Warning(code.name(), diagnostic.message(), plan.definition().live() ? null : diagnostic));
+}
 }
