@@ -32,6 +32,7 @@ class OwnProcessTest {
         String fleet = example("contoso.yaml");
         return List.of(
                 List.of("check", fleet, "--json=out.json", "--csv=out.csv"),
+                List.of("rehearse", fleet, "--json=out.json", "--csv=out.csv"),
                 List.of("explain", "web-001", fleet, "--json=out.json"),
                 List.of("compliance", fleet, "--json=out.json", "--csv=out.csv"),
                 List.of("lint", example("template.json"), "--fail-on=never", "--json=out.json", "--sarif=out.sarif"));

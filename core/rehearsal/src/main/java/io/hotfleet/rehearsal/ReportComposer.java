@@ -219,7 +219,7 @@ final class ReportComposer {
     }
 
     /// A patch-service of an earlier release sends the text of a warning without its diagnostic.
-private List<String> warnings(List<Diagnostic> diagnostics) {
+    private List<String> warnings(List<Diagnostic> diagnostics) {
         TreeSet<String> warnings = new TreeSet<>(Diagnostic.messages(diagnostics));
         for (Strategy strategy : Strategy.values()) {
             results.get(strategy.name()).summary().warnings().forEach(warning -> warnings.add(warning.text()));
@@ -233,8 +233,11 @@ private List<String> warnings(List<Diagnostic> diagnostics) {
         all.addAll(plan.warnings());
         for (Strategy strategy : Strategy.values()) {
             RunResult result = results.get(strategy.name());
-all.addAll(result.refusals());
-result.summary().warnings().stream().map(FleetSummary.Warning::diagnostic).filter(Objects::nonNull).forEach(all::add);
+            all.addAll(result.refusals());
+            result.summary().warnings().stream()
+                    .map(FleetSummary.Warning::diagnostic)
+                    .filter(Objects::nonNull)
+                    .forEach(all::add);
         }
         List<String> unpriced = fleet.machines().stream()
                 .filter(machine -> isBilled(machine) && machine.facts().cores() == null)

@@ -216,14 +216,19 @@ public enum DiagnosticCode {
     CORES_UNKNOWN(WARNING, "The number of cores is unknown, so prices per core are not counted: {machines}"),
     NO_DATA(WARNING, "{product} {month}: the catalogue has no regular release."),
     NO_HOTPATCH(WARNING, "{product} {month}: a cumulative update but no hotpatch; machines on track leave it."),
-    NO_CUMULATIVE(WARNING, "{product} {month}: a hotpatch but no cumulative update; machines that cannot take it wait."),
+    NO_CUMULATIVE(
+            WARNING, "{product} {month}: a hotpatch but no cumulative update; machines that cannot take it wait."),
     UNKNOWN_KB(WARNING, "{count} machine(s) have a KB that the catalogue does not know."),
     KNOWN_ISSUE(WARNING, "{issue} Affected: {machines}"),
     KNOWN_ISSUE_HELD(WARNING, "{issue} The policy withholds the release from: {machines}"),
-    OUT_OF_REACH(WARNING, "{kb} is available only from {channels}. These machines are not known to look there, so it must be"
-        + " installed manually: {machines}"),
-    WINDOW_TOO_SHORT(WARNING, "A cumulative update with its restart may take longer than the whole window, so it never starts:"
-        + " {machines}"),
+    OUT_OF_REACH(
+            WARNING,
+            "{kb} is available only from {channels}. These machines are not known to look there, so it must be"
+                    + " installed manually: {machines}"),
+    WINDOW_TOO_SHORT(
+            WARNING,
+            "A cumulative update with its restart may take longer than the whole window, so it never starts:"
+                    + " {machines}"),
     WINDOW_OVERRUN(WARNING, "{cluster}: its work needed {windows} further window(s).");
 
     static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-zA-Z]+)}");

@@ -69,5 +69,8 @@ public record FleetSummary(
             int quorumLosses) {}
 
     /// @param diagnostic the same as data; absent for a live fleet, whose summary must not grow with its machines
-public record Warning(String code, String text, @JsonInclude(JsonInclude.Include.NON_NULL) Diagnostic diagnostic) {}
+    public record Warning(
+            String code,
+            String text,
+            @JsonInclude(JsonInclude.Include.NON_NULL) Diagnostic diagnostic) {}
 }

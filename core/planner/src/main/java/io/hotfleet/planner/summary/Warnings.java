@@ -19,7 +19,6 @@ import java.util.List;
 
 /// What a reader has to know before he believes the figures.
 final class Warnings {
-    
 
     private final FleetPlan plan;
     private final Topology topology;
@@ -34,8 +33,7 @@ final class Warnings {
         Warnings warnings = new Warnings(plan, topology);
         topology.products().forEach(warnings::months);
         if (unknownKbs > 0) {
-            warnings.add(
-                    Diagnostic.of(DiagnosticCode.UNKNOWN_KB, unknownKbs));
+            warnings.add(Diagnostic.of(DiagnosticCode.UNKNOWN_KB, unknownKbs));
         }
         plan.catalogue().knownIssues().forEach(warnings::issue);
         topology.products().forEach(warnings::outOfReach);
@@ -52,11 +50,9 @@ final class Warnings {
             if (offer.isEmpty()) {
                 add(Diagnostic.of(DiagnosticCode.NO_DATA, product, month));
             } else if (offer.baseline() == null && offer.hotpatch() == null && hotpatches) {
-                add(
-                        Diagnostic.of(DiagnosticCode.NO_HOTPATCH, product, month));
+                add(Diagnostic.of(DiagnosticCode.NO_HOTPATCH, product, month));
             } else if (offer.baseline() == null && offer.cumulative() == null) {
-                add(
-                        Diagnostic.of(DiagnosticCode.NO_CUMULATIVE, product, month));
+                add(Diagnostic.of(DiagnosticCode.NO_CUMULATIVE, product, month));
             }
         }
     }
@@ -75,8 +71,12 @@ final class Warnings {
                 .sorted()
                 .toList();
         if (!names.isEmpty()) {
-            DiagnosticCode code = plan.definition().policy().holdsKnownIssues() ? DiagnosticCode.KNOWN_ISSUE_HELD : DiagnosticCode.KNOWN_ISSUE;
-add(DiagnosticCode.KNOWN_ISSUE, Diagnostic.of(code, issue.sentence(plan.catalogue())).about(names));
+            DiagnosticCode code = plan.definition().policy().holdsKnownIssues()
+                    ? DiagnosticCode.KNOWN_ISSUE_HELD
+                    : DiagnosticCode.KNOWN_ISSUE;
+            add(
+                    DiagnosticCode.KNOWN_ISSUE,
+                    Diagnostic.of(code, issue.sentence(plan.catalogue())).about(names));
         }
     }
 
@@ -93,8 +93,11 @@ add(DiagnosticCode.KNOWN_ISSUE, Diagnostic.of(code, issue.sentence(plan.catalogu
                             .sorted()
                             .toList();
                     if (!names.isEmpty()) {
-                        add(
-                                Diagnostic.of(DiagnosticCode.OUT_OF_REACH, release.kb(), release.onlyFrom().orElseThrow()).about(names));
+                        add(Diagnostic.of(
+                                        DiagnosticCode.OUT_OF_REACH,
+                                        release.kb(),
+                                        release.onlyFrom().orElseThrow())
+                                .about(names));
                     }
                 });
     }
@@ -102,16 +105,14 @@ add(DiagnosticCode.KNOWN_ISSUE, Diagnostic.of(code, issue.sentence(plan.catalogu
     private void windows() {
         List<String> names = topology.units()
                 .filter(this::neverFits)
-                .flatMap(unit -> unit.members().stream()).map(Member::name)
+                .flatMap(unit -> unit.members().stream())
+                .map(Member::name)
                 .sorted()
                 .toList();
         if (!names.isEmpty()) {
-            add(
-                    Diagnostic.of(DiagnosticCode.WINDOW_TOO_SHORT).about(names));
+            add(Diagnostic.of(DiagnosticCode.WINDOW_TOO_SHORT).about(names));
         }
     }
-
-    
 
     private boolean neverFits(Unit unit) {
         Assumptions assumed = plan.definition().assumptions();
@@ -125,16 +126,15 @@ add(DiagnosticCode.KNOWN_ISSUE, Diagnostic.of(code, issue.sentence(plan.catalogu
 
     private void overruns(Cluster cluster) {
         if (cluster.windowOverruns() > 0) {
-            add(
-                    Diagnostic.of(DiagnosticCode.WINDOW_OVERRUN, cluster.name(), cluster.windowOverruns()));
+            add(Diagnostic.of(DiagnosticCode.WINDOW_OVERRUN, cluster.name(), cluster.windowOverruns()));
         }
     }
 
     private void add(Diagnostic diagnostic) {
-add(diagnostic.code(), diagnostic);
-}
+        add(diagnostic.code(), diagnostic);
+    }
 
-private void add(DiagnosticCode code, Diagnostic diagnostic) {
-all.add(new Warning(code.name(), diagnostic.message(), plan.definition().live() ? null : diagnostic));
-}
+    private void add(DiagnosticCode code, Diagnostic diagnostic) {
+        all.add(new Warning(code.name(), diagnostic.message(), plan.definition().live() ? null : diagnostic));
+    }
 }

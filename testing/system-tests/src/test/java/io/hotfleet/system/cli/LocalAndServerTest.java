@@ -72,6 +72,43 @@ class LocalAndServerTest {
     }
 
     @Test
+    @Tag("service")
+    void rehearsalOfContoso() throws IOException {
+        Cli.Result result =
+                assertSame(List.of("rehearse", example("contoso.yaml"), "--quiet", "--json=-"), "csv", "html");
+
+        assertThat(result.out())
+                .isEqualTo(Files.readString(Cli.ROOT.resolve("testing/contract/simulator/report.json")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("fleets")
+    void rehearse(List<String> files) throws IOException {
+        assertThat(assertSame(with(files, "rehearse", "--quiet"), "json", "csv", "html")
+                        .exitCode())
+                .isZero();
+    }
+
+    @Test
+    void rehearseWithEveryOption() throws IOException {
+        List<String> command = List.of(
+                "rehearse",
+                example("inventory.yaml"),
+                "--quiet",
+                "--from=2026-05",
+                "--to=2027-02",
+                "--seed=7",
+                "--runs=11",
+                "--price-plan=it-administrator-2025-03",
+                "--releases=" + example("releases-may-baseline.json"),
+                "--detail",
+                "--strict",
+                "--lang=de");
+
+        assertThat(assertSame(command, "json", "csv", "html").exitCode()).isZero();
+    }
+
+    @Test
     void warningsBesideCsvOnStandardOutput() throws IOException {
         assertThat(assertSame(with(exports(), "check", AT, "--csv=-")).err()).isNotEmpty();
     }
@@ -116,6 +153,9 @@ class LocalAndServerTest {
         return Stream.of(
                 List.of("check", example("template.json"), "--strict"),
                 List.of("check", example("contoso.yaml"), "--at=2100-01-01"),
+                List.of("rehearse", example("contoso.yaml"), "--from=2020-01"),
+                List.of("rehearse", example("contoso.yaml"), "--price-plan=free"),
+                List.of("rehearse", example("contoso.yaml"), "--releases=" + example("template.json")),
                 List.of("explain", "nobody", example("contoso.yaml")),
                 List.of("lint", example("contoso.yaml")),
                 List.of("actuals", example("template.json"), example("actuals/history.csv")));

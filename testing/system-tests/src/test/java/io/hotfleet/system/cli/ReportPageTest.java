@@ -4,18 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.system.stack.Chromium;
 import io.hotfleet.system.stack.Cli;
-import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The report's page in a real browser.
-@ExtendWith(SharedStack.class)
 class ReportPageTest {
 
     @TempDir
@@ -25,8 +22,13 @@ class ReportPageTest {
     void showsTheFiguresInABrowser() throws IOException, InterruptedException {
         Path browser = Chromium.require();
         Path page = folder.resolve("report.html");
-        Cli.Result result = SharedStack.CLI.run(
-                "rehearse", Cli.ROOT.resolve("examples/contoso.yaml").toString(), "--html", page.toString(), "--quiet");
+        Cli.Result result = Cli.inTarget("report page")
+                .run(
+                        "rehearse",
+                        Cli.ROOT.resolve("examples/contoso.yaml").toString(),
+                        "--html",
+                        page.toString(),
+                        "--quiet");
 
         String shown = open(browser, page);
 

@@ -1,16 +1,12 @@
-package io.hotfleet.system.rehearsal;
+package io.hotfleet.rehearsal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.system.stack.Rehearsal;
-import io.hotfleet.system.stack.SharedStack;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The same question has the same answer.
-@ExtendWith(SharedStack.class)
 class RepeatabilityTest {
 
     // durations are drawn here, so that a seed can make a difference

@@ -1,31 +1,28 @@
-package io.hotfleet.system.rehearsal;
+package io.hotfleet.rehearsal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.system.stack.Json;
-import io.hotfleet.system.stack.Rehearsal;
-import io.hotfleet.system.stack.SharedStack;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
+import io.hotfleet.assessment.AskedInstant;
+import io.hotfleet.assessment.Assessments;
+import io.hotfleet.inventory.Source;
+import io.hotfleet.inventory.Sources;
+import io.hotfleet.inventory.vendor.VendorFiles;
+import io.hotfleet.report.JsonReport;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// What takes a machine off its track, what brings it back, and what happens where nobody knows.
-@ExtendWith(SharedStack.class)
 class TrackTest {
     private static final String WINDOW = "defaults: {window: {day: wednesday, start: \"20:00\", hours: 8}}\n";
 
@@ -168,44 +165,18 @@ class TrackTest {
             Map.of("KB5087423", LocalDate.of(2026, 5, 1), "KB5120228", LocalDate.of(2026, 8, 1));
 
     @Test
-    void onNoDayOfAYearCanAMachineHotpatchThatMissedAKnownOrAPlannedBaseline()
-            throws IOException, InterruptedException {
-        HttpRequest.Builder checks = HttpRequest.newBuilder(
-                        URI.create(SharedStack.url("node-simulator") + "/api/v1/checks"))
-                .header("Authorization", "Bearer " + SharedStack.token(SharedStack.CLI))
-                .header("Accept", "application/json")
-                .header("Content-Type", "multipart/form-data; boundary=part");
-        try (HttpClient http =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-            for (LocalDate day = LocalDate.of(2026, 1, 1);
-                    day.isBefore(LocalDate.of(2027, 2, 1));
-                    day = day.plusDays(1)) {
-                judge(
-                        day,
-                        Json.parse(http.send(
-                                        checks.POST(BodyPublishers.ofString(form(day)))
-                                                .build(),
-                                        BodyHandlers.ofString())
-                                .body()));
-            }
-        }
-    }
-
-    private static String form(LocalDate day) {
+    void onNoDayOfAYearCanAMachineHotpatchThatMissedAKnownOrAPlannedBaseline() {
         List<String> servers = STANDS.keySet().stream()
                 .map(kb -> "{name: %1$s, kb: %1$s}".formatted(kb))
                 .toList();
-        return """
-                --part
-                Content-Disposition: form-data; name="at"
+        List<Source> files = List.of(Sources.text("year.yaml", "servers: " + servers));
+        Assessments assessments = new Assessments(VendorFiles.shipped());
 
-                %s
-                --part
-                Content-Disposition: form-data; name="files"; filename="year.yaml"
-
-                servers: %s
-                --part--
-                """.formatted(day, servers).replace("\n", "\r\n");
+        LocalDate.of(2026, 1, 1).datesUntil(LocalDate.of(2027, 2, 1)).forEach(day -> {
+            byte[] check = JsonReport.render(
+                    assessments.check(files, false, AskedInstant.of(day.toString(), Clock.systemUTC())));
+            judge(day, Rehearsal.parse(new String(check, StandardCharsets.UTF_8)));
+        });
     }
 
     private static void judge(LocalDate day, JsonNode check) {

@@ -1,10 +1,8 @@
-package io.hotfleet.system.cli;
+package io.hotfleet.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
-import io.hotfleet.system.stack.Cli;
-import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,14 +10,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Whatever is wrong with an input is told in one line.
-@ExtendWith(SharedStack.class)
 class BadInputTest {
 
     private static final int MIB = 1 << 20;
@@ -35,7 +31,7 @@ class BadInputTest {
         List<String> arguments = new ArrayList<>(List.of("rehearse", file.toString()));
         arguments.addAll(options);
 
-        Cli.Result result = SharedStack.CLI.run(arguments.toArray(String[]::new));
+        InProcess.Result result = InProcess.run(arguments.toArray(String[]::new));
 
         assertThat(result.exitCode()).as("said: %s", result.err()).isEqualTo(2);
         assertThat(result.out()).isEmpty();

@@ -1,22 +1,18 @@
-package io.hotfleet.system.rehearsal;
+package io.hotfleet.rehearsal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.system.stack.Rehearsal;
-import io.hotfleet.system.stack.SharedStack;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// What the real releases of 2025 and 2026 mean for one machine.
-@ExtendWith(SharedStack.class)
 class CalendarTest {
 
     private static final String SERVER_2025 = "fleet: one\nservers: [{name: a}]\n";

@@ -1,27 +1,22 @@
-package io.hotfleet.system.rehearsal;
+package io.hotfleet.rehearsal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hotfleet.system.stack.Cli;
-import io.hotfleet.system.stack.Rehearsal;
-import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /// What administrators have says the same as the fleet file that says it.
-@ExtendWith(SharedStack.class)
 class InventoryTest {
 
-    private static final Path EXAMPLES = Cli.ROOT.resolve("examples");
+    private static final Path EXAMPLES = Rehearsal.ROOT.resolve("examples");
     // the name of a fleet and remarks on its files are not told by the machines
-    private static final List<String> OF_THE_FILES = List.of("fleet", "warnings", "inputs");
+    private static final List<String> OF_THE_FILES = List.of("fleet", "warnings", "diagnostics", "inputs");
 
     @Test
     void inventoryFilesGiveTheReportOfTheFleetFile() throws IOException {

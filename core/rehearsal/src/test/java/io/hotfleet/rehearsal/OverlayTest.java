@@ -1,15 +1,11 @@
-package io.hotfleet.system.rehearsal;
+package io.hotfleet.rehearsal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotfleet.system.stack.Rehearsal;
-import io.hotfleet.system.stack.SharedStack;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Further releases for one rehearsal alone.
-@ExtendWith(SharedStack.class)
 class OverlayTest {
 
     private static final String FLEET = "fleet: one\nservers: [{name: a}]\n";

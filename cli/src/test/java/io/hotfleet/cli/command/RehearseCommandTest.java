@@ -1,0 +1,75 @@
+package io.hotfleet.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RehearseCommandTest {
+    /// A heading of two lines, then the verdict.
+    private static final int VERDICT_LINES = 4;
+
+    private static final String CONTOSO = InProcess.example("contoso.yaml");
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void writesEveryFormatAndPrintsTheVerdict() throws IOException {
+        InProcess.Result result = InProcess.run(
+                "rehearse",
+                CONTOSO,
+                "--quiet",
+                "--json=" + folder.resolve("r.json"),
+                "--csv=" + folder.resolve("r.csv"),
+                "--html=" + folder.resolve("r.html"));
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.err()).isEmpty();
+        assertThat(result.out().lines().limit(VERDICT_LINES).collect(Collectors.joining(" ")))
+                .contains("124 of 134 servers can hotpatch", "10 more after one restart each")
+                .contains("992 fewer restarts", "USD 10,656");
+        assertThat(folder.resolve("r.json"))
+                .hasSameBinaryContentAs(InProcess.ROOT.resolve("testing/contract/simulator/report.json"));
+        assertThat(Files.readString(folder.resolve("r.csv"))).contains("HOTPATCH_AFTER_FIXES");
+        assertThat(Files.readString(folder.resolve("r.html"))).contains("992", "<svg");
+        assertThat(folder.toFile().list()).hasSize(3);
+    }
+
+    @Test
+    void theTextCanBeGerman() {
+        assertThat(InProcess.run("rehearse", CONTOSO, "--lang=de").out())
+                .startsWith("Probe von contoso, 2025")
+                .contains("Hotpatchfähig am 2025-01-01: 124 von 134 Servern", "10.656,00");
+    }
+
+    @Test
+    void everyOptionReachesTheReport() {
+        JsonNode report = InProcess.json(InProcess.run(
+                        "rehearse",
+                        InProcess.example("actuals/fleet.yaml"),
+                        "--from=2026-05",
+                        "--to=2027-02",
+                        "--seed=7",
+                        "--runs=11",
+                        "--price-plan=it-administrator-2025-03",
+                        "--releases=" + InProcess.example("releases-may-baseline.json"),
+                        "--detail",
+                        "--strict",
+                        "--json=-")
+                .out());
+
+        assertThat(report.path("to").asText()).isEqualTo("2027-02");
+        assertThat(report.path("seed").asInt()).isEqualTo(7);
+        assertThat(report.path("pricePlan").asText()).isEqualTo("it-administrator-2025-03");
+        assertThat(report.at("/strategies/HOTPATCH/forecast/runs").asInt()).isEqualTo(11);
+        assertThat(report.at("/strategies/HOTPATCH/months/0/month").asText()).isEqualTo("2026-05");
+        assertThat(report.at("/strategies/HOTPATCH/months/0/kind").asText()).isEqualTo("BASELINE");
+        assertThat(report.path("machinesInDetail")).isNotEmpty();
+    }
+}
