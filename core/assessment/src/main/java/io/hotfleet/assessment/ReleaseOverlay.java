@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.inventory.Source;
@@ -59,7 +60,14 @@ public final class ReleaseOverlay {
     /// @throws InvalidInput if there are too many rows, or if one contradicts itself
     public static List<Release> of(JsonNode rows) {
         requireAcceptedSize(rows.size());
-        return ReleaseRows.read(rows, POINTER);
+        JsonNode completed = rows.deepCopy();
+        for (JsonNode row : completed) {
+            // unlike an import, an overlay may omit this field
+            if (row instanceof ObjectNode fields && !fields.hasNonNull("planned")) {
+                fields.put("planned", false);
+            }
+        }
+        return ReleaseRows.read(completed, POINTER);
     }
 
     public static void requireAcceptedSize(int rows) {
