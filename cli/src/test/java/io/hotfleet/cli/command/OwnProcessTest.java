@@ -44,6 +44,20 @@ class OwnProcessTest {
         assertSelfContained(loadedBy(command, 0));
     }
 
+    @Test
+    void actualsStartsNoProcessAndOpensNoSocket() throws Exception {
+        String report = folder.resolve("predicted.json").toString();
+        InProcess.run(
+                "rehearse",
+                example("actuals/fleet.yaml"),
+                "--from=2025-11",
+                "--to=2025-11",
+                "--detail",
+                "--json=" + report);
+
+        assertSelfContained(loadedBy(List.of("actuals", report, example("actuals/history.csv"), "--csv=out.csv"), 0));
+    }
+
     /// Either would take longer than the check itself.
     @Test
     void checkAsTextLoadsNeitherTheTemplateEngineNorAnObjectMapper() throws Exception {

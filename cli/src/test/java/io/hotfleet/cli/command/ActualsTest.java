@@ -1,21 +1,16 @@
-package io.hotfleet.system.cli;
+package io.hotfleet.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.system.stack.Cli;
-import io.hotfleet.system.stack.Json;
-import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The example of docs/integrations/actuals.md.
-@ExtendWith(SharedStack.class)
 class ActualsTest {
-    private static final String EXAMPLES = Cli.ROOT.resolve("examples/actuals") + "/";
+    private static final String EXAMPLES = InProcess.ROOT.resolve("examples/actuals") + "/";
 
     @TempDir
     private Path folder;
@@ -25,10 +20,10 @@ class ActualsTest {
         String report = folder.resolve("predicted.json").toString();
         Path json = folder.resolve("actuals.json");
         Path csv = folder.resolve("actuals.csv");
-        SharedStack.CLI.run(
+        InProcess.run(
                 "rehearse", EXAMPLES + "fleet.yaml", "--from=2025-11", "--to=2025-11", "--detail", "--json=" + report);
 
-        Cli.Result result = SharedStack.CLI.run(
+        InProcess.Result result = InProcess.run(
                 "actuals",
                 report,
                 EXAMPLES + "history.csv",
@@ -39,7 +34,7 @@ class ActualsTest {
         assertThat(result.out())
                 .as("%s", result.err())
                 .contains("1 of 6 machine-months with a history went as predicted (16.7%)");
-        assertThat(Json.parse(Files.readString(json)).findValuesAsText("outcome"))
+        assertThat(InProcess.json(Files.readString(json)).findValuesAsText("outcome"))
                 .containsExactly(
                         "AS_PREDICTED",
                         "LATE",
@@ -54,9 +49,9 @@ class ActualsTest {
 
     @Test
     void aReportWithoutDetailIsBadInput() {
-        Cli.Result result = SharedStack.CLI.run(
+        InProcess.Result result = InProcess.run(
                 "actuals",
-                Cli.ROOT.resolve("testing/contract/simulator/report.json").toString(),
+                InProcess.ROOT.resolve("testing/contract/simulator/report.json").toString(),
                 EXAMPLES + "history.csv");
 
         assertThat(result.exitCode()).isEqualTo(2);
