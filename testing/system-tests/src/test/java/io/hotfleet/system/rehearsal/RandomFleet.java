@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 final class RandomFleet {
     private static final YearMonth EARLIEST = YearMonth.of(2025, 1);
     /// Reaches beyond the end of the shipped catalogue, so that some periods are forecast.
-    private static final int START_MONTHS = 23;
+    private static final int START_MONTHS = 26;
 
     private static final int MINUTES_PER_DAY = 24 * 60;
     private static final List<String> FACTS = List.of(
