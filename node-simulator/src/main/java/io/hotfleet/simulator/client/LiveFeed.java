@@ -2,7 +2,6 @@ package io.hotfleet.simulator.client;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.hotfleet.rehearsal.simulation.Command;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.client.Repeated;
 import io.quarkus.rest.client.reactive.ClientQueryParam;

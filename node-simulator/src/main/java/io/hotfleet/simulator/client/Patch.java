@@ -7,7 +7,6 @@ import io.hotfleet.inventory.Cluster.ClusteredRole;
 import io.hotfleet.inventory.Policy;
 import io.hotfleet.inventory.Window;
 import io.hotfleet.planner.summary.FleetSummary;
-import io.hotfleet.rehearsal.simulation.Step;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.client.Repeated;
 import io.quarkus.rest.client.reactive.ClientQueryParam;

@@ -4,9 +4,6 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.hotfleet.rehearsal.simulation.Command;
-import io.hotfleet.rehearsal.simulation.NodeReport;
-import io.hotfleet.rehearsal.simulation.Step;
 import io.hotfleet.rest.Times;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
@@ -72,9 +69,7 @@ public final class StepBody implements MessageBodyWriter<Step>, MessageBodyReade
         out.writeStringField("kb", report.kb());
         out.writeStringField("outcome", report.outcome().name());
         if (report.state() != null) {
-            out.writeStringField("state", report.state().name());
-        } else if (report.flaw() != null) {
-            out.writeStringField("state", report.flaw());
+            out.writeStringField("state", report.state());
         }
         out.writeNumberField("drainSeconds", report.drainSeconds());
         out.writeNumberField("installSeconds", report.installSeconds());

@@ -3,22 +3,27 @@ package io.hotfleet.simulator.remote;
 import io.hotfleet.hotpatch.signature.SignatureFault;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.node.memory.cost.ReleaseContents;
+import io.hotfleet.planner.Command.Action;
+import io.hotfleet.planner.Command.Contents;
+import io.hotfleet.planner.Node.Memory;
 import io.hotfleet.planner.summary.FleetSummary;
 import io.hotfleet.rehearsal.simulation.CatalogContents;
-import io.hotfleet.rehearsal.simulation.Command;
 import io.hotfleet.rehearsal.simulation.ManagedFleet;
 import io.hotfleet.rehearsal.simulation.RunSpec;
 import io.hotfleet.rehearsal.simulation.SimulationInput;
-import io.hotfleet.rehearsal.simulation.Step;
 import io.hotfleet.report.Report;
 import io.hotfleet.rest.FleetId;
+import io.hotfleet.simulator.client.Command;
 import io.hotfleet.simulator.client.Licensing;
+import io.hotfleet.simulator.client.NodeReport;
 import io.hotfleet.simulator.client.Patch;
+import io.hotfleet.simulator.client.Step;
 import io.hotfleet.simulator.client.WhatIf;
 import io.hotfleet.simulator.packages.VerifiedPackages;
 import io.hotfleet.simulator.vendor.ServedVendorData;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,12 +65,18 @@ public class ServiceFleets implements RunFleets {
         licensing.delete(id);
     }
 
+    private record Offered(String product, String kb) {}
+
     private final class Registered implements ManagedFleet {
         private final FleetId id;
         private final SimulationInput input;
         private final String pricePlan;
         private final Map<String, FactChanges> fixes;
         private final CatalogContents contents;
+        /// The digest that the latest command for a package carried.
+        private final Map<Offered, String> digests = new HashMap<>();
+
+        private long cursor;
 
         Registered(
                 FleetId id,
@@ -101,8 +112,63 @@ public class ServiceFleets implements RunFleets {
         }
 
         @Override
-        public Step.Answer step(Step step) {
-            return patch.step(id, step);
+        public Decided step(long untilMinute, List<io.hotfleet.planner.NodeReport> reports) {
+            Step.Answer answer = patch.step(
+                    id,
+                    new Step(
+                            untilMinute,
+                            cursor,
+                            reports.stream().map(this::named).toList()));
+            cursor = answer.cursor();
+            return new Decided(
+                    answer.commands().stream().map(this::numbered).toList(), answer.more(), answer.nextBarrierMinute());
+        }
+
+        private NodeReport named(io.hotfleet.planner.NodeReport report) {
+            Memory memory = report.memory();
+            return new NodeReport(
+                    input.names()[SimulationInput.indexOfNumber(report.machine())],
+                    report.seq(),
+                    report.at(),
+                    report.command(),
+                    report.kb(),
+                    report.outcome(),
+                    report.state(),
+                    report.drainSeconds(),
+                    report.installSeconds(),
+                    report.downSeconds(),
+                    memory == null ? null : memory.vbs(),
+                    memory == null ? 0 : memory.hooks(),
+                    memory == null ? 0 : memory.patchKib(),
+                    memory == null ? 0 : memory.retainedKib());
+        }
+
+        /// Nodes do not read the reason of a command, so it is omitted.
+        private io.hotfleet.planner.Command numbered(Command command) {
+            int machine = input.index(command.machine());
+            if (command.hotpatch()) {
+                digests.put(
+                        new Offered(input.machine(machine).facts().product(), command.kb()), command.packageDigest());
+            }
+            Action action =
+                    switch (command.action()) {
+                        case INSTALL -> Action.INSTALL;
+                        case FIX -> Action.FIX;
+                        case WITHDRAW ->
+                            throw new IllegalStateException(
+                                    "patch-service withdrew command " + command.id() + " of a rehearsal");
+                    };
+            Contents installed = command.hotpatch() ? Contents.HOTPATCH : Contents.CUMULATIVE;
+            return new io.hotfleet.planner.Command(
+                    command.id(),
+                    SimulationInput.number(machine),
+                    command.atMinute(),
+                    action,
+                    command.kb(),
+                    action == Action.FIX ? null : installed,
+                    command.restart(),
+                    command.drainRoles(),
+                    null);
         }
 
         @Override
@@ -113,8 +179,9 @@ public class ServiceFleets implements RunFleets {
 
         /// The contents of a package that passes replace the synthetic ones.
         @Override
-        public Optional<String> packageFault(String product, Command command) {
-            VerifiedPackages.Finding found = packages.find(product, command.kb(), command.packageDigest());
+        public Optional<String> packageFault(int machine, String kb) {
+            String product = input.machine(machine).facts().product();
+            VerifiedPackages.Finding found = packages.find(product, kb, digests.get(new Offered(product, kb)));
             found.manifest().ifPresent(contents::verified);
             return found.fault().map(SignatureFault::code);
         }

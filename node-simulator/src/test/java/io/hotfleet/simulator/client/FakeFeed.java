@@ -1,6 +1,5 @@
 package io.hotfleet.simulator.client;
 
-import io.hotfleet.rehearsal.simulation.Command;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.client.CallRefused;
 import jakarta.annotation.Priority;

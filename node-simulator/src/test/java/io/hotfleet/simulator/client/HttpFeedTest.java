@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.hotfleet.rehearsal.simulation.Command;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.simulator.client.LiveFeed.LiveReport;
 import io.hotfleet.simulator.client.LiveFeed.OpenCommand;

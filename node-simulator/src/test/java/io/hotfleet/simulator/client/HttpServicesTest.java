@@ -17,10 +17,7 @@ import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.inventory.Policy;
 import io.hotfleet.inventory.Window;
-import io.hotfleet.rehearsal.simulation.Command;
-import io.hotfleet.rehearsal.simulation.NodeReport;
-import io.hotfleet.rehearsal.simulation.NodeReport.Outcome;
-import io.hotfleet.rehearsal.simulation.Step;
+import io.hotfleet.planner.NodeReport.Outcome;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.simulator.client.Licensing.FactChange;
 import io.hotfleet.simulator.client.Licensing.Fix;
@@ -99,7 +96,6 @@ class HttpServicesTest {
                 17,
                 "KB5050009",
                 Outcome.RESTARTED,
-                null,
                 null,
                 0,
                 1483,

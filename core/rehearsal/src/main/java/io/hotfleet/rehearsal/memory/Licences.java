@@ -46,9 +46,7 @@ final class Licences {
                     Minutes.of(clearance.since()),
                     Minutes.of(period.settled()),
                     clearance.hotpatch(),
-                    clearance.gates().stream()
-                            .map(gate -> new Gate(gate.name()))
-                            .toList(),
+                    clearance.gates().stream().map(Gate::of).toList(),
                     clearance.unknown());
         }
     }

@@ -5,18 +5,14 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.node.memory.cost.ReleaseContents;
-import io.hotfleet.planner.Command.Contents;
-import io.hotfleet.planner.NodeReport.Outcome;
+import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.memory.InMemoryFleet;
 import io.hotfleet.planner.policy.Strategy;
 import io.hotfleet.planner.scheduler.StepResult;
 import io.hotfleet.planner.summary.FleetSummary;
-import io.hotfleet.rehearsal.simulation.Command;
 import io.hotfleet.rehearsal.simulation.ManagedFleet;
-import io.hotfleet.rehearsal.simulation.NodeReport;
 import io.hotfleet.rehearsal.simulation.RunSpec;
 import io.hotfleet.rehearsal.simulation.SimulationInput;
-import io.hotfleet.rehearsal.simulation.Step;
 import io.hotfleet.report.Report;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +37,7 @@ public final class LocalFleet implements ManagedFleet {
         if (strategy.hotpatches()) {
             for (int machine = 0; machine < input.names().length; machine++) {
                 if (!licences.fixesAtRestart(machine).isEmpty()) {
-                    planner.requireFix(PlannerInput.number(machine));
+                    planner.requireFix(SimulationInput.number(machine));
                 }
                 entitle(machine);
             }
@@ -49,7 +45,7 @@ public final class LocalFleet implements ManagedFleet {
     }
 
     private void entitle(int machine) {
-        planner.entitle(PlannerInput.number(machine), licences.entitlement(machine));
+        planner.entitle(SimulationInput.number(machine), licences.entitlement(machine));
     }
 
     @Override
@@ -64,64 +60,21 @@ public final class LocalFleet implements ManagedFleet {
     }
 
     @Override
-    public Step.Answer step(Step step) {
-        StepResult result = planner.step(
-                step.untilMinute(), step.reports().stream().map(this::numbered).toList());
+    public Decided step(long untilMinute, List<NodeReport> reports) {
+        StepResult result = planner.step(untilMinute, reports);
         long barrier = planner.nextBarrier();
-        return new Step.Answer(
-                result.commands().stream().map(this::named).toList(),
-                result.cursor(),
-                result.more(),
-                barrier == Minutes.NEVER ? -1 : barrier);
-    }
-
-    private io.hotfleet.planner.NodeReport numbered(NodeReport report) {
-        return new io.hotfleet.planner.NodeReport(
-                PlannerInput.number(input.index(report.machine())),
-                report.seq(),
-                report.atMinute(),
-                report.command(),
-                report.kb(),
-                switch (report.outcome()) {
-                    case INSTALLED -> Outcome.INSTALLED;
-                    case RESTARTED -> Outcome.RESTARTED;
-                    case FAILED -> Outcome.FAILED;
-                    case OFFLINE -> Outcome.OFFLINE;
-                    case ONLINE -> Outcome.ONLINE;
-                    case PROGRESS -> Outcome.PROGRESS;
-                },
-                report.flaw(),
-                report.drainSeconds(),
-                report.installSeconds(),
-                report.downSeconds(),
-                null);
-    }
-
-    private Command named(io.hotfleet.planner.Command command) {
-        return new Command(
-                command.id(),
-                input.names()[PlannerInput.index(command.machine())],
-                command.at(),
-                switch (command.action()) {
-                    case INSTALL -> Command.Action.INSTALL;
-                    case FIX -> Command.Action.FIX;
-                },
-                command.kb(),
-                command.contents() == Contents.HOTPATCH,
-                null,
-                command.restart(),
-                command.drainRoles());
+        return new Decided(result.commands(), result.more(), barrier == Minutes.NEVER ? -1 : barrier);
     }
 
     @Override
     public Optional<String> refusal(String machine, String kb) {
-        return planner.refusal(PlannerInput.number(input.index(machine)), kb);
+        return planner.refusal(SimulationInput.number(input.index(machine)), kb);
     }
 
     /// Packages are stored in patch-service. Without it, every hotpatch has an intact package, as those that
     /// patch-service generates do.
     @Override
-    public Optional<String> packageFault(String product, Command command) {
+    public Optional<String> packageFault(int machine, String kb) {
         return Optional.empty();
     }
 
@@ -143,7 +96,7 @@ public final class LocalFleet implements ManagedFleet {
     @Override
     public int[] restarts() {
         return IntStream.range(0, input.names().length)
-                .map(machine -> planner.restarts(PlannerInput.number(machine)))
+                .map(machine -> planner.restarts(SimulationInput.number(machine)))
                 .toArray();
     }
 }

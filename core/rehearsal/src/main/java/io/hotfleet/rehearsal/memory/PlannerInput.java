@@ -31,15 +31,6 @@ import org.jspecify.annotations.Nullable;
 final class PlannerInput {
     private PlannerInput() {}
 
-    /// The planner numbers machines from 1 in order of registration.
-    static int number(int index) {
-        return index + 1;
-    }
-
-    static int index(int number) {
-        return number - 1;
-    }
-
     static InMemoryFleet fleet(SimulationInput input, RunSpec spec, Catalogue catalogue) {
         InMemoryFleet.Builder builder = InMemoryFleet.builder(spec.name(), definition(input, spec), catalogue);
         Map<Window, MaintenanceWindow> windows = new HashMap<>();

@@ -8,14 +8,17 @@ import io.hotfleet.node.batch.UpdatePath.Entered;
 import io.hotfleet.node.kernel.History;
 import io.hotfleet.node.memory.cost.ReleaseContents;
 import io.hotfleet.node.workflow.Phase;
+import io.hotfleet.planner.Command;
+import io.hotfleet.planner.Node.Memory;
+import io.hotfleet.planner.NodeReport;
+import io.hotfleet.planner.NodeReport.Outcome;
 import io.hotfleet.rehearsal.simulation.MachineStates.View;
-import io.hotfleet.rehearsal.simulation.NodeReport.Outcome;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /// The machines of a run at work: commands and own installs in, reports out.
 ///
@@ -27,8 +30,11 @@ final class CommandExecutor {
 
     private final SimulationInput input;
     private final MachineStates machines;
-    private final Set<String> softClusters;
+    private final BitSet restartsSoftly = new BitSet();
+    private final Assumptions usual;
+    private final Assumptions soft;
     private final History history;
+    private final boolean reportsMemory;
     private final boolean detail;
     private final List<NodeReport> reports = new ArrayList<>();
 
@@ -36,11 +42,14 @@ final class CommandExecutor {
     /// @param detail whether every state on the way is reported, too
     CommandExecutor(SimulationInput input, Optional<ReleaseContents> contents, History history, boolean detail) {
         this.input = input;
-        this.detail = detail && contents.isPresent();
-        this.softClusters = input.fleet().clusters().stream()
+        this.reportsMemory = contents.isPresent();
+        this.detail = detail && reportsMemory;
+        input.fleet().clusters().stream()
                 .filter(Cluster::softRestart)
-                .map(Cluster::name)
-                .collect(Collectors.toSet());
+                .flatMap(cluster -> cluster.nodes().stream())
+                .forEach(node -> restartsSoftly.set(input.index(node)));
+        this.usual = input.fleet().assumptions();
+        this.soft = restartsSoftly.isEmpty() ? usual : usual.softly();
         this.history = history;
         this.machines =
                 contents.map(known -> withMemories(input, known)).orElseGet(() -> new MachineStates(input.names()));
@@ -57,7 +66,7 @@ final class CommandExecutor {
 
     /// @return the minute of the report's end
     long carryOut(int machine, Command command) {
-        long at = Math.max(command.atMinute(), machines.busyUntil(machine));
+        long at = Math.max(command.at(), machines.busyUntil(machine));
         if (machines.isOffline(machine)) {
             return report(machine, at + 1, Ended.failed(command, null));
         }
@@ -66,7 +75,7 @@ final class CommandExecutor {
 
     /// The machine refuses what it is offered, for the reason of this code.
     void refuse(int machine, Command command, String code) {
-        long at = Math.max(command.atMinute(), machines.busyUntil(machine));
+        long at = Math.max(command.at(), machines.busyUntil(machine));
         report(machine, at + 1, Ended.failed(command, code));
     }
 
@@ -101,7 +110,7 @@ final class CommandExecutor {
 
     /// Takes the oldest reports, at most as many as an exchange carries.
     List<NodeReport> takeReports() {
-        List<NodeReport> first = reports.subList(0, Math.min(reports.size(), Step.REPORTS_MAX));
+        List<NodeReport> first = reports.subList(0, Math.min(reports.size(), ManagedFleet.REPORTS_MAX));
         List<NodeReport> taken = List.copyOf(first);
         first.clear();
         return taken;
@@ -127,9 +136,9 @@ final class CommandExecutor {
     /// Only the cluster's own updating restarts softly: what a person installs does not, and a fix may be one of the
     /// firmware.
     private Assumptions assumed(int machine, long command, UpdateWork work) {
-        Assumptions assumed = input.fleet().assumptions();
+
         boolean updating = command != 0 && work.installs().isPresent();
-        return updating && softClusters.contains(input.machine(machine).cluster()) ? assumed.softly() : assumed;
+        return updating && restartsSoftly.get(machine) ? soft : usual;
     }
 
     /// What has come to its end.
@@ -143,9 +152,21 @@ final class CommandExecutor {
     }
 
     private long report(int machine, long minute, Ended ended) {
-        history.add(minute, machine, machines.nextEnd(machine), ended.outcome().code());
+        history.add(minute, machine, machines.nextEnd(machine), code(ended.outcome()));
         add(machine, minute, ended, null);
         return minute;
+    }
+
+    /// The code is part of the event history: it never changes.
+    private static int code(Outcome outcome) {
+        return switch (outcome) {
+            case INSTALLED -> 1;
+            case RESTARTED -> 2;
+            case FAILED -> 3;
+            case OFFLINE -> 4;
+            case ONLINE -> 5;
+            case PROGRESS, DEFERRED -> throw new IllegalArgumentException(outcome + " is not part of the history");
+        };
     }
 
     /// The states on the way to the end. They change nothing, hence have no place in the history.
@@ -157,22 +178,23 @@ final class CommandExecutor {
     }
 
     private void add(int machine, long minute, Ended ended, Phase state) {
-        View view = machines.view(machine, minute);
         reports.add(new NodeReport(
-                view.name(),
+                SimulationInput.number(machine),
                 machines.nextReport(machine),
                 minute,
                 ended.command(),
                 ended.kb(),
                 ended.outcome(),
-                state,
-                ended.fault(),
+                state == null ? ended.fault() : state.name(),
                 ended.cycle().drainSeconds(),
                 ended.cycle().installSeconds(),
                 ended.cycle().downSeconds(),
-                view.vbs().reported(),
-                view.hooks(),
-                view.patchKiB(),
-                view.retainedKiB()));
+                reportsMemory ? memory(machines.view(machine, minute)) : null));
+    }
+
+    /// A machine whose VBS state is unknown reports nothing about its memory.
+    private static Memory memory(View view) {
+        String vbs = view.vbs().reported();
+        return vbs == null ? null : new Memory(vbs, view.hooks(), view.patchKiB(), view.retainedKiB());
     }
 }

@@ -1,5 +1,6 @@
 package io.hotfleet.rehearsal.simulation;
 
+import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.policy.Strategy;
 import io.hotfleet.report.Report;
 import java.time.Duration;
@@ -13,8 +14,10 @@ import java.util.Optional;
 /// What each machine installs in a run, for a later comparison with what it really did.
 public final class InstallLog {
     private final Map<String, List<Report.PredictedInstall>> byMachine = new HashMap<>();
+    private final String[] names;
 
     InstallLog(SimulationInput input, RunSpec spec) {
+        names = input.names();
         long machineMonths = (long) input.names().length * input.period().months();
         if (spec.detail()
                 && spec.progress().strategy() == Strategy.HOTPATCH
@@ -28,9 +31,10 @@ public final class InstallLog {
         if (!byMachine.isEmpty()
                 && report.kb() != null
                 && (restarted || report.outcome() == NodeReport.Outcome.INSTALLED)) {
-            String at =
-                    Instant.EPOCH.plus(Duration.ofMinutes(report.atMinute())).toString();
-            byMachine.get(report.machine()).add(new Report.PredictedInstall(report.kb(), at, restarted));
+            String at = Instant.EPOCH.plus(Duration.ofMinutes(report.at())).toString();
+            byMachine
+                    .get(names[SimulationInput.indexOfNumber(report.machine())])
+                    .add(new Report.PredictedInstall(report.kb(), at, restarted));
         }
     }
 

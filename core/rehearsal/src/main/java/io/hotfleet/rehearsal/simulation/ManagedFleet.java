@@ -3,6 +3,8 @@ package io.hotfleet.rehearsal.simulation;
 import io.hotfleet.domain.pricing.Costs;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.node.memory.cost.ReleaseContents;
+import io.hotfleet.planner.Command;
+import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.summary.FleetSummary;
 import io.hotfleet.report.Report;
 import java.math.BigDecimal;
@@ -13,9 +15,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /// The fleet of one run, as a [ControlPlane] manages it. Only that run's thread uses it.
+///
+/// Commands and reports identify a machine by its [SimulationInput#number].
 @NullMarked
 public interface ManagedFleet {
+    int REPORTS_MAX = 1_000;
     int CHANGES_MAX = 1_000;
+
+    /// @param more whether the step must be repeated with the same minute
+    /// @param nextBarrierMinute negative if nothing is left to come
+    record Decided(List<Command> commands, boolean more, long nextBarrierMinute) {}
 
     /// Facts of a machine that change at a minute.
     record FactChange(String machine, long minute, FactChanges facts) {}
@@ -26,15 +35,16 @@ public interface ManagedFleet {
     /// Records up to [#CHANGES_MAX] changes in order, then renews the entitlements of their machines.
     void changeFacts(List<FactChange> changes);
 
-    /// Applies the reports, then decides what is due before the step's minute.
-    Step.Answer step(Step step);
+    /// Applies up to [#REPORTS_MAX] reports, then decides what is due before the minute. Every command begins before
+    /// that minute.
+    Decided step(long untilMinute, List<NodeReport> reports);
 
     /// Why the machine cannot install the release in its present state; empty if it can.
     Optional<String> refusal(String machine, String kb);
 
-    /// The code of the signature fault for which machines of the product refuse the hotpatch package of the command;
-    /// empty if they accept it.
-    Optional<String> packageFault(String product, Command command);
+    /// The code of the signature fault for which the machine with this index refuses a hotpatch package; empty if it
+    /// accepts the package.
+    Optional<String> packageFault(int machine, String kb);
 
     /// The contents of releases, from which nodes derive the memory counters that they report. Empty if the control
     /// plane keeps neither these counters nor intermediate states; nodes then simulate neither. No figure of the

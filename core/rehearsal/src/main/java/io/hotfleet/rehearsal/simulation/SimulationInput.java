@@ -30,6 +30,15 @@ public record SimulationInput(
         return new SimulationInput(fleet, assessment, period, seed, List.copyOf(events), names, indexes);
     }
 
+    /// The number of the machine with this index: the planner counts from 1, in order of registration.
+    public static int number(int index) {
+        return index + 1;
+    }
+
+    public static int indexOfNumber(int number) {
+        return number - 1;
+    }
+
     public int index(String machine) {
         Integer index = indexes.get(machine);
         if (index == null) {

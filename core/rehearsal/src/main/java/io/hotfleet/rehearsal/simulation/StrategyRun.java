@@ -5,11 +5,11 @@ import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.node.kernel.EventQueue;
 import io.hotfleet.node.kernel.History;
+import io.hotfleet.planner.Command;
+import io.hotfleet.planner.NodeReport;
 import io.hotfleet.rehearsal.simulation.ManagedFleet.FactChange;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
@@ -33,11 +33,9 @@ final class StrategyRun {
     private final RunProgress progress;
 
     private final EventQueue events;
-    private final EventQueue later = new EventQueue(64);
-    private final Map<Long, Command> heldCommands = new HashMap<>();
+
     private final long[] backMinutes;
     private final List<Diagnostic> refusals = new ArrayList<>();
-    private long cursor;
 
     StrategyRun(SimulationInput input, RunSpec spec, ManagedFleet fleet) {
         this.input = input;
@@ -83,8 +81,7 @@ final class StrategyRun {
 
     /// @return the next barrier; negative where there is none
     private long exchangeUntil(long until) {
-        releaseHeld(until);
-        Step.Answer answer;
+        ManagedFleet.Decided answer;
         int idle = 0;
         do {
             if (Thread.currentThread().isInterrupted()) {
@@ -93,10 +90,9 @@ final class StrategyRun {
             handOverFacts();
             List<NodeReport> reports = nodes.takeReports();
             reports.forEach(installs::note);
-            answer = fleet.step(new Step(until, cursor, reports));
-            cursor = answer.cursor();
+            answer = fleet.step(until, reports);
             progress.round(reports.size());
-            answer.commands().forEach(command -> receive(command, until));
+            answer.commands().forEach(this::carryOut);
             idle = reports.isEmpty() && answer.commands().isEmpty() ? idle + 1 : 0;
             if (idle > IDLE_ROUNDS_MAX) {
                 throw new IllegalStateException("patch-service asks for more and gives nothing, " + idle + " times");
@@ -114,56 +110,33 @@ final class StrategyRun {
         factChanges.clear();
     }
 
-    private void receive(Command command, long until) {
-        switch (command.action()) {
-            case INSTALL, FIX -> {
-                if (command.atMinute() < until) {
-                    carryOut(command);
-                } else {
-                    heldCommands.put(command.id(), command);
-                    later.push(command.atMinute(), input.index(command.machine()), command.id());
-                }
-            }
-            case WITHDRAW ->
-                heldCommands.values().removeIf(held -> held.machine().equals(command.machine()));
-        }
-    }
-
-    private void releaseHeld(long until) {
-        while (later.popBefore(until)) {
-            Command held = heldCommands.remove(later.cargo());
-            if (held != null) {
-                carryOut(held);
-            }
-        }
-    }
-
     private void carryOut(Command command) {
-        int machine = input.index(command.machine());
+        int machine = SimulationInput.indexOfNumber(command.machine());
         if (command.action() == Command.Action.INSTALL) {
             install(machine, command);
             return;
         }
-        FactChanges facts = fleet.fixesAtRestart(command.machine());
+        String name = input.names()[machine];
+        FactChanges facts = fleet.fixesAtRestart(name);
         boolean away = nodes.isAway(machine);
         if (!away) {
             facts.vbs().ifPresent(vbs -> nodes.vbs(machine, vbs));
         }
         long end = nodes.carryOut(machine, command);
         if (!away && !facts.isEmpty()) {
-            factChanges.add(new FactChange(command.machine(), end, facts));
+            factChanges.add(new FactChange(name, end, facts));
         }
     }
 
     /// No machine loads a package whose signature is broken, and what a good one holds is what is loaded. One that is
     /// away does not even fetch it.
     private void install(int machine, Command command) {
-        if (!command.hotpatch() || nodes.isAway(machine)) {
+        if (command.contents() != Command.Contents.HOTPATCH || nodes.isAway(machine)) {
             nodes.carryOut(machine, command);
             return;
         }
-        String product = input.machine(machine).facts().product();
-        Optional<String> fault = fleet.packageFault(product, command);
+
+        Optional<String> fault = fleet.packageFault(machine, command.kb());
         if (fault.isPresent()) {
             nodes.refuse(machine, command, fault.get());
         } else {

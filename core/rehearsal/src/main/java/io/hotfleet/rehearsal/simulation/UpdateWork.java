@@ -1,6 +1,7 @@
 package io.hotfleet.rehearsal.simulation;
 
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.planner.Command;
 import java.util.Optional;
 
 /// What a machine has to do, once.
@@ -41,7 +42,8 @@ public sealed interface UpdateWork {
         if (command.kb() == null) {
             return new Fix(command.restart(), command.drainRoles());
         }
-        return of(command.kb(), command.hotpatch(), command.restart(), command.drainRoles());
+        return of(
+                command.kb(), command.contents() == Command.Contents.HOTPATCH, command.restart(), command.drainRoles());
     }
 
     /// A machine installs by itself, without a drain.

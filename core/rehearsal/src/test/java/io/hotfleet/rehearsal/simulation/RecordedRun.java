@@ -5,6 +5,9 @@ import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.Fleet;
+import io.hotfleet.planner.Node.Memory;
+import io.hotfleet.planner.NodeReport;
+import io.hotfleet.planner.NodeReport.Outcome;
 import io.hotfleet.planner.policy.Strategy;
 import io.hotfleet.rehearsal.memory.LocalFleet;
 import java.lang.reflect.InvocationHandler;
@@ -16,10 +19,21 @@ import java.util.Optional;
 /// One strategy run on [SampleReleases] with the real scheduler, which records what the nodes report. Like
 /// patch-service, it receives their memory counters and intermediate states.
 final class RecordedRun {
-    /// The reports that end a piece of work.
-    final List<NodeReport> reports = new ArrayList<>();
+    /// A report with the name of its machine.
+    record Reported(
+            String machine,
+            int seq,
+            long minute,
+            String kb,
+            Outcome outcome,
+            String state,
+            int downSeconds,
+            Memory memory) {}
 
-    final List<NodeReport> progress = new ArrayList<>();
+    /// The reports that end a piece of work.
+    final List<Reported> reports = new ArrayList<>();
+
+    final List<Reported> progress = new ArrayList<>();
     /// Those reports and the changes of facts, in the order in which they arrived.
     final List<String> log = new ArrayList<>();
 
@@ -42,7 +56,7 @@ final class RecordedRun {
             case "contents" -> Optional.of(new CatalogContents(catalogue));
             case "packageFault" -> packageFault;
             default -> {
-                note(arguments == null ? null : arguments[0]);
+                note(method.getName(), arguments, input);
                 yield method.invoke(real, arguments);
             }
         };
@@ -51,10 +65,22 @@ final class RecordedRun {
         result = new StrategyRunner((_, _) -> recorded).run(input, spec);
     }
 
-    private void note(Object argument) {
-        if (argument instanceof Step step) {
-            step.reports().forEach(this::noteReport);
-        } else if (argument instanceof List<?> changes) {
+    private void note(String method, Object[] arguments, SimulationInput input) {
+        if (method.equals("step")) {
+            ((List<?>) arguments[1])
+                    .stream()
+                            .map(NodeReport.class::cast)
+                            .forEach(report -> noteReport(new Reported(
+                                    input.names()[SimulationInput.indexOfNumber(report.machine())],
+                                    report.seq(),
+                                    report.at(),
+                                    report.kb(),
+                                    report.outcome(),
+                                    report.state(),
+                                    report.downSeconds(),
+                                    report.memory())));
+        } else if (method.equals("changeFacts")) {
+            List<?> changes = (List<?>) arguments[0];
             changes.stream()
                     .map(ManagedFleet.FactChange.class::cast)
                     .forEach(change -> log.add("%s %s %s"
@@ -62,13 +88,13 @@ final class RecordedRun {
         }
     }
 
-    private void noteReport(NodeReport report) {
-        if (report.outcome() == NodeReport.Outcome.PROGRESS) {
+    private void noteReport(Reported report) {
+        if (report.outcome() == Outcome.PROGRESS) {
             progress.add(report);
         } else {
             reports.add(report);
             log.add("%s %s %s %s"
-                    .formatted(report.outcome(), report.machine(), Minutes.instant(report.atMinute()), report.kb()));
+                    .formatted(report.outcome(), report.machine(), Minutes.instant(report.minute()), report.kb()));
         }
     }
 }

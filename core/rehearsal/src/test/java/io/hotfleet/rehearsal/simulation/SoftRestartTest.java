@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Sources;
 import io.hotfleet.planner.policy.Strategy;
+import io.hotfleet.rehearsal.simulation.RecordedRun.Reported;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
@@ -71,16 +72,16 @@ class SoftRestartTest {
 
         assertThat(reports(fleet, Strategy.HOTPATCH_AFTER_FIXES))
                 .filteredOn(report -> report.machine().equals("quick-1"))
-                .extracting(NodeReport::downSeconds)
+                .extracting(Reported::downSeconds)
                 .startsWith(480, 180);
     }
 
     private static Map<String, Integer> downSeconds(Fleet fleet, Strategy strategy) {
         return reports(fleet, strategy).stream()
-                .collect(Collectors.toMap(NodeReport::machine, NodeReport::downSeconds, Integer::sum));
+                .collect(Collectors.toMap(Reported::machine, Reported::downSeconds, Integer::sum));
     }
 
-    private static List<NodeReport> reports(Fleet fleet, Strategy strategy) {
+    private static List<Reported> reports(Fleet fleet, Strategy strategy) {
         return new RecordedRun(fleet, PERIOD, strategy).reports;
     }
 }

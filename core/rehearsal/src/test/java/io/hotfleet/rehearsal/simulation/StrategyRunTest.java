@@ -11,8 +11,9 @@ import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.MachineEvent;
 import io.hotfleet.node.workflow.Phase;
+import io.hotfleet.planner.NodeReport.Outcome;
 import io.hotfleet.planner.policy.Strategy;
-import io.hotfleet.rehearsal.simulation.NodeReport.Outcome;
+import io.hotfleet.rehearsal.simulation.RecordedRun.Reported;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.EnumMap;
@@ -35,11 +36,11 @@ class StrategyRunTest {
 
         assertThat(reports(Strategy.HOTPATCH))
                 .hasSize(15)
-                .extracting(NodeReport::outcome)
+                .extracting(Reported::outcome)
                 .containsOnly(Outcome.RESTARTED, Outcome.INSTALLED);
         assertThat(reports(Strategy.HOTPATCH))
                 .filteredOn(report -> report.machine().equals("m3"))
-                .extracting(NodeReport::seq)
+                .extracting(Reported::seq)
                 .containsExactly(1, 2, 3);
     }
 
@@ -51,8 +52,9 @@ class StrategyRunTest {
         assertThat(run.reports)
                 .filteredOn(report -> !report.kb().equals("KB1"))
                 .isNotEmpty()
-                .allMatch(report -> report.outcome() == Outcome.FAILED && report.hooks() == 0)
-                .extracting(NodeReport::flaw)
+                .allMatch(report ->
+                        report.outcome() == Outcome.FAILED && report.memory().hooks() == 0)
+                .extracting(Reported::state)
                 .containsOnly("digest-differs");
     }
 
@@ -60,17 +62,17 @@ class StrategyRunTest {
     void onlyHotpatchesLeaveHooks() {
         play(Strategy.HOTPATCH, Fleets.of(1));
 
-        assertThat(reports(Strategy.HOTPATCH).get(0).hooks()).isZero();
-        assertThat(reports(Strategy.HOTPATCH).get(1).hooks()).isPositive();
-        assertThat(reports(Strategy.HOTPATCH).get(1).patchKiB()).isPositive();
-        assertThat(reports(Strategy.HOTPATCH).get(2).hooks())
-                .isGreaterThan(reports(Strategy.HOTPATCH).get(1).hooks());
+        assertThat(reports(Strategy.HOTPATCH).get(0).memory().hooks()).isZero();
+        assertThat(reports(Strategy.HOTPATCH).get(1).memory().hooks()).isPositive();
+        assertThat(reports(Strategy.HOTPATCH).get(1).memory().patchKib()).isPositive();
+        assertThat(reports(Strategy.HOTPATCH).get(2).memory().hooks())
+                .isGreaterThan(reports(Strategy.HOTPATCH).get(1).memory().hooks());
     }
 
     @Test
     void detailReportsEveryStateAndChangesNothingElse() {
         RunResult plain = play(Strategy.HOTPATCH, Fleets.of(3));
-        List<NodeReport> ends = List.copyOf(reports(Strategy.HOTPATCH));
+        List<Reported> ends = List.copyOf(reports(Strategy.HOTPATCH));
 
         RunResult detailed = play(Strategy.HOTPATCH, Fleets.of(3), true);
 
@@ -81,7 +83,7 @@ class StrategyRunTest {
                 .isEqualTo(ends);
         assertThat(runs.get(Strategy.HOTPATCH).progress)
                 .filteredOn(report -> report.machine().equals("m2") && "KB2".equals(report.kb()))
-                .extracting(NodeReport::state)
+                .extracting(report -> Phase.valueOf(report.state()))
                 .containsExactly(
                         Phase.OFFERED,
                         Phase.DOWNLOADING,
@@ -122,7 +124,8 @@ class StrategyRunTest {
                         "{vbs=running} m1 2025-01-01T00:08:00Z",
                         "RESTARTED m1 2025-01-01T00:08:00Z null",
                         "RESTARTED m1 2025-01-14T18:33:00Z KB1");
-        assertThat(reports(Strategy.HOTPATCH_AFTER_FIXES).getFirst().vbs()).isEqualTo("running");
+        assertThat(reports(Strategy.HOTPATCH_AFTER_FIXES).getFirst().memory().vbs())
+                .isEqualTo("running");
     }
 
     @Test
@@ -179,7 +182,9 @@ class StrategyRunTest {
 
         assertThat(runs.get(Strategy.HOTPATCH).log)
                 .containsSubsequence("{vbs=off} m1 2025-02-01T00:00:00Z", "RESTARTED m1 2025-02-11T18:33:00Z KB2-CU");
-        assertThat(reports(Strategy.HOTPATCH)).extracting(NodeReport::vbs).containsExactly("running", "off");
+        assertThat(reports(Strategy.HOTPATCH))
+                .extracting(report -> report.memory().vbs())
+                .containsExactly("running", "off");
     }
 
     @Test
@@ -227,7 +232,7 @@ class StrategyRunTest {
         return runs.get(strategy).result;
     }
 
-    private List<NodeReport> reports(Strategy strategy) {
+    private List<Reported> reports(Strategy strategy) {
         return runs.get(strategy).reports;
     }
 }

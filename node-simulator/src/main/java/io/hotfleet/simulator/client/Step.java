@@ -1,4 +1,4 @@
-package io.hotfleet.rehearsal.simulation;
+package io.hotfleet.simulator.client;
 
 import java.util.List;
 

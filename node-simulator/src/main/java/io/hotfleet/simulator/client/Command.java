@@ -1,4 +1,4 @@
-package io.hotfleet.rehearsal.simulation;
+package io.hotfleet.simulator.client;
 
 /// What patch-service tells one machine to do: one whole cycle, not before `atMinute`.
 ///
