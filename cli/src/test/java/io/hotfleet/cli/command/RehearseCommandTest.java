@@ -3,6 +3,8 @@ package io.hotfleet.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotfleet.inventory.vendor.VendorFiles;
+import io.hotfleet.stack.Home;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +41,20 @@ class RehearseCommandTest {
         assertThat(Files.readString(folder.resolve("r.csv"))).contains("HOTPATCH_AFTER_FIXES");
         assertThat(Files.readString(folder.resolve("r.html"))).contains("992", "<svg");
         assertThat(folder.toFile().list()).hasSize(3);
+    }
+
+    @Test
+    void importedPackagesCauseAWarning() throws IOException {
+        Path vendor = Files.createDirectories(Home.current().folder().resolve("vendor"));
+        Path marker = Files.write(vendor.resolve(VendorFiles.IMPORTED_PACKAGES), new byte[0]);
+        try {
+            InProcess.Result result = InProcess.run("rehearse", CONTOSO, "--to=2025-01", "--quiet");
+
+            assertThat(result.exitCode()).isZero();
+            assertThat(result.err()).singleElement().asString().contains("packages were imported", "--server");
+        } finally {
+            Files.delete(marker);
+        }
     }
 
     @Test
