@@ -207,7 +207,8 @@ class MachineResourceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"limit=0", "limit=1001", "limit=many", "status=GOOD", "gate=KEEPER"})
+    @CsvSource({"limit=0", "limit=1001", "limit=many", "status=GOOD", "gate=KEEPER", "gate=BASELINE", "remedy=CATCH_UP"
+    })
     void aQueryThatMeansNothingIsRefused(String query) {
         problem(given().get(MACHINES + "?" + query).then(), 400);
     }
