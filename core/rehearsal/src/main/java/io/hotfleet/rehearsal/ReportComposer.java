@@ -3,6 +3,7 @@ package io.hotfleet.rehearsal;
 import io.hotfleet.assessment.Assessment;
 import io.hotfleet.assessment.EligibilityGroup;
 import io.hotfleet.assessment.TrackGate;
+import io.hotfleet.domain.Product;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Finding;
@@ -250,7 +251,7 @@ final class ReportComposer {
     }
 
     private static boolean isBilled(Machine machine) {
-        return "windows-server-2025".equals(machine.facts().product())
+        return Product.SERVER_2025.is(machine.facts().product())
                 && ("standard".equals(machine.facts().edition())
                         || "datacenter".equals(machine.facts().edition()));
     }

@@ -1,16 +1,16 @@
 package io.hotfleet.rehearsal.simulation;
 
 import io.hotfleet.domain.InvalidInput;
+import io.hotfleet.domain.Product;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.MachineEvent.Upgrade;
 import io.hotfleet.windows.WindowsBuild;
-import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
-import java.time.temporal.TemporalAdjusters;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 
 /// Which machines can take another version of Windows 11, and which release comes with it.
 final class FeatureUpgrade {
-    private static final String CLIENTS = "windows-11-";
     private static final String OTHER_PRODUCT =
             "which is a version of Windows 11, and is a %s. Another Windows Server is another product, with gates and a"
                     + " calendar of its own: give the months before and after a fleet file each";
@@ -30,7 +29,7 @@ final class FeatureUpgrade {
     /// @throws InvalidInput where the machine cannot
     static void check(Upgrade event, Machine machine) {
         String product = machine.facts().product();
-        if (!product.startsWith(CLIENTS)) {
+        if (!Product.isClient(product)) {
             throw refused(event, OTHER_PRODUCT.formatted(product));
         }
         String build = machine.facts().build();
@@ -43,7 +42,7 @@ final class FeatureUpgrade {
     /// the catalogue does not know the month.
     static Optional<Release> brings(Stream<Release> ofProduct, Instant day) {
         YearMonth month = YearMonth.from(day.atZone(ZoneOffset.UTC));
-        LocalDate patchTuesday = month.atDay(1).with(TemporalAdjusters.dayOfWeekInMonth(2, DayOfWeek.TUESDAY));
+        LocalDate patchTuesday = PatchTuesday.of(month);
         YearMonth newest = day.isBefore(Release.appears(patchTuesday)) ? month.minusMonths(1) : month;
         return ofProduct
                 .filter(release -> release.month().equals(newest) && release.releaseDate() != null)
