@@ -9,9 +9,9 @@ import org.jspecify.annotations.NullMarked;
 /// A rehearsal in this process, without services or a database. It can be run once.
 @NullMarked
 public final class LocalRehearsal {
-    /// The heap that one machine takes in one run, with room for the collector. Runs that would exceed the heap wait
-    /// until others have ended.
-    private static final long BYTES_PER_MACHINE = 600;
+    /// The heap that one machine takes in one run: about 280 bytes are live, and the old generation is two thirds of
+    /// the heap. Runs that would exceed the heap wait until others have ended.
+    private static final long BYTES_PER_MACHINE = 450;
 
     private final RehearsalPlan plan;
     private final RunSet runs;
