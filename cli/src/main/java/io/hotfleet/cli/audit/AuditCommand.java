@@ -22,11 +22,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "audit",
         mixinStandardHelpOptions = true,
-        description = "Shows who changed what, and checks that the record is intact.",
+        description = "Show who changed what, and verify the audit trail.",
         footer = {
             "",
-            "verify ends with 1 if an entry was changed, removed or moved. Keep the heads that it prints elsewhere:",
-            "with --head it also finds a trail that was written anew."
+            "verify exits with 1 if an entry was changed, removed or moved. Store the heads that it prints elsewhere:",
+            "with --head it also detects a trail that was rewritten."
         })
 public final class AuditCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -48,19 +48,19 @@ public final class AuditCommand implements Callable<Integer> {
     @Option(
             names = "--service",
             paramLabel = "NAME",
-            description = "licensing-service, patch-service or node-simulator (all)")
+            description = "licensing-service, patch-service or node-simulator (default: all)")
     private String service;
 
     @Option(
             names = "--server",
             paramLabel = "URL",
-            description = "a deployed service, with an admin's token in HOTFLEET_TOKEN; else this machine's stack")
+            description = "a deployed service, with an admin token in HOTFLEET_TOKEN (default: the local stack)")
     private String server;
 
-    @Option(names = "--fleet", paramLabel = "FLEET", description = "only of this fleet")
+    @Option(names = "--fleet", paramLabel = "FLEET", description = "only entries of this fleet")
     private String fleet;
 
-    @Option(names = "--caller", paramLabel = "NAME", description = "only of this caller")
+    @Option(names = "--caller", paramLabel = "NAME", description = "only entries of this caller")
     private String caller;
 
     @Option(names = "--from", paramLabel = "TIME", description = "from this time on, such as 2026-01-13T18:00:00Z")
@@ -72,7 +72,7 @@ public final class AuditCommand implements Callable<Integer> {
     @Option(
             names = "--head",
             paramLabel = "NUMBER:HASH",
-            description = "what an earlier verify printed for this service")
+            description = "the head that an earlier verify printed for this service")
     private String head;
 
     @Override

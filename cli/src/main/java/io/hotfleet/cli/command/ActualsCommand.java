@@ -17,10 +17,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "actuals",
         mixinStandardHelpOptions = true,
-        description =
-                "Compares what machines installed with what a rehearsal predicted, and tells the causes of differences.")
+        description = "Compare what machines installed with what a rehearsal predicted, and explain the differences.")
 final class ActualsCommand implements Runnable {
-    @Parameters(index = "0", paramLabel = "REPORT", description = "what rehearse --detail --json wrote")
+    @Parameters(index = "0", paramLabel = "REPORT", description = "a report from rehearse --detail --json")
     private String report;
 
     @Parameters(
@@ -36,7 +35,7 @@ final class ActualsCommand implements Runnable {
     @Option(
             names = "--csv",
             paramLabel = "FILE",
-            description = "one row a machine and month as CSV; - for standard output")
+            description = "one CSV row per machine and month; - for standard output")
     private String csv;
 
     @Mixin

@@ -21,20 +21,23 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "azure",
         mixinStandardHelpOptions = true,
-        description = "Reads a fleet from Azure, plans its waves, and switches hotpatching on request.",
-        footer = {"", "Signs in by the AZURE_* variables, az login or a managed identity: docs/integrations/azure.md."},
+        description = "Read a fleet from Azure, plan update waves, and turn hotpatching on or off.",
+        footer = {
+            "",
+            "Signs in with the AZURE_* variables, az login or a managed identity. See docs/integrations/azure.md."
+        },
         subcommands = {AzureConnectCommand.class, AzurePlanCommand.class})
 final class AzureCommand {
     /// What all writes ask for.
     static final class WriteOptions {
-        @Option(names = "--apply", description = "send the requests; without it they are only shown")
+        @Option(names = "--apply", description = "send the requests instead of only showing them")
         private boolean apply;
 
         @Option(
                 names = "--max",
                 paramLabel = "N",
                 defaultValue = "20",
-                description = "if more machines would be changed, none is (${DEFAULT-VALUE})")
+                description = "change nothing if more machines than this would change (default: ${DEFAULT-VALUE})")
         private int machinesMax;
 
         @Mixin
@@ -64,10 +67,10 @@ final class AzureCommand {
         @Parameters(
                 paramLabel = "MACHINE",
                 arity = "1..*",
-                description = "the name or the id of its resource; @FILE for a list, one a line")
+                description = "a machine's name or resource id; @FILE for a list with one per line")
         private List<String> machines;
 
-        @Option(names = "--only", paramLabel = "SETTING", description = "licence or opt-in (both)")
+        @Option(names = "--only", paramLabel = "SETTING", description = "licence or opt-in (default: both)")
         private String only;
 
         @Mixin
@@ -88,7 +91,7 @@ final class AzureCommand {
 
     @Command(
             mixinStandardHelpOptions = true,
-            description = "Tells what the identity may do, and warns where that is more than is needed.",
+            description = "Show the identity's permissions, and warn about unnecessary ones.",
             footer = "Exit code 1 if it cannot read all machines of a subscription.")
     void permissions(@Mixin AzureOptions azure) {
         azure.use((arm, subscriptions) -> {
@@ -108,23 +111,21 @@ final class AzureCommand {
 
     @Command(
             mixinStandardHelpOptions = true,
-            description = "Takes the hotpatch licence, which Azure may bill, and opts machines in.")
+            description = "Enable the hotpatch licence, which Azure may bill, and opt machines in.")
     void enable(@Mixin SwitchOptions options) {
         options.run(MachineSetting.ENABLED, MachineSetting.LICENCE, MachineSetting.OPT_IN);
     }
 
     @Command(
             mixinStandardHelpOptions = true,
-            description = "Opts machines out of hotpatching, and gives their licence back.")
+            description = "Opt machines out of hotpatching, and disable their licence.")
     void disable(@Mixin SwitchOptions options) {
         options.run(MachineSetting.DISABLED, MachineSetting.OPT_IN, MachineSetting.LICENCE);
     }
 
-    @Command(
-            mixinStandardHelpOptions = true,
-            description = "Gives machines the tag by which the schedules of a plan find them.")
+    @Command(mixinStandardHelpOptions = true, description = "Tag machines so that the schedules of a plan select them.")
     void tag(
-            @Parameters(paramLabel = "FILE", description = "waves.json of a plan") String file,
+            @Parameters(paramLabel = "FILE", description = "the waves.json that azure plan wrote") String file,
             @Mixin WriteOptions write) {
         Map<String, String> tags = WavePlan.tags(InputFile.of(file));
         write.run((plan, all) ->

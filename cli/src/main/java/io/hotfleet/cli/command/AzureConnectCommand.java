@@ -18,9 +18,9 @@ import picocli.CommandLine.Parameters;
         name = "connect",
         mixinStandardHelpOptions = true,
         description =
-                "Reads the machines of subscriptions; tells which can hotpatch, what to do for the others, and what has changed.")
+                "Read the machines of subscriptions; show which can be hotpatched, how to fix the others, and what has changed.")
 final class AzureConnectCommand implements Runnable {
-    @Parameters(paramLabel = "FILE", description = "files that tell what Azure does not know: VBS, firmware, clusters")
+    @Parameters(paramLabel = "FILE", description = "files with facts that Azure lacks: VBS, firmware, clusters")
     private List<String> further = new ArrayList<>();
 
     @Mixin

@@ -18,13 +18,13 @@ final class AzureOptions {
     @Option(
             names = "--subscription",
             paramLabel = "ID",
-            description = "its id or name; may be repeated (AZURE_SUBSCRIPTION_ID, else all that the identity sees)")
+            description = "subscription id or name; repeatable (default: AZURE_SUBSCRIPTION_ID, or all visible ones)")
     private List<String> subscriptions = new ArrayList<>();
 
     @Option(
             names = "--folder",
             paramLabel = "FOLDER",
-            description = "for exports, drift and the journal of writes (azure in HOTFLEET_HOME)")
+            description = "folder for exports, drift and the journal of changes (default: azure in HOTFLEET_HOME)")
     private Path folder;
 
     /// Signs in for as long as the work lasts.

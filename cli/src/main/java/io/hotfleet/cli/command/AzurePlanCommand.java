@@ -26,17 +26,19 @@ import picocli.CommandLine.Parameters;
         name = "plan",
         mixinStandardHelpOptions = true,
         description =
-                "Proposes waves in which no two machines of a cluster or an availability group go together. Changes nothing.")
+                "Propose update waves that keep the machines of a cluster or availability group apart. Changes nothing.")
 final class AzurePlanCommand implements Runnable {
-    @Parameters(paramLabel = "FILE", description = "files that tell failover clusters: fleet files, Get-ClusterNode")
+    @Parameters(
+            paramLabel = "FILE",
+            description = "files that describe failover clusters: fleet files or Get-ClusterNode exports")
     private List<String> further = new ArrayList<>();
 
-    @Option(names = "--group", paramLabel = "A,B", description = "further machines to keep apart; may be repeated")
+    @Option(names = "--group", paramLabel = "A,B", description = "further machines to keep apart; repeatable")
     private List<String> groups = new ArrayList<>();
 
     @Option(
             names = "--partial-groups",
-            description = "only warn of an availability group with a replica that is not among the machines")
+            description = "warn instead of failing if a replica of an availability group is not among the machines")
     private boolean partialGroups;
 
     @Option(
@@ -50,27 +52,27 @@ final class AzurePlanCommand implements Runnable {
             names = "--start",
             paramLabel = "TIME",
             defaultValue = "22:00",
-            description = "of the first wave (${DEFAULT-VALUE})")
+            description = "start of the first wave (${DEFAULT-VALUE})")
     private LocalTime start;
 
     @Option(
             names = "--hours-apart",
             paramLabel = "N",
             defaultValue = "24",
-            description = "from one wave to the next (${DEFAULT-VALUE})")
+            description = "hours between waves (${DEFAULT-VALUE})")
     private int hoursApart;
 
     @Option(
             names = "--time-zone",
             paramLabel = "NAME",
             defaultValue = "UTC",
-            description = "as Windows names it (${DEFAULT-VALUE})")
+            description = "a Windows time zone name (${DEFAULT-VALUE})")
     private String zone;
 
     @Option(
             names = "--out",
             paramLabel = "FOLDER",
-            description = "for waves.json, and an ARM template for each subscription")
+            description = "folder for waves.json and one ARM template per subscription")
     private Path out;
 
     @Mixin

@@ -13,12 +13,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "check",
         mixinStandardHelpOptions = true,
-        description = "Tells which machines can hotpatch, which gate keeps the others, and what to do: no calendar.")
+        description = "Show which machines can be hotpatched, what blocks the others, and how to fix it.")
 final class CheckCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FLEET",
             arity = "1..*",
-            description = "files that describe the fleet, later ones win; - for standard input")
+            description = "files that describe the fleet; later ones take precedence; - for standard input")
     private List<String> fleet;
 
     @Mixin

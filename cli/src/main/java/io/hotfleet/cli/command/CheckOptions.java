@@ -13,16 +13,16 @@ import picocli.CommandLine.Option;
 
 /// Shared by the commands that judge each machine on one day.
 final class CheckOptions {
-    @Option(names = "--at", paramLabel = "DATE", description = "the day to look at (today, UTC)")
+    @Option(names = "--at", paramLabel = "DATE", description = "the date to evaluate (default: today in UTC)")
     private LocalDate at;
 
     @Option(names = "--json", paramLabel = "FILE", description = "the result as JSON; - for standard output")
     private String json;
 
-    @Option(names = "--csv", paramLabel = "FILE", description = "one row a machine as CSV; - for standard output")
+    @Option(names = "--csv", paramLabel = "FILE", description = "one CSV row per machine; - for standard output")
     private String csv;
 
-    @Option(names = "--strict", description = "a file or a row that cannot be read stops the others")
+    @Option(names = "--strict", description = "fail on the first unreadable file or row instead of skipping it")
     private boolean strict;
 
     /// Null for today.

@@ -22,20 +22,20 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "compliance",
         mixinStandardHelpOptions = true,
-        description = "Tells of each machine which KB and build it has, and whether that suffices on a day: the month's"
-                + " hotpatch or its cumulative update. For scanners, which often know only one of them.",
-        footer = "Exit code 1 with --fail if a machine lacks them, or if nobody knows.")
+        description = "Show each machine's KB and build, and whether it has the month's security update, as a"
+                + " hotpatch or a cumulative update. Scanners often recognise only one of the two.",
+        footer = "With --fail, the exit code is 1 if a machine lacks the update or its state is unknown.")
 final class ComplianceCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FLEET",
             arity = "1..*",
-            description = "files that describe the fleet, later ones win; - for standard input")
+            description = "files that describe the fleet; later ones take precedence; - for standard input")
     private List<String> fleet;
 
     @Mixin
     private CheckOptions check;
 
-    @Option(names = "--fail", description = "exit code 1 unless every machine has what suffices")
+    @Option(names = "--fail", description = "exit with 1 unless every machine is compliant")
     private boolean fail;
 
     @Mixin

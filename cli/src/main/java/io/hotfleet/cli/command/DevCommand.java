@@ -31,12 +31,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "dev",
         mixinStandardHelpOptions = true,
-        description = "Runs a service from its sources, at its port and on its database in the stack: edit and look.",
+        description = "Run a service from its sources with live reload, on its port and database in the local stack.",
         footer = {
             "",
-            "What runs already is used (./hotfleet up), else a stack is started for as long as this command lasts.",
-            "A rehearsal of examples/contoso.yaml is there to look at. When the command ends, the packaged service",
-            "takes its place again."
+            "Uses the running stack (./hotfleet up), or starts one for the duration of the command.",
+            "Rehearses examples/contoso.yaml as sample data. When the command exits, the packaged service",
+            "is started again."
         })
 final class DevCommand implements Callable<Integer> {
     /// Set by the script: a Maven that Quarkus' development mode accepts.
@@ -54,7 +54,7 @@ final class DevCommand implements Callable<Integer> {
     @Parameters(paramLabel = "SERVICE", description = "licensing-service, patch-service, node-simulator or console")
     private String name;
 
-    @Parameters(paramLabel = "OPTION", arity = "0..*", index = "1..*", description = "options of Maven, after --")
+    @Parameters(paramLabel = "OPTION", arity = "0..*", index = "1..*", description = "Maven options, after --")
     private List<String> options = List.of();
 
     @Override

@@ -12,7 +12,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "down",
         mixinStandardHelpOptions = true,
-        description = "Stops PostgreSQL and the services, and clears away what a killed command left. Data is kept.")
+        description =
+                "Stop PostgreSQL and the services, including any that a killed command left running. Data is kept.")
 final class DownCommand implements Callable<Integer> {
     @Override
     public Integer call() {

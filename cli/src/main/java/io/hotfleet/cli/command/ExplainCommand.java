@@ -22,25 +22,24 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "explain",
         mixinStandardHelpOptions = true,
-        description =
-                "Tells of single machines whether they can hotpatch, which file and row says so, which update decides"
-                        + " the track, which gate keeps them, and what the next step costs.")
+        description = "Explain the verdict for single machines: the file and row of each fact, the update that decides"
+                + " the track, the gate that blocks them, and the cost of the next step.")
 final class ExplainCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "MACHINE... FLEET",
             arity = "2..*",
             description =
-                    "names of machines, and the files that describe the fleet (whatever is a file, or - for standard"
+                    "machine names and the files that describe the fleet (any argument that is a file, or - for standard"
                             + " input)")
     private List<String> named;
 
-    @Option(names = "--at", paramLabel = "DATE", description = "the day to look at (today, UTC)")
+    @Option(names = "--at", paramLabel = "DATE", description = "the date to evaluate (default: today in UTC)")
     private LocalDate at;
 
-    @Option(names = "--json", paramLabel = "FILE", description = "the answer as JSON; - for standard output")
+    @Option(names = "--json", paramLabel = "FILE", description = "the result as JSON; - for standard output")
     private String json;
 
-    @Option(names = "--strict", description = "a file or a row that cannot be read stops the others")
+    @Option(names = "--strict", description = "fail on the first unreadable file or row instead of skipping it")
     private boolean strict;
 
     @Mixin

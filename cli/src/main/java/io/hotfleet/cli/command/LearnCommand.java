@@ -22,7 +22,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "learn",
         mixinStandardHelpOptions = true,
-        description = "Makes later starts faster by what one rehearsal teaches; done by itself after the first build.")
+        description =
+                "Create the services' start caches from one rehearsal. Runs automatically after their first build.")
 final class LearnCommand implements Callable<Integer> {
     private static final RehearsalRequest.Period PERIOD =
             new RehearsalRequest.Period(YearMonth.of(2025, 1), YearMonth.of(2025, 12));

@@ -19,9 +19,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "lint",
         mixinStandardHelpOptions = true,
-        description =
-                "Finds settings that keep machines from hotpatching, or pay for it in vain, in exports, templates and"
-                        + " plans. Exit code 1 if there are findings of the level of --fail-on.",
+        description = "Find settings that block hotpatching, or pay for it without effect, in exports, templates and"
+                + " plans. Exits with 1 if a finding is at or above the --fail-on level.",
         footer = {
             "Files: Resource Graph, az vm list, Get-AzVM, az connectedmachine list as JSON; ARM templates (of Bicep:"
                     + " az bicep build --stdout); terraform show -json PLAN.",
@@ -34,7 +33,7 @@ final class LintCommand implements Callable<Integer> {
         never
     }
 
-    @Parameters(paramLabel = "FILE", arity = "1..*", description = "files to look at; - for standard input")
+    @Parameters(paramLabel = "FILE", arity = "1..*", description = "files to check; - for standard input")
     private List<String> files;
 
     @Option(names = "--json", paramLabel = "FILE", description = "the findings as JSON; - for standard output")
@@ -47,7 +46,7 @@ final class LintCommand implements Callable<Integer> {
             names = "--fail-on",
             paramLabel = "LEVEL",
             defaultValue = "error",
-            description = "exit code 1 from this level on: ${COMPLETION-CANDIDATES} (${DEFAULT-VALUE})")
+            description = "exit with 1 at or above this level: ${COMPLETION-CANDIDATES} (${DEFAULT-VALUE})")
     private Level failOn;
 
     @Mixin

@@ -6,7 +6,7 @@ import picocli.CommandLine.Option;
 final class QuietOption {
     @Option(
             names = {"-q", "--quiet"},
-            description = "no progress on standard error")
+            description = "do not print progress to standard error")
     private boolean quiet;
 
     boolean on() {

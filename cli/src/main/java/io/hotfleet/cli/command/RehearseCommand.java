@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "Plays a fleet's patch calendar with and without hotpatching and reports restarts, downtime and cost.",
+                "Simulate a fleet's patching with and without hotpatches, and report restarts, downtime and cost.",
         footer = {
             "",
             "The same fleet, period, seed and catalogue give the same report, byte for byte.",
@@ -39,7 +39,7 @@ final class RehearseCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FLEET",
             arity = "1..*",
-            description = "files that describe the fleet, later ones win; - for standard input")
+            description = "files that describe the fleet; later ones take precedence; - for standard input")
     private List<String> fleet;
 
     @Option(
@@ -62,20 +62,20 @@ final class RehearseCommand implements Callable<Integer> {
             names = "--seed",
             paramLabel = "N",
             defaultValue = "1",
-            description = "seed of all draws (${DEFAULT-VALUE})")
+            description = "seed for random sampling (${DEFAULT-VALUE})")
     private long seed;
 
     @Option(
             names = "--runs",
             paramLabel = "N",
             defaultValue = "100",
-            description = "draws of a forecast (${DEFAULT-VALUE})")
+            description = "number of samples for forecast months (${DEFAULT-VALUE})")
     private int runs;
 
     @Option(
             names = "--releases",
             paramLabel = "FILE",
-            description = "further releases, for this rehearsal alone; in the form of the catalogue's own data")
+            description = "additional releases for this rehearsal only, in the catalogue's JSON format")
     private String releases;
 
     @Option(
@@ -87,13 +87,16 @@ final class RehearseCommand implements Callable<Integer> {
     @Mixin
     private ReportOutputs outputs;
 
-    @Option(names = "--lang", paramLabel = "LANGUAGE", description = "of the text and the page: en (the default) or de")
+    @Option(
+            names = "--lang",
+            paramLabel = "LANGUAGE",
+            description = "language of the text and HTML report: en (the default) or de")
     private String language;
 
     @Option(names = "--detail", description = "add each machine, with the updates that it installs, to the report")
     private boolean detail;
 
-    @Option(names = "--strict", description = "a file or a row that cannot be read stops the others")
+    @Option(names = "--strict", description = "fail on the first unreadable file or row instead of skipping it")
     private boolean strict;
 
     @Mixin

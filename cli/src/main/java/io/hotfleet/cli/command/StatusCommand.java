@@ -17,10 +17,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "status",
         mixinStandardHelpOptions = true,
-        description = "Shows each member's address, process, health and memory.",
-        footer = {"", "Exit code 0 if every member is ready, else 1."})
+        description = "Show the address, process, health and memory of each part of the local stack.",
+        footer = {"", "Exits with 0 if everything is ready, and with 1 otherwise."})
 final class StatusCommand implements Callable<Integer> {
-    @Option(names = "--json", description = "as JSON; keeperPid is a deprecated name of supervisorPid")
+    @Option(names = "--json", description = "print JSON; keeperPid is a deprecated name for supervisorPid")
     private boolean json;
 
     @Override

@@ -27,12 +27,12 @@ import picocli.CommandLine.Option;
 @Command(
         name = "token",
         mixinStandardHelpOptions = true,
-        description = "Prints a token with which somebody else, or another program, may call the services.",
+        description = "Create a token with which a user or program can call the services.",
         footer = {
             "",
             "curl -H \"Authorization: Bearer $(./hotfleet token)\" http://127.0.0.1:8082/api/v1/releases",
             "./hotfleet token --role admin --kubectl \"kubectl -n hotfleet\" is for a deployment on Kubernetes.",
-            "Who has the token may do what it says until it ends, or until it is taken back with --revoke."
+            "Anyone who has the token can use it until it expires or is revoked with --revoke."
         })
 final class TokenCommand implements Callable<Integer> {
     private static final int DAYS_MAX = 366;
@@ -49,57 +49,58 @@ final class TokenCommand implements Callable<Integer> {
             names = "--role",
             paramLabel = "ROLE",
             defaultValue = "viewer",
-            description = "${COMPLETION-CANDIDATES}, in small letters, too; may be repeated (${DEFAULT-VALUE})")
+            description = "${COMPLETION-CANDIDATES}, in upper or lower case; repeatable (${DEFAULT-VALUE})")
     private Set<Role> roles;
 
     @Option(
             names = "--fleet",
             paramLabel = "FLEET",
             defaultValue = Caller.ALL_FLEETS,
-            description = "a fleet by name; may be repeated (all fleets)")
+            description = "limit the token to this fleet; repeatable (default: all fleets)")
     private Set<String> fleets;
 
     @Option(
             names = "--days",
             paramLabel = "N",
             defaultValue = "1",
-            description = "how long it holds (${DEFAULT-VALUE})")
+            description = "how long the token is valid (${DEFAULT-VALUE})")
     private int days;
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
             defaultValue = "${sys:user.name}",
-            description = "who gets it (${DEFAULT-VALUE})")
+            description = "the name of the token's user (${DEFAULT-VALUE})")
     private String name;
 
-    @Option(names = "--list", description = "shows the tokens that have not ended, in place of making one")
+    @Option(names = "--list", description = "list the unexpired tokens instead of creating one")
     private boolean list;
 
     @Option(
             names = "--machine",
             paramLabel = "NAME",
             description =
-                    "with --role node: a machine that it speaks for, or all that begin alike, as in 'web-*'; may be repeated (all)")
+                    "with --role node: a machine that the token may report for, or a prefix such as 'web-*'; repeatable (default: all)")
     private Set<String> machines;
 
-    @Option(names = "--rotate-key", description = "signs with a new key from now on; tokens of former keys still hold")
+    @Option(names = "--rotate-key", description = "sign with a new key from now on; tokens of earlier keys stay valid")
     private boolean rotate;
 
-    @Option(names = "--retire-keys", description = "ends all tokens of former keys")
+    @Option(names = "--retire-keys", description = "revoke all tokens of earlier keys")
     private boolean retire;
 
     @Option(
             names = "--revoke",
             paramLabel = "ID",
-            description = "takes back the token that --list shows under this id; may be repeated")
+            description = "revoke the token with this id (see --list); repeatable")
     private List<String> revoked = List.of();
 
     @Option(
             names = "--kubectl",
             paramLabel = "COMMAND",
-            description = "of the deployment that this command sees, such as \"kubectl -n hotfleet\"; else of the stack"
-                    + " of this machine")
+            description =
+                    "manage the tokens of the deployment that this command reaches, such as \"kubectl -n hotfleet\""
+                            + " (default: the local stack)")
     private String kubectl;
 
     @Override

@@ -23,11 +23,11 @@ import picocli.CommandLine.Option;
         name = "up",
         mixinStandardHelpOptions = true,
         description =
-                "Starts PostgreSQL, the three services and the console in the background and prints their addresses.",
+                "Start PostgreSQL, the three services and the console in the background, and print their addresses.",
         footer = {
             "",
-            "The console's address signs a browser in, once; another run prints another one.",
-            "Without options a service takes its own port (8081, 8082, 8083, the console 8080) if that is free, else any",
+            "The console's link signs one browser in, once. Run the command again for a new link.",
+            "By default each service uses its usual port (8081, 8082, 8083; the console 8080) or, if that is taken, any",
             "free one.",
             "Run again it starts what has died. Ports can only be chosen when nothing runs yet."
         })
@@ -51,7 +51,7 @@ final class UpCommand implements Callable<Integer> {
             names = "--role",
             paramLabel = "ROLE",
             defaultValue = "viewer",
-            description = "of who follows the console's address: viewer, operator or admin (${DEFAULT-VALUE})")
+            description = "role granted by the console's sign-in link: viewer, operator or admin (${DEFAULT-VALUE})")
     private Role role;
 
     @Mixin

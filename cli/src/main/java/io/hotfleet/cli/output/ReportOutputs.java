@@ -23,7 +23,7 @@ public final class ReportOutputs {
     @Option(names = "--csv", paramLabel = "FILE", description = "the report as CSV; - for standard output")
     private String csv;
 
-    @Option(names = "--html", paramLabel = "FILE", description = "the report as a page; - for standard output")
+    @Option(names = "--html", paramLabel = "FILE", description = "the report as HTML; - for standard output")
     private String html;
 
     public Map<String, OutputFile> checked() {

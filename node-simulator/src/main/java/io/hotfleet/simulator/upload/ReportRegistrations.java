@@ -12,7 +12,7 @@ import io.quarkus.runtime.annotations.RegisterResources;
 import org.jspecify.annotations.NullMarked;
 
 /// The report types that Jackson and the templates read by reflection, and the templates themselves, for a native
-// image.
+/// image.
 @NullMarked
 @RegisterResources(globs = "report/*")
 @RegisterForReflection(

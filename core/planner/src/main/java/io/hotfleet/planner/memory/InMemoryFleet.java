@@ -178,7 +178,7 @@ public final class InMemoryFleet {
         /// Returns the machine's number; numbers count from 1 in order of registration.
         ///
         /// @throws InvalidInput if the name is taken, the product is unknown or the cluster does not list the
-        // machine
+        ///     machine
         public int machine(MachineSpec machine) {
             String product = machine.told().product();
             if (topology.has(machine.name())) {

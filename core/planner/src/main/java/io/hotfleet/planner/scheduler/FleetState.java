@@ -19,8 +19,8 @@ public interface FleetState {
     ///
     /// @param clock the `until` of the last step
     /// @param cursor the id of the last command
-    /// @param swept no unit up to this number is due before `clock`; whatever wakes a unit between steps resets it
-    // to 0
+    /// @param swept no unit up to this number is due before `clock`; whatever wakes a unit between steps
+    ///     resets it to 0
     record Position(long clock, long cursor, int swept) {}
 
     /// @param more whether further units are due that did not fit
