@@ -16,12 +16,6 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
-      <!-- one annotation, which nothing reads where there is no Quarkus -->
-      <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-core</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
@@ -42,7 +36,6 @@
                     <include>io.hotfleet:domain</include>
                     <include>com.fasterxml.jackson.core</include>
                     <include>org.bouncycastle</include>
-                    <include>io.quarkus:quarkus-core:*:*:provided</include>
                   </includes>
                 </bannedDependencies>
               </rules>

@@ -72,7 +72,7 @@ final class Program {
             task.parse().forEach(units::add);
             task.analyze();
             refuse(service, said);
-            return new Program(service.name(), task, units);
+            return new Program(service.name(), task, UsedCore.retain(units, Trees.instance(task)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -5,6 +5,7 @@ import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.TreePath;
 import io.hotfleet.system.nativeimage.Flow.Call;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.SequencedMap;
@@ -12,13 +13,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 
 /// Resources that a service opens by name while it runs: those that a call names, and every file among its resources
-/// that is not for the build alone.
+/// that is not for the build alone. A file of the core counts only if a call names it.
 final class Resources {
     private static final Pattern OPENING = Pattern.compile("getResource(s|AsStream)?|getSystemResource(s|AsStream)?");
 
@@ -41,15 +43,15 @@ final class Resources {
     }
 
     static Resources of(Program program, Flow flow, Service service) {
-        Resources found = new Resources(program, flow, files(service));
+        Resources found = new Resources(program, flow, files(service.resourceFolders().stream()));
         flow.calls().stream().filter(Resources::opens).forEach(found::enter);
-        found.files.forEach(file -> found.needed.putIfAbsent(file, "a file of its resources"));
+        files(service.resourceFolders().stream().filter(folder -> !Service.isCore(folder)))
+                .forEach(file -> found.needed.putIfAbsent(file, "a file of its resources"));
         return found;
     }
 
-    private static List<String> files(Service service) {
-        return service.resourceFolders().stream()
-                .flatMap(folder -> Program.under(folder, "").stream()
+    private static List<String> files(Stream<Path> folders) {
+        return folders.flatMap(folder -> Program.under(folder, "").stream()
                         .map(file -> folder.relativize(file).toString()))
                 .filter(name -> !FOR_THE_BUILD.matcher(name).matches())
                 .toList();

@@ -33,6 +33,10 @@ record Service(Path folder) {
         }
     }
 
+    static boolean isCore(Path path) {
+        return path.startsWith(ROOT.resolve("core"));
+    }
+
     String name() {
         return folder.getFileName().toString();
     }
