@@ -53,8 +53,9 @@ class CheckResourceTest {
                 .then()
                 .statusCode(200)
                 .contentType(startsWith("text/csv"))
-                .body(containsString("small,web-2,,windows-server-2025,ELIGIBLE,,,,\r\n"))
-                .body(containsString("small,old-1,,windows-server-2025,BLOCKED,VBS_NOT_RUNNING,ENABLE_VBS,,\r\n"));
+                .body(containsString("small,web-2,,windows-server-2025,ELIGIBLE,,,,2025-03\r\n"))
+                .body(containsString(
+                        "small,old-1,,windows-server-2025,BLOCKED,VBS_NOT_RUNNING,ENABLE_VBS,,2025-03\r\n"));
     }
 
     @Test
@@ -72,7 +73,8 @@ class CheckResourceTest {
         String request = """
                 {"fleet": {"fleet": "x", "servers": [{"name": "a", "kb": "KB9999999"}]}, "at": "2025-02-20",
                  "releases": [{"product": "windows-server-2025", "month": "2025-02", "releaseDate": "2025-02-18",
-                   "kind": "OUT_OF_BAND", "kb": "KB9999999", "restart": "%s", "track": "BREAKS"}]}""";
+                   "kind": "OUT_OF_BAND", "kb": "KB9999999", "restart": "%s", "track": "BREAKS",
+                   "baseline": "KB5050009"}]}""";
 
         given().contentType("application/json")
                 .body(request.formatted("ALWAYS"))

@@ -10,8 +10,6 @@ import io.hotfleet.domain.catalog.KnownIssue;
 import io.hotfleet.domain.eligibility.Eligibility;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
-import io.hotfleet.rest.FleetId;
-import io.hotfleet.rest.client.CallRefused;
 import io.hotfleet.simulator.client.FakePatch;
 import io.hotfleet.simulator.client.Licensing;
 import io.hotfleet.simulator.client.Licensing.KnownMachine;
@@ -38,9 +36,9 @@ class LiveExplanationTest {
     @BeforeEach
     void storeMachine() {
         Facts facts = Facts.passing().with(Fact.VBS, "configured");
-        InvocationHandler service = (_, method, arguments) -> {
-            if (!method.getName().equals("machine") || !arguments[0].equals(new FleetId("live"))) {
-                throw new CallRefused("licensing-service", "GET", 404, "There is no such fleet.");
+        InvocationHandler service = (_, method, _) -> {
+            if (!method.getName().equals("machine")) {
+                throw new UnsupportedOperationException(method.getName());
             }
             return new KnownMachine("web-1", null, Instant.EPOCH, facts.json(), Eligibility.decide(facts));
         };

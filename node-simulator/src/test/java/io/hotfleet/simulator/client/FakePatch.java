@@ -4,6 +4,7 @@ import io.hotfleet.domain.catalog.KnownIssue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.track.Track;
 import io.hotfleet.rest.FleetId;
+import io.hotfleet.rest.client.CallRefused;
 import io.hotfleet.simulator.client.Standings.Standing;
 import io.hotfleet.simulator.vendor.PatchVendorData;
 import jakarta.annotation.Priority;
@@ -52,6 +53,9 @@ public class FakePatch implements Standings, PatchVendorData {
 
     @Override
     public Standing machine(FleetId fleet, String machine) {
+        if (!fleet.equals(new FleetId("live"))) {
+            throw new CallRefused("patch-service", "GET", 404, "There is no such fleet.");
+        }
         return new Standing(machine, "windows-server-2025", "KB2", Track.Answer.OFF, false);
     }
 
