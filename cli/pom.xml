@@ -78,6 +78,7 @@
               <goal>shade</goal>
             </goals>
             <configuration>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
               <outputFile>${project.build.directory}/cli.jar</outputFile>
               <filters>
                 <filter>
