@@ -1,39 +1,63 @@
 package io.hotfleet.cli.command;
 
 import io.hotfleet.stack.Home;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DayOfWeek;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
 /// Runs the common commands in one process, from which the launcher makes the JVM's ahead-of-time cache: the classes
 /// that they load, already parsed and linked, and the profiles of their methods.
 @NullMarked
 final class CacheTraining {
+    private static final int CLUSTERS = 250;
+
     private CacheTraining() {}
 
-    public static void main(String[] args) {
+    public static void main(String[] args) throws IOException {
         Home home = Home.current().prepare();
         for (List<String> command : commands(home.checkout().resolve("examples"), home.folder())) {
             int exitCode = Main.run(command.toArray(String[]::new));
-            // 1 is a finding, such as a machine that is not compliant
-            if (exitCode > 1) {
+            if (exitCode != 0) {
                 System.exit(exitCode);
             }
         }
         System.exit(0);
     }
 
-    static List<List<String>> commands(Path examples, Path output) {
+    /// The example has one cluster. This fleet is large enough to show the JVM which methods of the scheduler are hot.
+    private static String clusteredFleet() {
+        StringBuilder fleet = new StringBuilder("fleet: training\nclusters:\n");
+        for (int i = 0; i < CLUSTERS; i++) {
+            String day = DayOfWeek.of(1 + i % 7).name().toLowerCase(Locale.ROOT);
+            fleet.append(String.format(
+                    Locale.ROOT,
+                    "  - {name: c-%d, nodes: 4, witness: cloud,"
+                            + " window: {day: %s, start: \"%02d:00\", hours: 8, zone: Etc/UTC}}\n",
+                    i,
+                    day,
+                    i % 20));
+        }
+        return fleet.toString();
+    }
+
+    /// @param output an existing folder for the files that the commands read and write
+    static List<List<String>> commands(Path examples, Path output) throws IOException {
+        Path clusters = Files.writeString(output.resolve("clusters.yaml"), clusteredFleet());
         String fleet = examples.resolve("contoso.yaml").toString();
         String json = "--json=" + output.resolve("report.json");
         String csv = "--csv=" + output.resolve("report.csv");
         String html = "--html=" + output.resolve("report.html");
         return List.of(
                 List.of("--help"),
-                List.of("lint", examples.resolve("template.json").toString()),
+                List.of("lint", examples.resolve("template.json").toString(), "--fail-on=never"),
                 List.of("check", fleet, json, csv),
                 List.of("explain", "legacy-01", fleet),
                 List.of("compliance", fleet),
-                List.of("rehearse", fleet, json, csv, html));
+                List.of("rehearse", fleet, json, csv, html),
+                List.of("rehearse", clusters.toString(), json));
     }
 }

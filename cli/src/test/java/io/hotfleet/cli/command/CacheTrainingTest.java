@@ -2,15 +2,17 @@ package io.hotfleet.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class CacheTrainingTest {
 
-    /// A command that fails to parse would leave users without a start cache, and nothing else would fail.
+    /// A command that fails would leave users without a start cache, and nothing else would fail.
     @Test
-    void everyTrainingCommandIsValid() {
-        assertThat(CacheTraining.commands(Path.of("../examples"), Path.of("target")))
+    void everyTrainingCommandIsValid(@TempDir Path output) throws IOException {
+        assertThat(CacheTraining.commands(Path.of("../examples"), output))
                 .isNotEmpty()
                 .allSatisfy(command -> assertThat(CommandLineFactory.create()
                                 .parseArgs(command.toArray(String[]::new))
