@@ -16,7 +16,7 @@ import java.time.YearMonth;
 import java.util.List;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
-/// What patch-service stores: four releases, known issues, and the state of a live machine.
+/// What patch-service stores: five releases, known issues, and the state of a live machine.
 @Alternative
 @Priority(1)
 @ApplicationScoped
@@ -26,7 +26,8 @@ public class FakePatch implements Standings, PatchVendorData {
             release("2025-01", "2025-01-14", "BASELINE", "KB1"),
             release("2025-02", "2025-02-11", "HOTPATCH", "KB2"),
             release("2025-02", "2025-02-11", "CUMULATIVE", "KB2-CU"),
-            release("2025-03", "2025-03-11", "HOTPATCH", "KB3"));
+            release("2025-03", "2025-03-11", "HOTPATCH", "KB3"),
+            release("2025-03", "2025-03-11", "CUMULATIVE", "KB3-CU"));
 
     private volatile List<Release> shown = CATALOGUE;
     private volatile List<KnownIssue> issues = List.of();
