@@ -19,32 +19,28 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "bench",
         mixinStandardHelpOptions = true,
-        description = "Measures on this machine, with proof beside every figure.",
+        description = "Measure Hotfleet on this machine, and verify each result.",
         footer = {
             "",
             "commands   what users run, as whole processes: check and rehearse of examples/contoso.yaml, and a year of"
                     + " generated fleets in clusters of four. Reports wall time, processor time and peak memory, and with"
                     + " --beside their ratios to another checkout",
-            "rehearsal  generated fleets over 2025 through all services, as stand-alone machines and as clusters of four"
-                    + " in 50 windows: time, rounds, reports a second, memory; restarts and digest as proof",
-            "inventory  exports of Resource Graph through check, 4 KiB for each machine: time, rate, memory; what is found as"
-                    + " proof",
+            "rehearsal  a year of generated fleets through the services, stand-alone and in clusters of four: time, report"
+                    + " rate and memory. Verifies the restarts and the digest",
+            "inventory  check of Resource Graph exports with 4 KiB per machine: time, rate and memory. Verifies the verdicts",
             "kernel     the engine of rehearse on stand-alone machines, with one thread and with several, which must give the"
                     + " same digest; then two rehearsals through all services (not with --json or --alone)",
-            "jmh        single steps of the kernel under JMH, with what they allocate",
-            "start      each service in its place in a stack: seconds and processor seconds until it answers that it is"
-                    + " ready, memory and threads when idle",
-            "failover   kills the database while nodes report, and lets its synchronous standby take over: the longest outage;"
-                    + " what was acknowledged is there",
-            "reports    live nodes that report, give signs of life and poll, at 1 to 128 connections, on a stack of its own:"
-                    + " rate, times at half that rate, what it costs, beside what the same PostgreSQL does alone; rows and"
-                    + " tallies as proof",
-            "slots      how long a node waits for the answer whether it may go down, beside one commit of PostgreSQL; each"
-                    + " answer is checked",
-            "crashes    kills patch-service and its database at random while nodes report: what was acknowledged is there,"
-                    + " once, and counted",
-            "floods     patch-service under ten times its load, forged tokens, idle connections, slow writers and a huge"
-                    + " body: its memory, and how a well-behaved caller fares beside them"
+            "jmh        single operations of the simulation kernel under JMH, with their allocations",
+            "start      each service's time and processor time until it is ready, and its idle memory and threads",
+            "failover   kills the primary database while nodes report: the longest outage. Verifies that no acknowledged"
+                    + " report is lost",
+            "reports    reports, heartbeats and polls over 1 to 128 connections: rate, latency at half that rate and cost,"
+                    + " relative to PostgreSQL alone. Verifies the stored rows and counters",
+            "slots      latency of a slot request, relative to one PostgreSQL commit. Verifies each response",
+            "crashes    kills patch-service and its database at random while nodes report. Verifies that each acknowledged"
+                    + " report is stored and counted once",
+            "floods     overload, forged tokens, idle and slow connections and a huge body: patch-service's memory, and the"
+                    + " latency of a well-behaved client"
         })
 public final class BenchCommand implements Callable<Integer> {
 
@@ -81,39 +77,39 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--seed",
             defaultValue = "1",
-            description = "of generated fleets in commands and kernel, and of crashes (${DEFAULT-VALUE})")
+            description = "seed for commands, kernel and crashes (${DEFAULT-VALUE})")
     private long seed;
 
-    @Option(names = "--threads", defaultValue = "2", description = "of kernel's second run (${DEFAULT-VALUE})")
+    @Option(names = "--threads", defaultValue = "2", description = "threads of kernel's second run (${DEFAULT-VALUE})")
     private int threads;
 
     @Option(names = "--json", description = "commands and kernel print JSON")
     private boolean json;
 
-    @Option(names = "--alone", description = "kernel leaves away what goes through the services")
+    @Option(names = "--alone", description = "kernel skips the rehearsals through the services")
     private boolean alone;
 
     @Option(
             names = "--runs",
             defaultValue = "5",
             description =
-                    "of each service in start, and of each job in commands, for up to a minute (${DEFAULT-VALUE})")
+                    "runs of each service in start, and of each job in commands (for up to a minute) (${DEFAULT-VALUE})")
     private int runs;
 
     @Option(
             names = "--seconds",
             defaultValue = "2",
-            description = "of each measurement of reports and slots (${DEFAULT-VALUE})")
+            description = "duration of each measurement in reports and slots (${DEFAULT-VALUE})")
     private int seconds;
 
-    @Option(names = "--kills", defaultValue = "1000", description = "of crashes (${DEFAULT-VALUE})")
+    @Option(names = "--kills", defaultValue = "1000", description = "number of kills in crashes (${DEFAULT-VALUE})")
     private int kills;
 
     @Option(
             names = "--replicas",
             split = ",",
             paramLabel = "URL",
-            description = "reports go to these replicas of a deployed patch-service, with an admin's HOTFLEET_TOKEN")
+            description = "send reports to these replicas of a deployed patch-service, with an admin's HOTFLEET_TOKEN")
     private List<URI> replicas;
 
     @Override
