@@ -32,12 +32,7 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-annotations</artifactId>
     </dependency>
-    <!-- Annotations that the services read for their API documents and validation; the command runs without them. -->
-    <dependency>
-      <groupId>jakarta.validation</groupId>
-      <artifactId>jakarta.validation-api</artifactId>
-      <scope>provided</scope>
-    </dependency>
+    <!-- Annotations that the services read for their API documents; the command runs without them. -->
     <dependency>
       <groupId>org.eclipse.microprofile.openapi</groupId>
       <artifactId>microprofile-openapi-api</artifactId>
@@ -82,7 +77,6 @@
                   <includes>
                     <include>*:*:*:*:test</include>
                     <include>com.fasterxml.jackson.core:jackson-annotations</include>
-                    <include>jakarta.validation:jakarta.validation-api:*:*:provided</include>
                     <include>org.eclipse.microprofile.openapi:microprofile-openapi-api:*:*:provided</include>
                     <include>org.jspecify:jspecify</include>
                   </includes>

@@ -29,6 +29,7 @@ import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
 
 /// One service with the libraries of ours that it is made of, as the JDK's compiler understands them: every expression
@@ -55,7 +56,7 @@ final class Program {
         try (StandardJavaFileManager files = ToolProvider.getSystemJavaCompiler()
                 .getStandardFileManager(said, Locale.ROOT, StandardCharsets.UTF_8)) {
             List<Path> classPath = new ArrayList<>(service.foreignJars());
-            classPath.add(nullnessAnnotations());
+            classPath.addAll(List.of(jarOf(NullMarked.class), jarOf(Schema.class)));
             files.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
             List<Path> sources = service.sourceFolders().stream()
                     .flatMap(folder -> under(folder, ".java").stream())
@@ -78,9 +79,9 @@ final class Program {
         }
     }
 
-    /// Sources need JSpecify to compile, but it is not packaged.
-    private static Path nullnessAnnotations() {
-        URL jar = NullMarked.class.getProtectionDomain().getCodeSource().getLocation();
+    /// For annotations that the sources need to compile, but that a program may be packaged without.
+    private static Path jarOf(Class<?> annotation) {
+        URL jar = annotation.getProtectionDomain().getCodeSource().getLocation();
         return Path.of(URI.create(jar.toString()));
     }
 
