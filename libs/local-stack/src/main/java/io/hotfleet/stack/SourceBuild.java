@@ -2,6 +2,7 @@ package io.hotfleet.stack;
 
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
@@ -35,7 +36,7 @@ public enum SourceBuild {
                     .redirectError(Redirect.INHERIT)
                     .start();
             build.getOutputStream().close();
-            int exitCode = build.waitFor();
+            int exitCode = await(build);
             if (exitCode != 0) {
                 throw Failure.of("./hotfleet build %s ended with exit code %d".formatted(part, exitCode));
             }
@@ -44,6 +45,25 @@ public enum SourceBuild {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Failure.of("interrupted");
+        }
+    }
+
+    /// The build does not outlive the command. A signal that is sent to this process alone would not reach it.
+    private static int await(Process build) throws InterruptedException {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> terminate(build)));
+        try {
+            return build.waitFor();
+        } catch (InterruptedException e) {
+            terminate(build);
+            throw e;
+        }
+    }
+
+    private static void terminate(Process build) {
+        if (build.isAlive()) {
+            List<ProcessHandle> descendants = build.descendants().toList();
+            build.destroy();
+            descendants.forEach(ProcessHandle::destroy);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.hotfleet.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +32,21 @@ class SourceBuildTest {
         assertThatThrownBy(() -> SourceBuild.SERVICES.update(launcher))
                 .isInstanceOf(Failure.class)
                 .hasMessage("./hotfleet build services ended with exit code 1");
+    }
+
+    @Test
+    void anInterruptedCommandEndsTheBuildAndItsChildren() throws Exception {
+        Path pid = checkout.resolve("hotfleet.pid");
+        String launcher = launcher("tail -f /dev/null & echo $! >\"$0.new\"; mv \"$0.new\" \"$0.pid\"; wait");
+        Thread command = Thread.startVirtualThread(() -> assertThatThrownBy(() -> SourceBuild.SERVICES.update(launcher)).hasMessage("interrupted"));
+        await().until(() -> Files.exists(pid));
+        ProcessHandle child = ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).orElseThrow();
+
+        command.interrupt();
+        command.join();
+
+        // An orphan that has exited has no command line, even before it is reaped.
+        await().untilAsserted(() -> assertThat(child.info().commandLine()).isEmpty());
     }
 
     private String launcher(String commands) throws IOException {
