@@ -20,7 +20,7 @@ final class ComplianceSections {
     static List<String> verdict(ComplianceReport report) {
         int machines = report.machines().size();
         List<String> sentences = new ArrayList<>();
-        sentences.add("%s of %s have the newest month's security updates on %s; %s lack them, of %s nobody knows."
+        sentences.add("%s of %s have the newest month's security updates on %s; missing: %s, unknown: %s."
                 .formatted(
                         Words.count(count(report, State.SUFFICES)),
                         Words.counted(machines, "machine"),
@@ -29,9 +29,10 @@ final class ComplianceSections {
                         Words.count(count(report, State.UNKNOWN))));
         report.suffices().forEach((product, needed) -> {
             if (needed.overtaken()) {
-                sentences.add(("The catalogue ends with %s for %s, and a later month has appeared by then: nobody knows"
-                                + " what suffices. ./hotfleet import FILE brings it up to date.")
-                        .formatted(needed.month(), product));
+                sentences.add(
+                        ("The catalogue ends with %s for %s, and a later month has been released by then, so the required"
+                                        + " updates are unknown. Update the catalogue with ./hotfleet import FILE.")
+                                .formatted(needed.month(), product));
             }
         });
         return sentences;
@@ -77,7 +78,7 @@ final class ComplianceSections {
                 .filter(machine -> machine.state() != State.SUFFICES)
                 .toList();
         if (others.isEmpty()) {
-            return Section.of("machines", "Machines", new Paragraph("All have what suffices."));
+            return Section.of("machines", "Machines", new Paragraph("All machines are compliant."));
         }
         List<Row> rows = others.stream()
                 .limit(FleetSections.MACHINES_MAX)
@@ -100,6 +101,6 @@ final class ComplianceSections {
                     .formatted(Words.count(rows.size()), Words.count(others.size()))));
         }
         blocks.add(new Table("", columns, rows));
-        return new Section("machines", "Machines without what suffices, or unknown", blocks);
+        return new Section("machines", "Machines that lack updates or whose state is unknown", blocks);
     }
 }

@@ -38,9 +38,11 @@ class SourceBuildTest {
     void anInterruptedCommandEndsTheBuildAndItsChildren() throws Exception {
         Path pid = checkout.resolve("hotfleet.pid");
         String launcher = launcher("tail -f /dev/null & echo $! >\"$0.new\"; mv \"$0.new\" \"$0.pid\"; wait");
-        Thread command = Thread.startVirtualThread(() -> assertThatThrownBy(() -> SourceBuild.SERVICES.update(launcher)).hasMessage("interrupted"));
+        Thread command = Thread.startVirtualThread(() ->
+                assertThatThrownBy(() -> SourceBuild.SERVICES.update(launcher)).hasMessage("interrupted"));
         await().until(() -> Files.exists(pid));
-        ProcessHandle child = ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).orElseThrow();
+        ProcessHandle child =
+                ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).orElseThrow();
 
         command.interrupt();
         command.join();

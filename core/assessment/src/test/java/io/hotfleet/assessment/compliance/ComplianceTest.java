@@ -114,8 +114,7 @@ class ComplianceTest {
 
         assertThat(states(fleet)).isEqualTo("srv25 SUFFICES, srv25b SUFFICES, M?NCHEN UNKNOWN, srv19 UNKNOWN");
         ComplianceReport report = report(fleet, "2025-11-15");
-        assertThat(TextReport.render(report).replace('\n', ' '))
-                .contains("2 of 4 machines", "of 2 nobody knows", "srv19");
+        assertThat(TextReport.render(report).replace('\n', ' ')).contains("2 of 4 machines", "unknown: 2", "srv19");
         assertThat(CsvReport.render(report)).contains("inventory,srv19,,,,,UNKNOWN,");
     }
 
@@ -166,7 +165,7 @@ class ComplianceTest {
         ComplianceReport report = report(server(newest, null), "2030-01-01");
 
         assertThat(report.machines().getFirst().state()).hasToString("UNKNOWN");
-        assertThat(TextReport.render(report)).contains("nobody knows", "The catalogue ends with");
+        assertThat(TextReport.render(report)).contains("unknown", "The catalogue ends with");
     }
 
     @Test
