@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The commands for Azure as a user runs them, against the double.
 class AzureTest {
-    private static final Cli CLI = Cli.inTarget("azure home");
+    private static final Cli CLI = Cli.inTarget("azure commands home");
 
     @AutoClose
     private final ArmDouble azure = new ArmDouble();
