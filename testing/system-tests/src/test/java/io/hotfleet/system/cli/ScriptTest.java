@@ -213,6 +213,18 @@ class ScriptTest {
     }
 
     @Test
+    void onlyQuestionsAboutSmallFilesRunWithoutTheOptimisingCompiler() throws Exception {
+        Path small = Files.write(checkout.resolve("small.csv"), new byte[600_000]);
+
+        run(false, "check " + small);
+        assertThat(log("java").getLast()).contains("TieredStopAtLevel=1");
+        for (String arguments : List.of("check " + small + " " + small, "check -", "rehearse " + small)) {
+            run(false, arguments);
+            assertThat(log("java").getLast()).as(arguments).doesNotContain("TieredStopAtLevel");
+        }
+    }
+
+    @Test
     void anUnknownPartIsBadUsage() throws Exception {
         Ended ended = run(false, "build docs");
 
