@@ -29,6 +29,11 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.hotfleet</groupId>
+      <artifactId>domain</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- only for the order of the build: the tests start what these modules packaged -->
     <dependency>
       <groupId>io.hotfleet</groupId>

@@ -8,12 +8,10 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.Cookie;
 import com.microsoft.playwright.options.RequestOptions;
 import com.microsoft.playwright.options.SameSiteAttribute;
-import io.hotfleet.system.stack.Cli;
+import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -91,16 +89,9 @@ class ConsoleTest {
                         "EnableVirtualizationBasedSecurity");
     }
 
-    /// The console has a list of its own: a gate that is missing there could not be looked for.
     @Test
-    void machinesCanBeFilteredByEveryGate() throws IOException {
-        String gates = Files.readString(
-                Cli.ROOT.resolve("licensing-service/src/main/java/io/hotfleet/licensing/eligibility/Gate.java"));
-        List<String> all = Pattern.compile("^    ([A-Z_]+)\\(Fact", Pattern.MULTILINE)
-                .matcher(gates)
-                .results()
-                .map(gate -> gate.group(1))
-                .toList();
+    void machinesCanBeFilteredByEveryGate() {
+        List<String> all = Gate.DECIDED_BY_FACTS.stream().map(Gate::name).toList();
 
         page.navigate("/fleets/looked-at/machines");
 
