@@ -81,7 +81,7 @@ final class RehearseCommand implements Callable<Integer> {
     @Option(
             names = "--price-plan",
             paramLabel = "NAME",
-            description = "dated (the default) or it-administrator-2025-03")
+            description = "dated (the default), it-administrator-2025-03, or an imported plan")
     private String pricePlan;
 
     @Mixin
