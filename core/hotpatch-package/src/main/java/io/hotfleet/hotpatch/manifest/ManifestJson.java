@@ -23,7 +23,7 @@ import java.io.IOException;
 ///
 /// One golden body fixes it: `testing/contract/patch/package-manifest.json`. Throws [IllegalArgumentException] with the
 /// place and the reason when a text is no manifest. A service registers this class for reflection, for its nested
-// forms.
+/// forms.
 public final class ManifestJson {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
