@@ -7,7 +7,7 @@ import java.util.Locale;
 public enum ProblemType {
     INVALID(400, "The request is not valid"),
     BAD_JSON(400, "The body is not valid JSON"),
-    UNAUTHENTICATED(401, "Nobody knows who calls"),
+    UNAUTHENTICATED(401, "Authentication required"),
     FORBIDDEN(403, "The caller may not do this"),
     FOREIGN_PAGE(403, "A page of another site asks"),
     NOT_FOUND(404, "Not found"),
