@@ -1,6 +1,8 @@
 package io.hotfleet.console.administration;
 
+import io.hotfleet.api.Counts;
 import io.hotfleet.api.Delivery;
+import io.hotfleet.api.Webhook;
 import io.hotfleet.console.session.AsViewer;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.client.Repeated;
@@ -14,8 +16,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.io.File;
-import java.util.List;
-import java.util.Map;
 import org.eclipse.microprofile.rest.client.annotation.RegisterClientHeaders;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 
@@ -27,7 +27,7 @@ interface AdministeredPatch extends Administered {
     @POST
     @Path("releases")
     @Consumes(MediaType.APPLICATION_JSON)
-    Imported importReleases(@QueryParam("replace") boolean replace, File rows);
+    Counts importReleases(@QueryParam("replace") boolean replace, File rows);
 
     /// A fleet has fewer than a page holds.
     @GET
@@ -36,7 +36,7 @@ interface AdministeredPatch extends Administered {
 
     @PUT
     @Path("fleets/{fleet}/webhooks/{webhook}")
-    void putWebhook(@PathParam("fleet") String fleet, @PathParam("webhook") String webhook, Target target);
+    void putWebhook(@PathParam("fleet") String fleet, @PathParam("webhook") String webhook, Webhook.Receiver target);
 
     @DELETE
     @Path("fleets/{fleet}/webhooks/{webhook}")
@@ -50,18 +50,4 @@ interface AdministeredPatch extends Administered {
     @POST
     @Path("fleets/{fleet}/deliveries/{delivery}/retry")
     void retry(@PathParam("fleet") String fleet, @PathParam("delivery") String delivery);
-
-    record Webhook(String webhook, Target target) {}
-
-    /// @param signingSecret the name of one, never the secret; null for none, as `authorizationSecret` and `report`
-    record Target(
-            String kind,
-            String url,
-            String signingSecret,
-            String authorizationSecret,
-            String report,
-            Map<String, String> fields) {}
-
-    /// @param warnings null if there are none
-    record Imported(int created, int unchanged, int replaced, List<String> warnings) {}
 }

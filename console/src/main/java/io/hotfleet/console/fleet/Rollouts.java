@@ -95,10 +95,6 @@ public interface Rollouts {
     void resume(@PathParam("fleet") String fleet);
 
     @GET
-    @Path("fleets/{fleet}/status")
-    Status status(@PathParam("fleet") String fleet);
-
-    @GET
     @Path("fleets/{fleet}/clusters")
     Page<ClusterView> clusters(@PathParam("fleet") String fleet, @QueryParam("after") String after);
 
@@ -119,6 +115,4 @@ public interface Rollouts {
 
     /// @param reference such as the number of a change request
     record Approval(String reference) {}
-
-    record Status(int machines) {}
 }

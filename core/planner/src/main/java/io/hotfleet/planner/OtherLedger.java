@@ -41,7 +41,8 @@ public final class OtherLedger {
     }
 
     /// @param since when it was first offered
-    /// @param at when the last attempt ended, in the rollout with the id `rollout`
+    /// @param at when the last attempt ended
+    /// @param rollout of that attempt. As for a skip, the id of a month also stands for its cumulative update
     public record Entry(String kb, State state, boolean mayRestart, long since, int failures, long at, String rollout) {
 
         public boolean hasFailed() {

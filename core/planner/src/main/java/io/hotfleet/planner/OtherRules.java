@@ -44,7 +44,7 @@ public record OtherRules(FleetPlan plan, RingGate gates) {
                 : List.of();
         Offer carrier = wanted.isEmpty() ? null : carrier(node, member).orElse(null);
         if (carrier == null
-                || node.marks().has(Mark.Kind.SKIPPED, carrier.rollout())
+                || node.marks().has(Mark.Kind.SKIPPED, carrier.skippedAs())
                 || gates.of(carrier)
                         .filter(rollout -> rollout.id().equals(carrier.rollout())
                                 && rollout.status() != RolloutGates.Status.ABORTED)
@@ -62,9 +62,7 @@ public record OtherRules(FleetPlan plan, RingGate gates) {
     /// Empty while the machine's Windows update is unknown.
     public Optional<Offer> carrier(Node node, Member member) {
         Offer.Dated has = plan.row(member.product(), node.kb());
-        return has == null
-                ? Optional.empty()
-                : plan.offerOf(member.product(), node.kb()).or(() -> monthAt(member, has.appears()));
+        return has == null ? Optional.empty() : offerOf(member, node.kb()).or(() -> monthAt(member, has.appears()));
     }
 
     /// The offer in whose rollout a command installs its updates. A missed baseline comes with the newest month.
@@ -72,9 +70,11 @@ public record OtherRules(FleetPlan plan, RingGate gates) {
         if (command.isForOthers()) {
             return carrier(node, member);
         }
-        return command.reason() == Reason.Due.CATCH_UP
-                ? monthAt(member, command.at())
-                : plan.offerOf(member.product(), command.kb());
+        return command.reason() == Reason.Due.CATCH_UP ? monthAt(member, command.at()) : offerOf(member, command.kb());
+    }
+
+    private Optional<Offer> offerOf(Member member, String kb) {
+        return plan.offerOf(member.product(), kb).map(offer -> gates.part(offer, kb));
     }
 
     private Optional<Offer> monthAt(Member member, long minute) {

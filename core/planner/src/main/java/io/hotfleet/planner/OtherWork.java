@@ -1,5 +1,6 @@
 package io.hotfleet.planner;
 
+import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.OtherLedger.Entry;
 import io.hotfleet.planner.policy.Offer;
@@ -102,7 +103,7 @@ final class OtherWork {
         return open.others().stream()
                 .filter(kb -> !wanted.contains(kb))
                 .findFirst()
-                .map(kb -> new Obstacle(WaitCode.NOT_OFFERED, "%s is no longer offered to the machine".formatted(kb)));
+                .map(kb -> new Obstacle(WaitCode.NOT_OFFERED, WaitText.NO_LONGER_OFFERED.of(kb)));
     }
 
     /// Call it after the unit's decision.
@@ -157,10 +158,8 @@ final class OtherWork {
         return rules.related().firsts(member.number()).stream()
                 .flatMap(first -> unfinishedFirsts.computeIfAbsent(first, this::owing).stream())
                 .findFirst()
-                .map(first -> new Obstacle(
-                        WaitCode.ORDER,
-                        "%s is updated after %s, which does not have its other updates yet"
-                                .formatted(member.name(), first.name())));
+                .map(first ->
+                        new Obstacle(WaitCode.ORDER, WaitText.OTHER_UPDATE_ORDER.of(member.name(), first.name())));
     }
 
     private Optional<Member> owing(List<Integer> units) {

@@ -98,7 +98,9 @@ public final class RequestSteps {
         if (blocked.isPresent()) {
             return new Obstacle(WaitCode.BLOCKED, blocked.get());
         }
-        RolloutGates.Entry rollout = selector.ringGate().of(update.offer()).orElse(null);
+        RolloutGates.Entry rollout = selector.ringGate()
+                .of(selector.ringGate().part(update.offer(), kb))
+                .orElse(null);
         if (rollout == null) {
             return new Obstacle(WaitCode.SCHEDULER, RolloutReason.UPDATE_NOT_STARTED.of(kb));
         }
@@ -107,7 +109,7 @@ public final class RequestSteps {
         }
         boolean declined = node.hasGivenUp(kb)
                 || node.marks().has(Mark.Kind.REMOVED, kb)
-                || node.marks().has(Mark.Kind.SKIPPED, rollout.id());
+                || node.marks().has(Mark.Kind.SKIPPED, selector.ringGate().skippedAs(update.offer()));
         return switch (rollout.status()) {
             case HALTED -> new Obstacle(WaitCode.ROLLOUT_HALTED, RolloutReason.PAUSED_OR_STOPPED.of(rollout.id()));
             case ABORTED -> new Obstacle(WaitCode.NOT_OFFERED, RolloutReason.ABORTED_OR_UNDONE.of(rollout.id()));

@@ -1,17 +1,15 @@
 package io.hotfleet.simulator.fleet;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.node.kernel.Randoms;
+import io.hotfleet.node.view.FleetView.EventForm;
 import io.hotfleet.node.workflow.Fault;
 import io.hotfleet.node.workflow.NodeInput;
 import io.hotfleet.node.workflow.Offer.SignatureCheck;
 import io.hotfleet.node.workflow.Step;
 import io.hotfleet.rest.ProblemException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// Something that a fleet's description lets happen at a time to some of its nodes. Which ones is a draw of (seed,
 /// node, number of the event), so a scenario is told in a few lines and costs nothing until its nodes are looked at.
@@ -22,23 +20,6 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 record ScenarioEvent(int number, long atSeconds, Optional<NodeNames> nodes, int sharePercent, EventForm what) {
     static final int EVENTS_MAX = 1_000;
     private static final int PER_CENT = 100;
-
-    /// One of `fault` (laid, or healed with `heal`), `offer` (a release) and `restart`.
-    ///
-    /// @param nodes one name or a range; all where it is not told
-    /// @param sharePercent 100 where it is not told
-    /// @param step in which power is lost
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record EventForm(
-            @Schema(required = true) Instant at,
-            String nodes,
-            @Schema(minimum = "1", maximum = "100") Integer sharePercent,
-            String fault,
-            Integer value,
-            String step,
-            Boolean heal,
-            String offer,
-            Boolean restart) {}
 
     static ScenarioEvent of(EventForm form, int number, long fromSeconds) {
         String field = "events/" + number;

@@ -51,7 +51,7 @@ final class RolloutFailures {
                         rollout.key().product(),
                         kbs,
                         baseline,
-                        rollout.key().id().value());
+                        offer.map(Offer::skippedAs).orElse(""));
         return found.page();
     }
 

@@ -65,8 +65,8 @@ final class Leftovers {
                 .toList()) {
             rollout.offer(in.plan()).ifPresent(offer -> {
                 current.values()
-                        .removeIf(older -> offer instanceof Offer.Regular
-                                && older.product().equals(offer.product()));
+                        .removeIf(older ->
+                                offer.ownKb() == null && older.product().equals(offer.product()));
                 current.put(rollout, offer);
             });
         }
@@ -123,7 +123,7 @@ final class Leftovers {
                     case GIVEN_UP -> new Why("GIVEN_UP", WaitText.GIVEN_UP.of(), true);
                     case SUPERSEDED -> new Why(WaitCode.SUPERSEDED.name(), WaitText.ONLY_LATER_OFFERED.of(), true);
                     case NOT_OFFERED ->
-                        offer instanceof Offer.Regular
+                        offer instanceof Offer.Regular && unit.covers(member)
                                 ? new Why(WaitCode.NOT_OFFERED.name(), WaitText.THIS_MONTH_WITHHELD.of(), true)
                                 : null;
                 };

@@ -8,7 +8,10 @@ import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.Command;
 import io.hotfleet.planner.Member;
+import io.hotfleet.planner.Node;
+import io.hotfleet.planner.OtherRules;
 import io.hotfleet.planner.Restraints;
+import io.hotfleet.planner.RolloutGates;
 import io.hotfleet.planner.Unit;
 import io.hotfleet.planner.WindowCache;
 import io.hotfleet.planner.live.LiveContext;
@@ -35,6 +38,7 @@ final class PlanEntries {
 
     private final LiveContext in;
     private final Restraints restraints;
+    private final RolloutGates gates;
     private final WindowCache windows = new WindowCache();
 
     /// Entries share their values, because a plan may be large.
@@ -52,6 +56,7 @@ final class PlanEntries {
     /// @param restraints as they were before the plan assumed any approval
     PlanEntries(LiveContext in, Restraints restraints) {
         this.in = in;
+        this.gates = in.gates(in.state().rollouts().all().get());
         this.restraints = restraints;
     }
 
@@ -63,7 +68,7 @@ final class PlanEntries {
             Command command = work.command();
             entries.add(entry(
                     command.machine(),
-                    new Step(action(command.action()), command.kb(), command.restart(), work.offer()),
+                    new Step(action(command.action()), command.kb(), command.restart(), offer(command, work.before())),
                     work,
                     null));
             listed.set(command.machine());
@@ -125,6 +130,14 @@ final class PlanEntries {
         long opened = windows.at(window, start).start();
         return LocalDate.ofInstant(
                 Minutes.instant(opened <= start && start - opened < NIGHT_MINUTES ? opened : start), window.zone());
+    }
+
+    private @Nullable Offer offer(Command command, Node before) {
+        return command.action() == Command.Action.INSTALL
+                ? new OtherRules(in.plan(), gates)
+                        .offerOf(command, before, in.topology().machine(command.machine()))
+                        .orElse(null)
+                : null;
     }
 
     private static UpdatePlan.Action action(Command.Action action) {

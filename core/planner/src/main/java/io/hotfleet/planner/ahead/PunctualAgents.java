@@ -8,13 +8,10 @@ import io.hotfleet.planner.Member;
 import io.hotfleet.planner.Node;
 import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.OtherResult;
-import io.hotfleet.planner.OtherRules;
 import io.hotfleet.planner.RestartSlot;
-import io.hotfleet.planner.RingGate;
 import io.hotfleet.planner.live.LiveContext;
 import io.hotfleet.planner.live.UnitReader;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
-import io.hotfleet.planner.policy.Offer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -22,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 
 /// The machines of a plan. Each begins its command at once, and succeeds after the median duration of the fleet's
 /// assumptions.
@@ -32,14 +29,15 @@ final class PunctualAgents {
 
     private final InMemoryLiveFleet fleet;
     private final Assumptions assumed;
+    private final Consumer<NodeReport> results;
     private final List<Done> done = new ArrayList<>();
     private final NavigableMap<Long, List<Runnable>> ends = new TreeMap<>();
 
-    /// @param offer in whose rollout it installs; null for other actions
-    record Done(
-            Command command, long start, long end, @Nullable Offer offer) {}
+    /// @param before the machine when it begins
+    record Done(Command command, long start, long end, Node before) {}
 
-    PunctualAgents(InMemoryLiveFleet fleet) {
+    PunctualAgents(InMemoryLiveFleet fleet, Consumer<NodeReport> results) {
+        this.results = results;
         this.fleet = fleet;
         this.assumed = fleet.context().plan().definition().assumptions();
     }
@@ -92,34 +90,23 @@ final class PunctualAgents {
         int down = command.restart() ? assumed.restart().seconds() : 0;
         long end = Math.max(now + 1, start + Math.ceilDiv((long) drain + install + down, SECONDS_A_MINUTE));
         fleet.start(command);
-        LiveContext in = fleet.context();
-        Offer offer = command.action() == Command.Action.INSTALL
-                ? new OtherRules(in.plan(), RingGate.ALL)
-                        .offerOf(
-                                command,
-                                fleet.node(command.machine()),
-                                in.topology().machine(command.machine()))
-                        .orElse(null)
-                : null;
-        done.add(new Done(command, start, end, offer));
+        done.add(new Done(command, start, end, fleet.node(command.machine())));
         at(end, () -> {
             comeBack(command.machine(), end);
             Node node = fleet.node(command.machine());
-            fleet.report(
-                    new NodeReport(
-                                    node.machine(),
-                                    node.seq() + 1,
-                                    end,
-                                    command.id(),
-                                    command.kb(),
-                                    command.restart() ? NodeReport.Outcome.RESTARTED : NodeReport.Outcome.INSTALLED,
-                                    null,
-                                    drain,
-                                    install,
-                                    down,
-                                    null)
-                            .with(OtherResult.allInstalled(command)),
-                    node.canUninstall());
+            results.accept(new NodeReport(
+                            node.machine(),
+                            node.seq() + 1,
+                            end,
+                            command.id(),
+                            command.kb(),
+                            command.restart() ? NodeReport.Outcome.RESTARTED : NodeReport.Outcome.INSTALLED,
+                            null,
+                            drain,
+                            install,
+                            down,
+                            null)
+                    .with(OtherResult.allInstalled(command)));
         });
         return end;
     }

@@ -1,6 +1,7 @@
 package io.hotfleet.planner.live;
 
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.Obstacle;
 import io.hotfleet.planner.OtherGate;
@@ -145,15 +146,14 @@ final class OtherTrial {
             return new Closed(
                     new Obstacle(
                             WaitCode.OTHER_UPDATE_FAILED,
-                            "no machine runs well with %s; block it, or accept %s in %s to try another machine"
-                                    .formatted(kb, trouble.machine, trouble.rollout)),
+                            WaitText.OTHER_UPDATE_FAILED.of(kb, trouble.machine, trouble.rollout)),
                     Minutes.NEVER);
         }
         Share first = summary.trying;
         return first == null || first.machine.equals(machine)
                 ? null
                 : new Closed(
-                        new Obstacle(WaitCode.OTHER_UPDATE, "%s tries %s first".formatted(first.machine, kb)),
+                        new Obstacle(WaitCode.OTHER_UPDATE, WaitText.OTHER_UPDATE_TRIED.of(first.machine, kb)),
                         first.minute > minute ? first.minute : Minutes.NEVER);
     }
 
@@ -162,8 +162,7 @@ final class OtherTrial {
             return new Closed(
                     new Obstacle(
                             WaitCode.OTHER_UPDATE,
-                            "earlier machines in ring %s do not have %s yet"
-                                    .formatted(policy.ringName(summary.owedRing), kb)),
+                            WaitText.OTHER_UPDATE_OWED.of(policy.ringName(summary.owedRing), kb)),
                     Minutes.NEVER);
         }
         long soaked = summary.completed.entrySet().stream()
@@ -181,9 +180,7 @@ final class OtherTrial {
 
     private Closed soaking(long until) {
         return new Closed(
-                new Obstacle(
-                        WaitCode.OTHER_UPDATE, "%s is in its soak time until %s".formatted(kb, Minutes.instant(until))),
-                until);
+                new Obstacle(WaitCode.OTHER_UPDATE, WaitText.CLUSTER_SOAK_UNTIL.of(kb, Minutes.instant(until))), until);
     }
 
     private Stream<Share> all(Kind kind) {

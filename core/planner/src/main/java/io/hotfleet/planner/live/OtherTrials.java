@@ -14,6 +14,7 @@ import io.hotfleet.planner.Unit;
 import io.hotfleet.planner.live.OtherTrial.Kind;
 import io.hotfleet.planner.live.OtherTrial.Share;
 import io.hotfleet.planner.live.OtherTrial.Stage;
+import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.scheduler.WorkingSet;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -164,10 +165,15 @@ final class OtherTrials {
                     .orElse(new Share(Kind.HEALTHY, stage, update.at(), "", "")));
         }
         if (update.hasFailed()) {
-            return node.marks().has(Mark.Kind.ACCEPTED, update.rollout())
+            String rollout = reader.others()
+                    .carrier(node, member)
+                    .filter(carrier -> carrier.skippedAs().equals(update.rollout()))
+                    .map(Offer::rollout)
+                    .orElse(update.rollout());
+            return node.marks().has(Mark.Kind.ACCEPTED, rollout)
                             || node.marks().has(Mark.Kind.SKIPPED, update.rollout())
                     ? Optional.empty()
-                    : Optional.of(new Share(Kind.FAILED, stage, 0, member.name(), update.rollout()));
+                    : Optional.of(new Share(Kind.FAILED, stage, 0, member.name(), rollout));
         }
         OtherRules rules = reader.others();
         if (!rules.owed(node, member).contains(update)
@@ -192,7 +198,7 @@ final class OtherTrials {
         Health health = new Health(reader.plan(), reader.gates(), facts.restraints());
         return reader.plan().offers(member.product()).stream()
                 .filter(offer -> offer.has(node.kb()) || offer.rollout().equals(update.rollout()))
-                .flatMap(offer -> reader.gates().of(offer).stream())
+                .flatMap(offer -> reader.gates().of(reader.gates().part(offer, node.kb())).stream())
                 .filter(rollout -> !health.evidence(rollout, facts.snapshot(), member, false).stream()
                         .allMatch(Evidence::accepted))
                 .map(RolloutGates.Entry::id)

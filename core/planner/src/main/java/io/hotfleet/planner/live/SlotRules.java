@@ -215,6 +215,7 @@ record SlotRules(
                 .findFirst()
                 .or(() -> fixes.stream().findFirst());
         Offer.Dated has = known.plan().row(member.product(), node.kb());
+        Offer own = selector.partFor(newest, node, member, minute, rollouts);
         boolean lacksMonth = has == null || has.appears() < newest.appears();
         // what it was entered with may be assumed: only its own report frees it from the month
         boolean judgesMonth = fix.isEmpty()
@@ -222,14 +223,14 @@ record SlotRules(
                         || next.isPresent()
                         || (node.restarts() + node.hotpatches() == 0
                                 && !known.plan().blocks().has(node.kb()))
-                : lacksMonth && !rollouts.isAborted(newest);
+                : lacksMonth && !rollouts.isAborted(own);
         // The installer takes the newest update that the machine lacks.
         Optional<Message> blocked = Stream.concat(fixes.stream(), Stream.of(newest))
                 .flatMap(offer -> selector.towards(offer, node, member, minute, rollouts).stream())
                 .findFirst()
                 .flatMap(step -> known.plan().blocks().reason(step.update().kb()));
         return blocked.map(as(WaitCode.BLOCKED))
-                .or(() -> Optional.of(newest)
+                .or(() -> Optional.of(own)
                         .filter(unused -> judgesMonth)
                         .flatMap(month -> closed(month, ring, member, minute)))
                 .or(() -> selection.map(Selection::doubt))

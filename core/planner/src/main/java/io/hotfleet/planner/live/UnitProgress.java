@@ -66,7 +66,7 @@ public record UnitProgress(
         int removed = 0;
         for (Member member : members()) {
             Stage stage = stage(member);
-            if (stage != Stage.NOT_OFFERED || rollout.key().kb() == null) {
+            if (stage != Stage.NOT_OFFERED || (rollout.key().kb() == null && covers(member))) {
                 stages.add(stage);
             }
             List<Evidence> evidence = evidence(member);
@@ -124,7 +124,8 @@ public record UnitProgress(
                     || (reader.in().policy().installsOtherUpdates()
                             && !node.marks().others().missing().isEmpty())
                     || facts.incidents().containsKey(node.machine())
-                    || !isDone(unit().members().get(i), node)) {
+                    || !isDone(unit().members().get(i), node)
+                    || !covers(unit().members().get(i))) {
                 return false;
             }
         }
@@ -155,6 +156,7 @@ public record UnitProgress(
             return Optional.empty();
         }
         return members().stream()
+                .filter(this::covers)
                 .flatMap(member -> reader.towards(target, facts.snapshot().node(member.number()), member).stream())
                 .flatMap(step -> blocks.reason(step.update().kb()).stream())
                 .findFirst()
@@ -273,7 +275,27 @@ public record UnitProgress(
         return new Waiting(WaitCode.OTHER_ROLLOUT, withBuildHint(WaitText.OTHER_ROLLOUT.of(unit().name())), null);
     }
 
+    /// False if the month has two rollouts, and the machine belongs to the other one. One that has moved on to a later
+    /// release with a restart may have belonged to either.
+    public boolean covers(Member member) {
+        Offer cumulative = offer == null || offer.isApart()
+                ? offer
+                : reader.gates().apart(offer).orElse(null);
+        if (offer == null || cumulative == null) {
+            return true;
+        }
+        Node node = facts.snapshot().node(member.number());
+        Offer.Dated has = reader.plan().row(member.product(), node.kb());
+        boolean movedOn = isDone(member, node)
+                && !cumulative.has(node.kb())
+                && !has.release().patchesInMemory();
+        return movedOn || offer.isApart() == reader.isFor(cumulative, node, member);
+    }
+
     public Stage stage(Member member) {
+        if (!covers(member)) {
+            return Stage.NOT_OFFERED;
+        }
         Node node = facts.snapshot().node(member.number());
         if (isDone(member, node)) {
             return reader.in().policy().installsOtherUpdates() ? stageOfOthers(member, node) : Stage.DONE;
@@ -303,8 +325,7 @@ public record UnitProgress(
     /// update from the next ring.
     private Stage stageOfOthers(Member member, Node node) {
         List<OtherLedger.Entry> failed = reader.others().wanted(node, member).stream()
-                .filter(update -> update.hasFailed()
-                        && update.rollout().equals(rollout.key().id().value()))
+                .filter(update -> update.hasFailed() && wasTriedHere(update))
                 .toList();
         if (failed.isEmpty() || isMarked(member, Mark.Kind.SKIPPED)) {
             return Stage.DONE;
@@ -322,6 +343,10 @@ public record UnitProgress(
                 : List.of();
     }
 
+    private boolean wasTriedHere(OtherLedger.Entry update) {
+        return offer != null && update.rollout().equals(offer.skippedAs());
+    }
+
     boolean owesOthers() {
         return reader.in().policy().installsOtherUpdates()
                 && members().stream().anyMatch(member -> !owedOthers(member).isEmpty());
@@ -329,8 +354,7 @@ public record UnitProgress(
 
     /// The evidence without that which an other update may have caused, and which is therefore no reason for an undo.
     List<Evidence> ownEvidence(Member member) {
-        boolean alone = marks(member).others().entries().stream()
-                .noneMatch(update -> update.rollout().equals(rollout.key().id().value()));
+        boolean alone = marks(member).others().entries().stream().noneMatch(this::wasTriedHere);
         return evidence(member).stream()
                 .filter(one -> alone || one.weight() == Evidence.Weight.REMOVAL)
                 .toList();
@@ -377,7 +401,12 @@ public record UnitProgress(
     }
 
     boolean isMarked(Member member, Mark.Kind kind) {
-        return marks(member).has(kind, rollout.key().id().value());
+        return marks(member)
+                .has(
+                        kind,
+                        kind == Mark.Kind.SKIPPED && offer != null
+                                ? offer.skippedAs()
+                                : rollout.key().id().value());
     }
 
     boolean wasRemoved(Member member) {
@@ -403,13 +432,12 @@ public record UnitProgress(
                         || marks(member)
                                 .others()
                                 .find(incident.kb())
-                                .filter(update -> update.rollout()
-                                        .equals(rollout.key().id().value()))
+                                .filter(this::wasTriedHere)
                                 .isPresent());
     }
 
     private boolean isOffered(String kb) {
-        return offer != null && offer.has(kb);
+        return offer != null && reader.gates().covers(offer, kb);
     }
 
     private Unit unit() {

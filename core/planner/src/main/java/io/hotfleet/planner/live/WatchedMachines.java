@@ -4,6 +4,7 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.Mark;
 import io.hotfleet.planner.Member;
 import io.hotfleet.planner.Node;
+import io.hotfleet.planner.RolloutGates;
 import io.hotfleet.planner.UnitSnapshot;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.rollout.Rollout;
@@ -44,6 +45,7 @@ public final class WatchedMachines {
         if (offer == null) {
             return List.of();
         }
+        RolloutGates gates = in.gates(in.state().rollouts().all().get());
         List<Machine> watched = new ArrayList<>();
         List<Peer> peers = new ArrayList<>();
         long first = Minutes.NEVER;
@@ -65,7 +67,7 @@ public final class WatchedMachines {
                     if (has == null) {
                         continue;
                     }
-                    boolean own = offer.has(node.kb());
+                    boolean own = gates.covers(offer, node.kb());
                     boolean movedOn = !own && soaking && has.appears() > offer.appears();
                     if (installedAt > 0 && member.product().equals(offer.product()) && (own || movedOn)) {
                         watched.add(

@@ -178,6 +178,22 @@ class OtherUpdatesTest extends FleetStory {
     }
 
     @Test
+    void afterAnUndoOnlyTheMachinesWithTheCumulativeUpdateGetIt() {
+        create(INSTALL);
+        servers("s", 2);
+        notEligible("s-2");
+        hold("s-2");
+        work();
+        steer(FEBRUARY).undo();
+        fleet.lift("freeze");
+        work();
+        names("s", 2).forEach(this::offer);
+
+        assertThat(work()).containsExactly("s-2" + OWN);
+        assertThat(status(FEBRUARY + "-" + CUMULATIVE)).isEqualTo("FINISHED");
+    }
+
+    @Test
     void aFailedUpdateIsTriedFourTimes() {
         installed = HOTPATCH;
         start(1, INSTALL);

@@ -98,6 +98,7 @@ final class Oracle {
             world.blocked.add(hotpatch);
             world.undone.add(hotpatch);
         }
+        world.noteApart(rollout);
         if (state.name() == RolloutState.Name.FINISHED) {
             world.everFinished.add(id);
             world.halted.remove(id);
@@ -218,7 +219,7 @@ final class Oracle {
         }
         for (Machine pilot : world.ring(0)) {
             if (!pilot.irregular) {
-                check(!pilot.canInstall(update), "pilots go first", pilot, machine, update);
+                check(!update.awaits(pilot), "pilots go first", pilot, machine, update);
                 check(
                         !pilot.has.equals(update)
                                 || pilot.installedAt
@@ -293,7 +294,11 @@ final class Oracle {
                 "an update that was removed by hand stays removed",
                 machine,
                 update);
-        check(!machine.skipped.contains(update.rollout), "a skipped machine does not get the update", machine, update);
+        check(
+                !machine.skipped.contains(update.skippedAs),
+                "a skipped machine does not get the update",
+                machine,
+                update);
     }
 
     private boolean isExternal() {

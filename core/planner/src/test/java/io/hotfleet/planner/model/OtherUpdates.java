@@ -205,7 +205,7 @@ final class OtherUpdates {
                     machine);
             check(
                     !world.halted.contains(rollout)
-                            && !machine.skipped.contains(rollout)
+                            && !machine.skipped.contains(machine.has.skippedAs)
                             && (!world.policy.needsApproval() || world.approved.contains(rollout)),
                     "other updates obey their month's rollout",
                     machine);

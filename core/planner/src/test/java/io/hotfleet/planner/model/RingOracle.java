@@ -121,8 +121,8 @@ final class RingOracle {
         }
         int soak = world.policy.rings().get(machine.ring).batchSoakMinutes();
         List<Machine> before = batch(machine.ring, batch - 1);
-        Predicate<Machine> soaked = other ->
-                !other.canInstall(update) && (!other.has.equals(update) || other.installedAt + soak <= world.now);
+        Predicate<Machine> soaked =
+                other -> !update.awaits(other) && (!other.has.equals(update) || other.installedAt + soak <= world.now);
         check(
                 before.stream().allMatch(soaked.or(obstructed::contains)),
                 "a batch waits until the one before has soaked",
@@ -143,7 +143,7 @@ final class RingOracle {
             return;
         }
         for (Machine first : ChosenRings.firsts(world, machine)) {
-            if (!first.skipped.contains(update.rollout)) {
+            if (!first.skipped.contains(update.skippedAs)) {
                 boolean superseded = !first.usesWsus && world.vendor.newest().appears > update.appears;
                 boolean due = first.canInstall(update)
                         && !superseded

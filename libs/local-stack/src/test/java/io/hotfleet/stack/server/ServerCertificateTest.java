@@ -76,6 +76,18 @@ class ServerCertificateTest {
                 .containsExactly(issued.root().orElseThrow());
     }
 
+    /// Otherwise a refresh could bring back the certificate that `--renew-certificate` has just discarded.
+    @Test
+    void ownCertificateThatIsStillUsableIsNeverWrittenBack() throws Exception {
+        certificate.refresh(OWN, NOW);
+        String marked = Files.readString(certificate.served()) + "\n";
+        Files.writeString(certificate.served(), marked);
+
+        certificate.refresh(OWN, NOW);
+
+        assertThat(Files.readString(certificate.served())).isEqualTo(marked);
+    }
+
     @Test
     void renewalIsServedOnlyWhenBothFilesAreReplaced() throws Exception {
         ServerSettings settings = OWN.with(

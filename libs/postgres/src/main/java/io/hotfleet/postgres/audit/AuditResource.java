@@ -1,7 +1,8 @@
 package io.hotfleet.postgres.audit;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.hotfleet.domain.audit.AuditHead;
 import io.hotfleet.postgres.Sql;
+import io.hotfleet.rest.AuditEntry;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;
 import io.hotfleet.rest.ProblemException;
@@ -16,8 +17,6 @@ import jakarta.ws.rs.core.MediaType;
 import java.time.Instant;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestQuery;
@@ -45,17 +44,6 @@ class AuditResource {
     AuditResource(Pool pool) {
         this.pool = pool;
     }
-
-    /// @param event as it was written, whatever later versions write: the hash is over it
-    record AuditEntry(
-            long number,
-            String hash,
-
-            @Schema(type = SchemaType.OBJECT, implementation = Object.class)
-            JsonNode event) {}
-
-    /// Number 0 and an empty hash where the trail is empty.
-    record AuditHead(long number, String hash) {}
 
     @GET
     @Operation(

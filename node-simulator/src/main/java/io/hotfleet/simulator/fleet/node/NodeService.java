@@ -1,6 +1,7 @@
 package io.hotfleet.simulator.fleet.node;
 
 import io.hotfleet.hotpatch.signature.SignatureFault;
+import io.hotfleet.node.view.FleetView.Line;
 import io.hotfleet.node.view.NodeSnapshot;
 import io.hotfleet.node.view.NodeView;
 import io.hotfleet.node.workflow.Node;
@@ -42,9 +43,6 @@ class NodeService {
         this.nodes = nodes;
         this.log = log;
     }
-
-    /// One line of a listing.
-    record Line(String node, String product, String shape, String state, String kb, Instant since) {}
 
     record Lines(List<Line> items, String next) {}
 

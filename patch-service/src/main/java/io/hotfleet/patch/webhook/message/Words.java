@@ -41,10 +41,11 @@ record Words(Locale locale, ZoneId zone) {
         return TimeText.withWeekday(time, locale, zone);
     }
 
-    String rollout(Rollout.Key key) {
+    String rollout(Rollout.Key key, String kbs) {
         String release = key.kb() != null
                 ? key.kb()
-                : DateTimeFormatter.ofPattern("MMMM yyyy", locale).format(key.month());
+                : DateTimeFormatter.ofPattern("MMMM yyyy", locale).format(key.month())
+                        + (kbs.isEmpty() ? "" : ", " + kbs);
         return release + ", " + word("product", key.product());
     }
 
