@@ -3,7 +3,7 @@
 .SYNOPSIS
     Checks whether Hotfleet's scripts will work on this machine, without changing it.
 .DESCRIPTION
-    Prints PASS, FAIL or SKIP for each check, and how to fix a failure. Run it before or after you install the agent.
+    Prints PASS, WARN, FAIL or SKIP for each check, and how to fix a failure. Run it before or after you install the agent.
     The output contains names of machines and accounts, but no password, key or token, so you can attach it to a bug report.
     The exit code is 0 if no check failed, and 1 otherwise.
 .PARAMETER PatchUrl
@@ -39,11 +39,12 @@ try {
     exit 1
 }
 
-$counts = @{ PASS = 0; FAIL = 0; SKIP = 0 }
+$counts = @{ PASS = 0; WARN = 0; FAIL = 0; SKIP = 0 }
 Invoke-HotfleetSelfTest $PatchUrl $LicensingUrl $SkipUpdateSearch.IsPresent $InTask.IsPresent | ForEach-Object {
     $counts[$_.Status]++
     "$($_.Status)  $($_.Check): $($_.Detail)"
     if ($_.Fix) { "      Fix: $($_.Fix)" }
 }
+if ($counts.WARN) { "Warnings: $($counts.WARN)." }
 "$($counts.PASS) passed, $($counts.FAIL) failed, $($counts.SKIP) skipped."
 exit [int] ($counts.FAIL -gt 0)

@@ -3,7 +3,8 @@
 function Format-Work($Work) {
     if ($Work.action -eq 'FIX') { return "command $($Work.command), restart" }
     $restart = if ($Work.restart) { 'with' } else { 'without' }
-    "command $($Work.command), $($Work.action.ToLowerInvariant()) $($Work.kb) $restart a restart"
+    $kbs = @($Work.kb) + @($Work.others.kb | Where-Object { $_ -and $_ -ne $Work.kb }) -join ', '
+    "command $($Work.command), $($Work.action.ToLowerInvariant()) $kbs $restart a restart"
 }
 
 # What a run would do.
@@ -30,6 +31,7 @@ function Invoke-NextCommand($State, [string] $Restore) {
     $command = if (-not (Get-Setting).reportOnly -and -not $isWaiting) { Get-OpenCommand }
     if ($command) {
         $State.work = New-Work $command
+        Reset-Offer
         Write-AgentLog INFO "Received $(Format-Work $State.work)"
         Invoke-Optional "Running the policy's checks" { Invoke-CheckBeforeUpdate $State.work }
         Invoke-Work $State

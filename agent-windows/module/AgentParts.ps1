@@ -2,7 +2,7 @@
 
 $agentParts = 'State', 'Cluster', 'Sql', 'Proxy', 'Client', 'Reports', 'Health', 'HealthScript', 'Installation', 'Removal',
     'Restarts', 'Presence', 'UserWarning', 'Command', 'Request', 'Agent', 'Cau', 'Setup',
-    'Package', 'Trust', 'Facts', 'Status', 'ObservationSource', 'Observation', 'PolicyCheck'
+    'Package', 'Trust', 'Facts', 'Status', 'ObservationSource', 'Observation', 'PolicyCheck', 'Offers', 'OtherUpdates'
 foreach ($agentPart in $agentParts) {
     . (Join-Path $PSScriptRoot "$agentPart.ps1")
 }

@@ -9,6 +9,7 @@ $LateMinutesMax = 15
 function New-Work($Command) {
     [pscustomobject] @{
         command = $Command.id; action = $Command.action; kb = $Command.kb; restart = [bool] $Command.restart
+        isForOthers = $Command.reason -eq 'OTHER_UPDATES'; others = @(New-OtherWork $Command)
         step = 'download'; stepMs = Get-NowMs; attempts = 0
         activeMs = ([DateTimeOffset] $Command.at).ToUnixTimeMilliseconds()
         slot = $false; paused = $false; restartMs = 0
@@ -17,7 +18,8 @@ function New-Work($Command) {
 }
 
 # Every way out leads through resuming the node.
-function Stop-Work($Work, [string] $Outcome, [string] $Reason) {
+function Stop-Work($Work, [string] $Outcome, [string] $Reason, [string] $Code) {
+    Set-StateValue $Work code $Code
     $Work.outcome = $Outcome
     $Work.reason = $Reason
     if ($Work.step -in 'resume', 'verify', 'check') { 'report' } else { 'resume' }
@@ -70,7 +72,7 @@ function Invoke-Download([pscustomobject] $State, [pscustomobject] $Work) {
 function Invoke-Drain($State, $Work) {
     # Not again after an interrupted drain: the script may rightly fail on a node without its roles.
     $problem = if (-not $Work.paused) { Get-HealthScriptProblem BeforeDrain }
-    if ($problem) { return Stop-Work $Work DEFERRED $problem }
+    if ($problem) { return Stop-Work $Work DEFERRED $problem HEALTH_CHECK_FAILED }
     if (-not $Work.restart -or @(Get-Node).Count -le 1) { return 'install' }
     $problem = Move-PrimaryReplica
     if ($problem) { return Stop-Work $Work DEFERRED $problem }
@@ -162,7 +164,7 @@ function Confirm-Change([pscustomobject] $Work) {
 
 # The command stays open for as long as a check fails, so the next node and the next ring both wait.
 function Wait-Health([pscustomobject] $State, [pscustomobject] $Work) {
-    $problem = Get-ReleaseProblem ([bool] $Work.restartMs)
+    $problem = Get-ReleaseProblem ($Work.restartMs -or ($Work.isForOthers -and $Work.restart))
     if (-not $problem -and (Invoke-Optional "Running the policy's checks" { Wait-CheckAfterUpdate $Work })) { return 'check' }
     if (-not $problem) { return 'report' }
     Add-HealthReport $State $problem $Work
@@ -242,9 +244,12 @@ function Complete-Work($State, $Work) {
     $fields = @{ state = $Work.reason }
     foreach ($name in 'command', 'kb', 'outcome', 'drainSeconds', 'installSeconds', 'downSeconds') { $fields[$name] = $Work.$name }
     if ($null -ne $Work.offered -and $Work.outcome -eq 'DEFERRED') { $fields.offered = $Work.offered }
+    foreach ($name in 'code', 'build') { if ($Work.$name) { $fields[$name] = $Work.$name } }
+    $others = @(Complete-OtherUpdate $State $Work)
+    if ($others.Count) { $fields.others = $others }
     Add-Report $State $fields $Work.stepMs
     if ($Work.outcome -eq 'FAILED') { Write-AgentLog ERROR "Command $($Work.command) failed: $($Work.reason)" }
-    if ($Work.kb -and $Work.outcome -in 'INSTALLED', 'RESTARTED') {
+    if ($Work.kb -and -not $Work.isForOthers -and $Work.outcome -in 'INSTALLED', 'RESTARTED') {
         if ($Work.action -eq 'UNINSTALL') {
             Add-RemovedUpdate $State $Work.kb
         } else {

@@ -91,7 +91,7 @@ function Add-HealthReport([pscustomobject] $State, [string] $Problem, [pscustomo
     Write-AgentLog WARN "A health check failed: $Problem"
     # Only the latest matters, so they do not pile up while patch-service is unreachable.
     $State.outbox = @($State.outbox | Where-Object { $_.seq -or $_.fields.outcome -ne 'PROGRESS' })
-    Add-Report $State @{ outcome = 'PROGRESS'; state = "$UnhealthyPrefix$Problem"; command = $Work.command; kb = $Work.kb } (Get-NowMs)
+    Add-Report $State @{ outcome = 'PROGRESS'; state = "$UnhealthyPrefix$Problem"; code = 'HEALTH_CHECK_FAILED'; command = $Work.command; kb = $Work.kb } (Get-NowMs)
     Set-StateValue $State unhealthy ([pscustomobject] @{ problem = $Problem; atMs = Get-NowMs })
     Save-State $State
 }

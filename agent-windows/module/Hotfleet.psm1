@@ -3,7 +3,7 @@ Set-StrictMode -Version 1.0
 $ErrorActionPreference = 'Stop'
 
 $parts = 'Windows', 'AgentParts', 'InventorySource', 'Inventory', 'RemoteJobs', 'Collector', 'Deployment',
-    'SelfTest', 'SelfTestWindows', 'SelfTestHotpatch', 'SelfTestNetwork'
+    'SelfTest', 'SelfTestWindows', 'SelfTestHotpatch', 'SelfTestInstallers', 'SelfTestNetwork'
 foreach ($part in $parts) {
     . (Join-Path $PSScriptRoot "$part.ps1")
 }

@@ -1,8 +1,9 @@
 # The steps of an INSTALL command that involve Windows Update. Each returns the next step.
 
-# patch-service does not count a deferral with this prefix as a failure, and repeats the command hourly.
+# A patch-service that does not know the code NOT_OFFERED reads this prefix.
 $NotOfferedPrefix = 'not offered by the update source'
 $OfferedMax = 20
+$MissingAfterInstallation = 'the update is missing after its installation; Windows may have rolled it back'
 
 # The history alone proves nothing. It keeps calling an update a success after a rollback or a removal, and Windows
 # Update does not offer that update again once there is a newer one.
@@ -47,16 +48,18 @@ function Stop-NotOffered([pscustomobject] $Work, [pscustomobject] $Search) {
     $offered = @(Get-UpdateKb $Search.Updates)
     $list = if ($offered.Count) { $offered -join ', ' } else { 'nothing' }
     $doubt = if (-not $Search.IsComplete) { ' (the search ended with errors)' }
-    Stop-Work $Work DEFERRED "$NotOfferedPrefix$doubt; it offers $list"
+    $stack = Get-UpdateKb @($Search.Updates | Where-Object { Test-ServicingStack $_ }) | Select-Object -First 1
+    if ($stack) { $doubt += " (the servicing stack update $stack may be needed first)" }
+    Stop-Work $Work DEFERRED "$NotOfferedPrefix$doubt; it offers $list" NOT_OFFERED
 }
 
 # Returns the next step if Windows cannot install or remove anything now. A pending restart that has to come first is
 # cleared with the command's restart, but only once for each KB, so that a stuck flag causes no series of restarts.
 function Resolve-BlockedInstaller([pscustomobject] $State, [pscustomobject] $Work) {
     $installer = Get-InstallerState
-    if ($installer.IsBusy) { return Stop-Work $Work DEFERRED 'Windows Update is busy with another installation' }
+    if ($installer.IsBusy) { return Stop-Work $Work DEFERRED 'Windows Update is busy with another installation' INSTALLER_BUSY }
     if (-not $installer.NeedsRestart) { return }
-    if (-not $Work.restart) { return Stop-Work $Work DEFERRED 'a restart is pending' }
+    if (-not $Work.restart) { return Stop-Work $Work DEFERRED 'a restart is pending' RESTART_PENDING }
     if ($State.clearedFor -eq $Work.kb) { return Stop-Work $Work FAILED 'Windows still requires a restart first, although the agent has restarted it once; restart it manually' }
     Set-StateValue $Work clears $true
     if ($Work.step -eq 'download') { 'drain' } else { 'restart' }
@@ -64,22 +67,30 @@ function Resolve-BlockedInstaller([pscustomobject] $State, [pscustomobject] $Wor
 
 function Resolve-Installation([pscustomobject] $State, [pscustomobject] $Work) {
     $pending = Test-RestartPending
-    if ($pending -and -not $Work.restart) { return Stop-Work $Work DEFERRED 'a restart is pending' }
+    if ($pending -and -not $Work.restart) { return Stop-Work $Work DEFERRED 'a restart is pending' RESTART_PENDING }
+    $receipt = if ($Work.restart) { Invoke-Optional 'Sending the offered updates' { Send-Offer (Read-Offer) } }
+    if ($receipt.commandOutdated) { return Stop-Work $Work DEFERRED 'a newly offered update can share this restart' COMMAND_OUTDATED }
     $search = Search-MissingUpdate
+    $beginMs = Get-NowMs
+    if ($receipt -and -not $Work.isForOthers -and (Install-ServicingStack $search $receipt.withheld)) { $search = Search-MissingUpdate }
+    $refusal = if ($Work.isForOthers) { Get-OtherRefusal $Work @(Select-Update $Work.kb $search.Updates) }
+    if ($refusal) { return Stop-Work $Work FAILED $refusal }
     $update = Find-NeededUpdate $Work.kb $search
     if (-not $update) {
         if (-not (Test-InstalledOrPending $Work.kb $search)) { return Stop-NotOffered $Work $search }
-        if ($pending) { return 'drain' }
-        return 'verify'
+        # Other updates only share the restart of a Windows update, so they do not justify one.
+        $hasMore = $Work.isForOthers -and ($Work.others | Where-Object { Find-Update $_.kb $search.Updates })
+        if (-not $pending -and -not $hasMore) { return 'verify' }
+    } else {
+        $next = if (-not $update.RebootRequired) { Resolve-BlockedInstaller $State $Work }
+        if ($next) { return $next }
+        Approve-License $update
+        if (-not $Work.restart -and (Test-RestartPredicted $update)) {
+            return Stop-Work $Work FAILED 'the update would need a restart, which the command does not allow' NEEDS_RESTART
+        }
+        Save-Update $update
     }
-    $next = if (-not $update.RebootRequired) { Resolve-BlockedInstaller $State $Work }
-    if ($next) { return $next }
-    Approve-License $update
-    if (-not $Work.restart -and (Test-RestartPredicted $update)) {
-        return Stop-Work $Work FAILED 'the update would need a restart, which the command does not allow'
-    }
-    $beginMs = Get-NowMs
-    Save-Update $update
+    Save-OtherUpdate $Work $search
     # Windows keeps what it has fetched for the next time.
     if ((Get-NowMs) - $beginMs -gt $LateMinutesMax * $MinuteMs) {
         return Stop-Work $Work DEFERRED 'the download was slow, and the maintenance window may have ended'
@@ -97,23 +108,28 @@ function Invoke-Installation([pscustomobject] $State, [pscustomobject] $Work) {
         if ($next) { return $next }
         Install-Update $update
     }
+    if ($Work.isForOthers) { $search = Search-MissingUpdate }
+    Install-OtherUpdate $State $search
     $Work.installSeconds = Get-SecondsSince $Work.stepMs
+    if ($Work.restart -and $Work.isForOthers -and -not (Test-RestartPending)) { return 'resume' }
     if ($Work.restart) { return 'restart' }
-    if (Test-RestartPending) { return Stop-Work $Work FAILED 'the update is waiting for a restart, which the command does not allow' }
+    if (Test-RestartPending) { return Stop-Work $Work FAILED 'the update is waiting for a restart, which the command does not allow' NEEDS_RESTART }
     'verify'
 }
 
 # The installer's result is not enough: Windows may roll an update back while it starts.
 function Confirm-Installation([pscustomobject] $Work) {
     try {
-        $installed = Test-Installed $Work.kb (Search-MissingUpdate)
+        $search = Search-MissingUpdate
+        $installed = Test-Installed $Work.kb $search
         if ($null -eq $installed) { throw 'The search for updates ended with errors, and Windows does not list the update as installed.' }
+        Confirm-OtherUpdate $Work $search
     } catch {
         # The update source may be restarting in the same night.
         if (Test-WaitOver $Work) { throw }
         Write-AgentLog WARN "The installation cannot be verified yet: $_"
         return 'verify'
     }
-    if (-not $installed) { return Stop-Work $Work FAILED 'the update is missing after its installation; Windows may have rolled it back' }
+    if (-not $installed) { return Stop-Work $Work FAILED $MissingAfterInstallation NOT_IN_EFFECT }
     Complete-Change $Work
 }

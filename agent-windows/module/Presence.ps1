@@ -44,9 +44,10 @@ function Send-PresentState([pscustomobject] $State, [string] $Restore) {
     $kb = [string] (Get-PresentKb @(Get-ListedPackage))
     $State.seq += 1
     Save-State $State
-    $report = @{ machine = (Get-Setting).machine; seq = $State.seq; outcome = 'ONLINE'; state = $present }
+    $report = @{ machine = (Get-Setting).machine; seq = $State.seq; outcome = 'ONLINE'; state = $present; build = Get-WindowsBuild }
+    $report.code = if ($fixed) { 'PRESENT_AND_FIXED' } else { 'PRESENT' }
     if ($kb) { $report.kb = $kb }
-    $answer = Invoke-PatchService POST 'reports' @($report)
+    $answer = Submit-Report $report
     $occasion = if ($Restore) { ', because patch-service was restored' }
     if ($answer.Body.type -eq 'urn:hotfleet:problem:report-refused') {
         Write-AgentLog WARN "patch-service rejected this machine's state, which will be stated again$occasion. $($answer.Body.detail)"

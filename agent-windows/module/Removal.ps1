@@ -29,13 +29,16 @@ function Confirm-Removal([pscustomobject] $Work) {
     if (@(Get-UpdatePackage | Where-Object { $_.Kb -eq $Work.kb }).Count) {
         return Stop-Work $Work FAILED 'the update is still installed after its removal'
     }
-    $Work.reason = Format-Removal
+    $removal = Get-RemovalField
+    $Work.reason = $removal.state
+    foreach ($name in 'code', 'build') { Set-StateValue $Work $name $removal[$name] }
     Complete-Change $Work
 }
 
-# The state of a report of a removal. From the build, patch-service learns which update is left.
-function Format-Removal {
-    "uninstalled; build $(Get-WindowsBuild)"
+# The fields of a report of a removal. From the build, patch-service learns which update is left.
+function Get-RemovalField {
+    $build = Get-WindowsBuild
+    @{ code = 'UNINSTALLED'; build = $build; state = "uninstalled; build $build" }
 }
 
 # None if DISM cannot be asked.
@@ -75,7 +78,7 @@ function Add-RemovalReport([pscustomobject] $State, [object[]] $Packages, [hasht
     $gone = @(Get-RemovedKb $State $Packages)
     $back = @($Packages.Kb | Where-Object { $_ -in $State.removed })
     foreach ($kb in $gone) {
-        Add-Report $State ($Found + @{ kb = $kb; state = Format-Removal }) $NowMs
+        Add-Report $State ($Found + @{ kb = $kb } + (Get-RemovalField)) $NowMs
         Add-RemovedUpdate $State $kb
     }
     foreach ($kb in $back) { Add-Report $State ($Found + @{ kb = $kb }) $NowMs }

@@ -9,12 +9,14 @@ $SurveyEveryMs = $HourMs
 $RefusedAgainAfterMs = 24 * $HourMs
 $RefusedKeptMsMax = 35 * 24 * $HourMs
 
+function Limit-Reason([string] $Text) {
+    $reason = $Text -replace '\p{Cc}+', ' '
+    $reason.Substring(0, [Math]::Min($reason.Length, $ReasonCharactersMax))
+}
+
 # The caller saves the state, together with whatever the report is about.
 function Add-Report($State, [hashtable] $Fields, [long] $AtMs) {
-    if ($Fields.state) {
-        $reason = $Fields.state -replace '\p{Cc}+', ' '
-        $Fields.state = $reason.Substring(0, [Math]::Min($reason.Length, $ReasonCharactersMax))
-    }
+    if ($Fields.state) { $Fields.state = Limit-Reason $Fields.state }
     $item = [pscustomobject] @{ seq = 0; atMs = $AtMs; dueMs = 0; fields = [pscustomobject] $Fields }
     # An installation goes before the crashes that it may have caused, although they were noticed first.
     $installs = $Fields.outcome -in 'INSTALLED', 'RESTARTED' -and -not $Fields.state
@@ -56,7 +58,7 @@ function Send-Probe($State) {
 # patch-service 0.2 and earlier reject a report with a field that they do not know.
 function Submit-Report([hashtable] $Report) {
     $answer = Invoke-PatchService POST 'reports' @($Report)
-    $newer = @('cause', 'offered' | Where-Object { $Report.ContainsKey($_) })
+    $newer = @('cause', 'offered', 'code', 'build' | Where-Object { $Report.ContainsKey($_) })
     if (-not $newer.Count -or $answer.Status -ne 400) { return $answer }
     Write-AgentLog WARN "patch-service rejected a report, which is sent again without '$newer'. Upgrade patch-service. $($answer.Body.detail)"
     $newer | ForEach-Object { $Report.Remove($_) }
@@ -76,6 +78,7 @@ function Send-Report($State, $Item) {
     foreach ($field in $Item.fields.PSObject.Properties) { $report[$field.Name] = $field.Value }
     # Stored as text, because PowerShell 5.1 writes some arrays to JSON as objects.
     if ($report.ContainsKey('offered')) { $report.offered = [string[]] @($report.offered -split ' ' -ne '') }
+    if ($report.others) { $report.others = @($report.others | ForEach-Object { $_ }) }
     if ($report.outcome -ne 'RESTARTED' -or -not $report.cause) { $report.Remove('cause') }
     $answer = Submit-Report $report
 
@@ -137,7 +140,7 @@ function Add-FailureReport($State) {
 function Add-RestartReport([pscustomobject] $State, [long] $NowMs) {
     $last = $State.commanded
     if ($last -and (Test-RestartedSince $last.atMs) -and @($State.outbox).Count -lt $OutboxMax) {
-        Add-Report $State @{ kb = $last.kb; outcome = 'RESTARTED'; state = $UnpromptedRestart; cause = $State.boot.cause } $NowMs
+        Add-Report $State @{ kb = $last.kb; outcome = 'RESTARTED'; state = $UnpromptedRestart; code = 'UNPROMPTED_RESTART'; cause = $State.boot.cause } $NowMs
     }
 }
 

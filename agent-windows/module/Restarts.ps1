@@ -30,7 +30,7 @@ function Get-RestartCause([string[]] $Kinds, [string] $LastCause) {
 function Get-SuspectKb([pscustomobject] $State) {
     $work = $State.work
     $isHotpatching = -not $work.restart -and $work.step -notin 'download', 'drain' -and $work.outcome -ne 'DEFERRED'
-    if ($work.kb -and -not $work.clears -and ($work.restartMs -or $isHotpatching)) { return $work.kb }
+    if ($work.kb -and -not $work.clears -and -not $work.isForOthers -and ($work.restartMs -or $isHotpatching)) { return $work.kb }
     $packages = @(Get-ListedPackage)
     @(Get-RemovedKb $State $packages) + (Get-PresentKb $packages) + $State.commanded.kb | Where-Object { $_ } | Select-Object -First 1
 }
@@ -39,7 +39,7 @@ function Get-SuspectKb([pscustomobject] $State) {
 function Add-CrashReport([pscustomobject] $State, [string] $Cause) {
     $kb = Get-SuspectKb $State
     if ($State.outbox | Where-Object { -not $_.seq -and $_.fields.cause -eq $Cause -and $_.fields.kb -eq $kb }) { return }
-    Add-Report $State @{ kb = $kb; outcome = 'RESTARTED'; state = $UnpromptedRestart; cause = $Cause } (Get-NowMs)
+    Add-Report $State @{ kb = $kb; outcome = 'RESTARTED'; state = $UnpromptedRestart; code = 'UNPROMPTED_RESTART'; cause = $Cause } (Get-NowMs)
 }
 
 # Reports a restart that was not clean. The survey reports clean ones, because a new update may explain them.

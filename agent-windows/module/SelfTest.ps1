@@ -5,6 +5,7 @@ $DetailCharactersMax = 600
 
 function New-Pass([string] $Detail) { @{ Status = 'PASS'; Detail = $Detail } }
 function New-Skip([string] $Detail) { @{ Status = 'SKIP'; Detail = $Detail } }
+function New-Warning([string] $Detail) { @{ Status = 'WARN'; Detail = $Detail } }
 # Without a fix of its own, the failure gets that of its check.
 function New-Failure([string] $Detail, [string] $Fix) { @{ Status = 'FAIL'; Detail = $Detail; Fix = $Fix } }
 
@@ -30,7 +31,7 @@ function Invoke-SelfCheck([string] $Check, [string] $Fix, [scriptblock] $Test) {
     try { $result = & $Test 3>$null } catch { $result = New-Failure "$_" }
     [pscustomobject] @{
         Check = $Check; Status = $result.Status; Detail = Hide-Secret $result.Detail @(Get-KnownSecret)
-        Fix = $(if ($result.Fix) { $result.Fix } elseif ($result.Status -eq 'FAIL') { $Fix })
+        Fix = $(if ($result.Fix) { $result.Fix } elseif ($result.Status -in 'FAIL', 'WARN') { $Fix })
     }
 }
 
@@ -42,6 +43,7 @@ function Invoke-HotfleetSelfTest([string] $PatchUrl, [string] $LicensingUrl, [bo
     if (-not $LicensingUrl) { $LicensingUrl = $source.licensingUrl }
     Test-Session
     Test-WindowsUpdate $SkipUpdateSearch
+    Test-OtherInstaller
     Test-RestartSign
     Test-Observation $settings
     Test-ClusterHealth $settings

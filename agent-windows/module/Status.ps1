@@ -31,6 +31,7 @@ function Update-SelfTest {
     $result = [ordered] @{
         passed = @($rows.Status -eq 'PASS').Count; failed = $failed.Count; skipped = @($rows.Status -eq 'SKIP').Count
         failures = @($failed | Select-Object -First $SelfTestFailuresMax | ForEach-Object { [ordered] @{ check = $_.Check; detail = $_.Detail } })
+        warnings = @($rows | Where-Object { $_.Status -eq 'WARN' } | ForEach-Object { [ordered] @{ check = $_.Check; detail = $_.Detail } })
     }
     # A first failure is often over soon, such as a cluster peer that is being updated.
     $pauseMs = if (-not $failed.Count) { $DayMs } elseif ($last.result.failed) { $FailedSelfTestEveryMs } else { $HourMs }
@@ -90,6 +91,7 @@ function Sync-Fact([string] $Restore) {
 }
 
 function Sync-Status([pscustomobject] $State, [string] $Restore) {
+    Invoke-Optional 'Sending the offered updates' { Sync-Offer $State $Restore }
     if (Test-Settled $State) {
         Invoke-Optional 'Sending the facts' { Sync-Fact $Restore }
         Invoke-Optional 'The self-test' { Update-SelfTest }

@@ -10,6 +10,11 @@ $SucceededWithErrors = 3
 $Failed = 4
 $Installation = 1
 $BootstrapperOnly = 1
+# InstallationRebootBehavior and InstallationImpact of wuapi.h
+$NeverReboots = 0
+$Exclusive = 2
+$BuildInTitle = '\(\d{5}\.\d+\)'
+$OtherProducts = 'SQL\sServer|Exchange|SharePoint|Visual\sStudio'
 # Of DismPackageFeatureState
 $PresentStates = 'Installed', 'InstallPending', 'UninstallPending', 'Superseded', 'PartiallyInstalled'
 $ActiveStates = 'Installed', 'UninstallPending'
@@ -188,23 +193,42 @@ function Search-InstalledUpdate {
 }
 
 # What Windows would install by itself. Throws unless the list is complete.
-function Get-OfferedUpdate {
-    $search = Search-Update "IsInstalled=0 and IsHidden=0 and Type='Software'"
+function Get-OfferedUpdate([string] $Criteria = "IsInstalled=0 and IsHidden=0 and Type='Software'") {
+    $search = Search-Update $Criteria
     if (-not $search.IsComplete) { throw 'The search for updates ended with errors, so its result may be incomplete.' }
     $search.Updates
+}
+
+# Also drivers, and optional and hidden updates.
+function Get-AvailableUpdate {
+    Get-OfferedUpdate "IsInstalled=0 and DeploymentAction='Installation' or IsInstalled=0 and DeploymentAction='OptionalInstallation'"
+}
+
+function Test-MayRestart([object] $Update) {
+    $Update.InstallationBehavior.RebootBehavior -ne $NeverReboots
+}
+
+# Its title is translated, but unlike a cumulative update it is installed alone and never restarts. From Server 2022
+# on it is part of the cumulative update, and a hotpatch might look the same.
+function Test-ServicingStack([object] $Update) {
+    $Update.InstallationBehavior.Impact -eq $Exclusive -and -not (Test-MayRestart $Update) -and $Update.Title -match 'Windows\sServer\s201[69]'
 }
 
 # Whether it is a cumulative update or hotpatch of Windows. No property says so, and .NET's updates have the same
 # categories, so this reads the parts of the title that are not translated: the build, or the product's name.
 function Test-WindowsRelease([object] $Update) {
-    if ($Update.Title -match '\.NET|SQL Server') { return $false }
-    if ($Update.Title -match '\(\d{5}\.\d+\)') { return $true }
+    if ($Update.Title -match "\.NET|$OtherProducts" -or (Test-ServicingStack $Update)) { return $false }
+    if ($Update.Title -match $BuildInTitle) { return $true }
     $Update.Title -match '\d\dH[12]|Windows\s(Server|1\d)|Hotpatch' -and
         [bool] ($Update.Categories | Where-Object { $_.CategoryID -in $ReleaseCategories })
 }
 
+function Select-Update([string] $Kb, [object[]] $Offered) {
+    $Offered | Where-Object { @($_.KBArticleIDs) -contains $Kb.Substring(2) }
+}
+
 function Find-Update([string] $Kb, [object[]] $Offered = (Search-MissingUpdate).Updates) {
-    $Offered | Where-Object { @($_.KBArticleIDs) -contains $Kb.Substring(2) } | Select-Object -First 1
+    Select-Update $Kb $Offered | Select-Object -First 1
 }
 
 # The history may still call an update a success that was rolled back or removed. Windows offers such a one again,

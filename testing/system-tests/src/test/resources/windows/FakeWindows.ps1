@@ -26,6 +26,12 @@ $global:FakeReleases = @{
 $global:FakeOthers = @{
     KB5049622 = @{ Title = '2025-01 Kumulatives Update fuer .NET Framework 3.5 und 4.8.1 fuer Microsoft server operating system version 24H2' }
     KB890830 = @{ Title = 'Windows-Tool zum Entfernen boesartiger Software x64 - v5.132'; Category = '28bc880e-0592-4cbf-8f95-c79b17911d5f' }
+    KB5049624 = @{ Title = '2025-01 .NET Framework-Sicherheitsupdate (KB5049624)' }
+    KB5050525 = @{ Title = '2025-01 .NET 8.0.12 Sicherheitsupdate fuer x64 Server (KB5050525)'; Family = 'other' }
+    KB5046862 = @{ Title = 'Sicherheitsupdate fuer SQL Server 2022 RTM CU (KB5046862)'; Family = 'other' }
+    KB5050577 = @{ Title = '2025-01 Kumulative Updatevorschau fuer .NET Framework 4.8.1'; Category = 'cd5ffd1e-e932-4e3a-bf74-18bf0b1bbd83' }
+    KB5050109 = @{ Title = '2025-01 Wartungsstapelupdate fuer Windows Server 2016 (KB5050109)'; RebootBehavior = 0; Impact = 2 }
+    driver = @{ Title = 'Contoso - Net - 1.2.3.4'; Type = 2; Category = 'ebfc1fc5-71a4-4f7b-9aca-3b9a503104a0' }
 }
 
 function Save-Fake { [IO.File]::WriteAllText($env:FAKE_WINDOWS, (ConvertTo-Json $Fake -Depth 8)) }
@@ -51,7 +57,8 @@ function Install-Fake([string] $Kb) {
     # The history calls an update a success before its restart, and Get-HotFix lists no hotpatch: the worst of each.
     $kind = $Fake.offers[$Kb]
     Add-FakeHistory $Kb 2
-    if ($kind -ne 'hotpatch') { $Fake.staged += $Kb; $Fake.offers[$Kb] = $kind } else { Add-FakeHotpatch $Kb }
+    if ($kind -eq 'no-restart') { $Fake.hotfixes += $Kb }
+    elseif ($kind -ne 'hotpatch') { $Fake.staged += $Kb; $Fake.offers[$Kb] = $kind } else { Add-FakeHotpatch $Kb }
     Save-Fake
 }
 
@@ -199,7 +206,7 @@ function Get-CimInstance {
     switch ($ClassName) {
         Win32_ComputerSystem { @{ DNSHostName = $Fake.name; Domain = $Fake.domain; Manufacturer = 'Contoso' } }
         Win32_ComputerSystemProduct { @{ UUID = "hw-$($Fake.name)$($Fake.clone)" } }
-        Win32_SystemEnclosure { @{ SMBIOSAssetTag = 'none' } }
+        Win32_SystemEnclosure { @{ SMBIOSAssetTag = $Fake.assetTag ?? 'none' } }
         Win32_Processor { @{ NumberOfCores = 8 } }
         Win32_OperatingSystem { @{ LastBootUpTime = ConvertTo-FakeDate $Fake.bootMs; TotalVisibleMemorySize = 16000000ul; FreePhysicalMemory = 6000000ul } }
         Win32_DeviceGuard { @{ VirtualizationBasedSecurityStatus = $Fake.vbs } }
@@ -306,12 +313,17 @@ function New-FakeObject([hashtable] $Members) {
 
 function New-FakeResult([int] $Code) { New-FakeObject @{ ResultCode = $Code; GetUpdateResult = { @{ HResult = 0x80070070 } } } }
 
+# "IUpdate": the categories are a classification and a product, whose parent is its family. A driver has no KB.
+# "InstallationRebootBehavior": with 2, it is known only after the installation whether a restart is needed.
 function New-FakeUpdate([string] $Kb) {
     $known = $FakeReleases[$Kb] ?? $FakeOthers[$Kb]
     New-FakeObject @{
         Title = $known.Title ?? "Kumulatives Update fuer Microsoft server operating system version 24H2 ($Kb)"
-        Categories = @(@{ CategoryID = $known.Category ?? '0fa1201d-4330-4fa8-8ae9-b877473b6441' })
-        Kb = $Kb; KBArticleIDs = @($Kb.Substring(2)); RebootRequired = $Kb -in $Fake.staged
+        Categories = @(@{ CategoryID = $known.Category ?? '0fa1201d-4330-4fa8-8ae9-b877473b6441' },
+            @{ CategoryID = 'product'; Parent = @{ CategoryID = $known.Family ?? '6964aab4-c5b5-43bd-a17d-ffb4346a8e1d' } })
+        Type = $known.Type ?? 1; IsHidden = $Kb -in $Fake.hidden
+        InstallationBehavior = @{ RebootBehavior = $known.RebootBehavior ?? 2; Impact = [int] $known.Impact }
+        Kb = $Kb; KBArticleIDs = @(if ($Kb -like 'KB*') { $Kb.Substring(2) }); RebootRequired = $Kb -in $Fake.staged
         EulaAccepted = -not $Fake.eula; AcceptEula = { Invoke-Change accept { $Fake.eula = $false } }
         ExtendedStaticProperty = { $Fake.offers[$this.Kb] -ne 'restart-untold' }
         EvaluateExtendedDynamicProperty = { $Fake.offers[$this.Kb] -ne 'hotpatch' }
@@ -329,12 +341,15 @@ function Test-FakeSuperseded([string] $Kb) {
 # With `wsus` set, the source still has the older updates, and the property decides.
 # "OperationResultCode": with 3, succeeded with errors, the result may be incomplete; here it lacks `overlooked`.
 # "ServerSelection": 2 is Windows Update, which also has the updates of `notOnWsus`.
+# Server 2016's support articles: the cumulative update is not offered before the servicing stack update is installed.
 function Search-Fake([string] $Criteria, [bool] $WithSuperseded, [int] $Server) {
     $found = if ($Criteria -match 'IsInstalled=1') {
         @($Fake.hotfixes) + @($Fake.silentlyInstalled) | Where-Object { $_ }
     } else {
         $Fake.offers.Keys | Where-Object { $_ -notin $Fake.optional -or $Criteria -match "DeploymentAction='OptionalInstallation'" } |
-            Where-Object { ($Fake.wsus -and $WithSuperseded) -or -not (Test-FakeSuperseded $_) }
+            Where-Object { ($Fake.wsus -and $WithSuperseded) -or -not (Test-FakeSuperseded $_) } |
+            Where-Object { -not ($FakeReleases[$_] -and $Fake.offers.KB5050109) -and -not ($_ -in $Fake.hidden -and $Criteria -match 'IsHidden=0') } |
+            Where-Object { $FakeOthers[$_].Type -ne 2 -or $Criteria -notmatch "Type='Software'" }
     }
     $found = $found | Where-Object { $_ -notin $Fake.overlooked -and ($Server -eq 2 -or $_ -notin $Fake.notOnWsus) }
     @{ ResultCode = $Fake.sourceAway ? 4 : ($Fake.searchResult ?? 2); Updates = @($found | ForEach-Object { New-FakeUpdate $_ }) }
@@ -379,7 +394,7 @@ function New-Object($ComObject, $TypeName, $ArgumentList) {
                 ClientApplicationID = $null
                 CreateUpdateSearcher = { Assert-FakeLocal; New-FakeSearcher }
                 CreateUpdateInstaller = { Assert-FakeLocal; New-FakeInstaller }
-                CreateUpdateDownloader = { Assert-FakeLocal; New-FakeObject @{ Updates = $null; Download = { $Fake.nowMs += $Fake.downloadMs; New-FakeResult 2 }; Download2 = { New-FakeResult 2 } } }
+                CreateUpdateDownloader = { Assert-FakeLocal; New-FakeObject @{ Updates = $null; Download = { $Fake.nowMs += $Fake.downloadMs; New-FakeResult ($Fake.offers[$this.Updates[0].Kb] -eq 'no-download' ? 4 : 2) }; Download2 = { New-FakeResult 2 } } }
             }
         }
         default { throw "No COM class $ComObject" }

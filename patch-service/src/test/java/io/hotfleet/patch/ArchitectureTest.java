@@ -32,6 +32,7 @@ class ArchitectureTest {
             Set.of("fleet"),
             Set.of("agent"),
             Set.of("rollout"),
+            Set.of("offered"),
             Set.of("health", "plan"),
             Set.of("inventory", "outcome"),
             Set.of("hold", "slot"),

@@ -9,6 +9,8 @@ import java.util.Locale;
 record Finding(String check, Result result, String detail, String fix) {
     enum Result {
         PASS,
+        /// Counts as passed, so that it changes neither the exit code nor the results that programs know.
+        WARNING,
         FAIL,
         SKIPPED;
 
@@ -19,6 +21,10 @@ record Finding(String check, Result result, String detail, String fix) {
 
     static Finding pass(String check, String detail) {
         return new Finding(check, Result.PASS, detail, "");
+    }
+
+    static Finding warning(String check, String detail, String fix) {
+        return new Finding(check, Result.WARNING, detail, fix);
     }
 
     static Finding fail(String check, String detail, String fix) {

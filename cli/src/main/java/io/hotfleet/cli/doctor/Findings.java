@@ -55,7 +55,11 @@ final class Findings {
         for (Finding finding : findings) {
             lines.add(row.formatted(finding.result().word(), finding.check(), finding.detail()));
             if (!finding.fix().isEmpty()) {
-                lines.add(row.formatted("", "", (finding.result() == Result.FAIL ? "Fix: " : "") + finding.fix()));
+                lines.add(row.formatted(
+                        "",
+                        "",
+                        (finding.result() == Result.FAIL || finding.result() == Result.WARNING ? "Fix: " : "")
+                                + finding.fix()));
             }
         }
         lines.add("");
@@ -75,8 +79,11 @@ final class Findings {
         for (Finding finding : findings) {
             ObjectNode check = checks.addObject()
                     .put("check", finding.check())
-                    .put("result", finding.result().word())
+                    .put("result", counted(finding).word())
                     .put("detail", finding.detail());
+            if (finding.result() == Result.WARNING) {
+                check.put("warning", true);
+            }
             if (!finding.fix().isEmpty()) {
                 check.put("fix", finding.fix());
             }
@@ -85,7 +92,11 @@ final class Findings {
     }
 
     private long count(Result result) {
-        return findings.stream().filter(finding -> finding.result() == result).count();
+        return findings.stream().filter(finding -> counted(finding) == result).count();
+    }
+
+    private static Result counted(Finding finding) {
+        return finding.result() == Result.WARNING ? Result.PASS : finding.result();
     }
 
     private String safe(String text) {

@@ -54,6 +54,7 @@ record ServiceCheck(Connection connection, ClockCheck clock) {
             return findings;
         }
         findings.addAll(new TicketCheck(connection.api(Service.PATCH)).run());
+        findings.addAll(new OtherUpdatesCheck(connection.api(Service.PATCH)).run());
         if (withCatalogue) {
             findings.addAll(catalogue(now));
         }

@@ -50,6 +50,7 @@ final class AgentText {
         Terminal.field("Self-test", selfTest(agent.selfTest()));
         if (agent.selfTest() != null) {
             agent.selfTest().failures().forEach(one -> Terminal.field("", one.check() + ": " + one.detail()));
+            agent.selfTest().warnings().forEach(one -> Terminal.field("Warning", one.check() + ": " + one.detail()));
         }
     }
 
@@ -79,6 +80,9 @@ final class AgentText {
         }
         return test.failed() == 0
                 ? "%d passed, %d skipped".formatted(test.passed(), test.skipped())
+                        + test.warnings().stream()
+                                .map(one -> "; warning: " + one.check())
+                                .collect(Collectors.joining())
                 : Terminal.explained(
                         test.failed() + " failed",
                         Deployment.some(test.failures().stream()

@@ -42,6 +42,7 @@ final class FleetText {
                 "Compliance",
                 "%d compliant, %d missing, %d unknown"
                         .formatted(compliance.suffices(), compliance.missing(), compliance.unknown()));
+        Terminal.field("Up to date", SecurityText.counts(overview.security()));
         FleetOverview.ContactCounts contact = overview.contact();
         Terminal.field(
                 "Contact",
@@ -64,6 +65,7 @@ final class FleetText {
         Table installed = new Table("PRODUCT", "INSTALLED", "MACHINES");
         overview.installed().forEach(one -> installed.add(one.product(), kb(one.kb()), one.machines()));
         installed.printIfAny();
+        SecurityText.printMissing(overview.security());
         Table work = new Table("TO DO", "MACHINES", "RESTART", "LIST THEM WITH");
         for (FleetOverview.RemedyCount one : overview.remedies()) {
             String remedy = one.remedy();

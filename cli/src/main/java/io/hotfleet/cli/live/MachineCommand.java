@@ -128,6 +128,7 @@ public final class MachineCommand {
                     "COMPLIANCE",
                     "LAST SEEN",
                     "RING",
+                    "UP TO DATE",
                     "CONCERNS");
             for (MachineRow row : list.items()) {
                 table.add(
@@ -140,6 +141,7 @@ public final class MachineCommand {
                         FleetText.label(Terminal.word(row.compliance())),
                         lastSeen(row),
                         row.ring(),
+                        SecurityText.upToDate(row),
                         row.concerns().stream()
                                 .map(RolloutText::concern)
                                 .distinct()
@@ -191,6 +193,7 @@ public final class MachineCommand {
                         Terminal.message(
                                 Responses.read(outlook, SlotOutlook.class).why()));
                 explanation(details.explanation());
+                SecurityText.printOffered(details.offered());
                 updates(updates.items());
             });
             return fleet.checkFacts(details.factsState());
@@ -227,6 +230,7 @@ public final class MachineCommand {
             Terminal.field("Failed", row.failedKb());
             row.concerns().forEach(one -> Terminal.field("Concern", one.rollout() + ": " + RolloutText.concern(one)));
             Terminal.field("Compliance", FleetText.label(Terminal.word(row.compliance())));
+            SecurityText.print(row);
             Terminal.field("Last seen", lastSeen(row));
             AgentText.print(row.agent());
             Terminal.field("Hotpatches", row.hotpatches());

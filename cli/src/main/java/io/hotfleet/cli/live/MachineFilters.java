@@ -33,6 +33,18 @@ final class MachineFilters {
     @Option(names = "--compliance", paramLabel = "STATE", description = "compliant, missing or unknown")
     private @Nullable String compliance;
 
+    @Option(
+            names = "--security",
+            paramLabel = "STATE",
+            description = "up-to-date, missing or unknown, for all products")
+    private @Nullable String security;
+
+    @Option(names = "--missing", paramLabel = "KB", description = "a missing security update, such as one of .NET")
+    private @Nullable String missing;
+
+    @Option(names = "--restart-pending", description = "machines on which Windows is waiting for a restart")
+    private boolean restartPending;
+
     @Option(names = "--contact", paramLabel = "STATE", description = "online, offline or never (no agent yet)")
     private @Nullable String contact;
 
@@ -51,7 +63,7 @@ final class MachineFilters {
     @Option(
             names = "--sort",
             paramLabel = "COLUMN",
-            description = "name (default), status, cluster, product, track, kb, compliance or last-seen")
+            description = "name (default), status, cluster, product, track, kb, compliance, security or last-seen")
     private @Nullable String sort;
 
     @Option(names = "--failed", description = "machines whose latest installation failed")
@@ -77,6 +89,9 @@ final class MachineFilters {
         path = JsonApi.with(path, "kb", kb == null ? null : ReleaseCommand.kb(kb));
         path = JsonApi.with(
                 path, "compliance", "compliant".equalsIgnoreCase(compliance) ? "SUFFICES" : constant(compliance));
+        path = JsonApi.with(path, "security", constant(security));
+        path = JsonApi.with(path, "missing", missing == null ? null : ReleaseCommand.kb(missing));
+        path = JsonApi.with(path, "restartPending", restartPending ? "true" : null);
         path = JsonApi.with(path, "contact", constant(contact));
         path = JsonApi.with(path, "product", product);
         path = JsonApi.with(path, "cluster", cluster);

@@ -35,6 +35,15 @@ public final class MachineFilter {
     public String compliance;
 
     @RestQuery
+    public String security;
+
+    @RestQuery
+    public String missing;
+
+    @RestQuery
+    public String restartPending;
+
+    @RestQuery
     public String contact;
 
     @RestQuery
@@ -78,6 +87,9 @@ public final class MachineFilter {
         query.put("track", Address.orNull(track));
         query.put("kb", Address.orNull(kb));
         query.put("compliance", Address.orNull(compliance));
+        query.put("security", Address.orNull(security));
+        query.put("missing", Address.orNull(missing));
+        query.put("restartPending", Address.orNull(restartPending));
         query.put("contact", Address.orNull(contact));
         query.put("failed", Address.orNull(failed));
         query.put("unhealthy", Address.orNull(unhealthy));

@@ -36,11 +36,24 @@ class MachineListResource {
             "status", List.of("ELIGIBLE", MachineRow.BASELINE_DUE, "BLOCKED", "UNKNOWN"),
             "track", List.of("on", "off", "unknown", "none"),
             "compliance", List.of("SUFFICES", "MISSING", "UNKNOWN"),
+            "security", List.of("UP_TO_DATE", "MISSING", "UNKNOWN"),
             "contact", List.of("ONLINE", "OFFLINE", "NEVER"),
             "gate", Stream.of(Gate.values()).map(Gate::name).toList(),
             "remedy", Stream.of(Remedy.values()).map(Remedy::name).toList());
-    private static final Set<String> FURTHER_FILTERS =
-            Set.of("gate", "remedy", "track", "kb", "failed", "unhealthy", "product", "cluster", "role", "ring");
+    private static final Set<String> FURTHER_FILTERS = Set.of(
+            "gate",
+            "remedy",
+            "track",
+            "kb",
+            "failed",
+            "unhealthy",
+            "product",
+            "cluster",
+            "role",
+            "ring",
+            "compliance",
+            "missing",
+            "restartPending");
 
     private final Inventory inventory;
 
@@ -87,6 +100,7 @@ class MachineListResource {
         List<String> header = new ArrayList<>(List.of("machine", "status", "gates"));
         columns.forEach(one -> header.add(one.name().toLowerCase(Locale.ROOT)));
         header.addAll(List.of("track", "kb", "compliance", "contact", "lastSeen", "unhealthy", "ring"));
+        header.addAll(List.of("security", "missing", "restartPending"));
         return CsvDownload.of(
                 fleet + "-machines", header, after -> rows(fleet, filter, after).map(machine -> row(machine, columns)));
     }
@@ -154,6 +168,8 @@ class MachineListResource {
         columns.forEach(column -> row.add(column.of(one)));
         row.addAll(Arrays.asList(
                 one.track(), one.kb(), one.compliance(), one.contact(), one.lastSeen(), one.unhealthy(), one.ring()));
+        row.addAll(List.of(
+                one.security().state(), one.security().missing(), one.security().restartPending()));
         return row;
     }
 }

@@ -3,6 +3,7 @@ package io.hotfleet.console.fleet;
 import io.hotfleet.api.MachineDetails;
 import io.hotfleet.api.MachineRow;
 import io.hotfleet.api.MachineView;
+import io.hotfleet.api.OfferedUpdate;
 import io.hotfleet.api.ReportedUpdate;
 import io.hotfleet.api.SlotOutlook;
 import io.hotfleet.console.node.Pods;
@@ -56,7 +57,8 @@ class MachineResource {
             MachineView reported,
             Page<ReportedUpdate> updates,
             boolean pod,
-            SlotOutlook outlook)
+            SlotOutlook outlook,
+            List<OfferedUpdate> offered)
             implements TemplateInstance {}
 
     record Removal(String fleet, MachineRow row) implements TemplateInstance {}
@@ -75,7 +77,8 @@ class MachineResource {
                 rollouts.machine(fleet, name),
                 outcomes.updates(fleet, name, after),
                 pods.run(fleet),
-                restraints.outlook(fleet, name));
+                restraints.outlook(fleet, name),
+                details.offered());
     }
 
     /// A pod asks for no token: whoever may see its machine at patch-service may look into it.

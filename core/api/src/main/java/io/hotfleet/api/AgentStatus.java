@@ -14,7 +14,12 @@ public record AgentStatus(
         boolean observes,
         @Nullable SelfTest selfTest) {
 
-    public record SelfTest(int passed, int failed, int skipped, List<FailedCheck> failures) {}
+    public record SelfTest(
+            int passed, int failed, int skipped, List<FailedCheck> failures, List<FailedCheck> warnings) {
+        public SelfTest {
+            warnings = warnings == null ? List.of() : warnings;
+        }
+    }
 
     public record FailedCheck(String check, String detail) {}
 

@@ -31,10 +31,14 @@ public record FleetOverview(
         List<String> unknownOffers,
         long baselineDue,
         AgentCounts agents,
-        long failingMessageTargets) {
+        long failingMessageTargets,
+        SecurityCounts security) {
     public FleetOverview {
         unknownOffers = unknownOffers == null ? List.of() : unknownOffers;
         agents = agents == null ? AgentCounts.of(Map.of()) : agents;
+        security = security == null
+                ? new SecurityCounts(0, compliance.missing(), machines - compliance.missing(), 0, 0, List.of())
+                : security;
     }
 
     /// The machines that are shown to people as blocked.

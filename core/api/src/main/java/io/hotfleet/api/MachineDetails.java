@@ -1,8 +1,18 @@
 package io.hotfleet.api;
 
 import io.hotfleet.report.Explanation;
+import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// A machine's line of the list, and the reasons for its verdict.
+///
+/// @param offered security updates first
 public record MachineDetails(
-        @Schema(implementation = FactsState.class) String factsState, MachineRow machine, Explanation explanation) {}
+        @Schema(implementation = FactsState.class) String factsState,
+        MachineRow machine,
+        Explanation explanation,
+        List<OfferedUpdate> offered) {
+    public MachineDetails {
+        offered = offered == null ? List.of() : offered;
+    }
+}

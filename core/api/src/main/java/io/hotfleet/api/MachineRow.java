@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param concerns in the rollouts that are active or have changed in the last five weeks
 /// @param baselineDue whether it is `BLOCKED` only by a baseline that it is going to get
 /// @param agent null until its agent has reported on itself, which those before 0.3.0 do not
+/// @param security unlike `compliance`, it includes .NET and every other product
 public record MachineRow(
         String machine,
         @Nullable String cluster,
@@ -48,11 +49,13 @@ public record MachineRow(
         @Nullable String ring,
         List<Concern> concerns,
         boolean baselineDue,
-        @Nullable AgentStatus agent) {
+        @Nullable AgentStatus agent,
+        MachineSecurity security) {
     public static final String BASELINE_DUE = "BASELINE_DUE";
 
     public MachineRow {
         concerns = concerns == null ? List.of() : concerns;
+        security = security == null ? MachineSecurity.UNKNOWN : security;
     }
 
     public enum Contact {

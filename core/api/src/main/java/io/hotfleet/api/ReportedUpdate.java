@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param detail why it failed or was put off; null where it does not say
 /// @param track after it
 /// @param removed the update that this report shows to have been removed; null if it is about an installation
+/// @param code what the detail means, such as `NOT_OFFERED`; later versions may add codes
 public record ReportedUpdate(
         int seq,
         Instant at,
@@ -29,4 +30,5 @@ public record ReportedUpdate(
         int installSeconds,
         int downSeconds,
         @Schema(implementation = Track.Answer.class) String track,
-        @Nullable String removed) {}
+        @Nullable String removed,
+        @Nullable String code) {}

@@ -3,6 +3,7 @@ package io.hotfleet.planner;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.planner.Node.Memory;
+import io.hotfleet.planner.ReportMeaning.ReportCode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,7 +31,8 @@ public record NodeReport(
         Memory memory,
         RestartCause cause,
         List<String> offered,
-        List<OtherResult> others) {
+        List<OtherResult> others,
+        ReportMeaning meaning) {
 
     public NodeReport(
             int machine,
@@ -60,7 +62,8 @@ public record NodeReport(
                 memory,
                 cause,
                 offered,
-                List.of());
+                List.of(),
+                ReportMeaning.ofText(state));
     }
 
     public NodeReport(
@@ -91,23 +94,16 @@ public record NodeReport(
                 null);
     }
 
-    /// The `state` of a report whose `kb` is what remains after a newer update was removed.
-    public static final String ROLLED_BACK = "rolled-back";
-
-    /// The `state` of a report whose `kb` was removed. The remaining build may follow: `uninstalled; build 26100.1742`.
-    public static final String UNINSTALLED = "uninstalled";
-
-    /// Starts the `state` of a PROGRESS report whose machine is waiting for a failed health check to pass.
-    public static final String UNHEALTHY = "health check failed: ";
-
-    private static final String BARE_RESTART = "restarted without a command";
+    public boolean is(ReportCode code) {
+        return meaning.code() == code;
+    }
 
     /// Whether the machine restarted without a command and without a change of its updates. The `kb` is then the
     /// update that was running, even if it has been removed since.
     public boolean isBareRestart() {
         return command == 0
                 && outcome == Outcome.RESTARTED
-                && (BARE_RESTART.equals(state) || (kb == null && cause != null));
+                && (is(ReportCode.UNPROMPTED_RESTART) || (kb == null && cause != null));
     }
 
     /// The state as the history shows it: a crash is named by its cause.
@@ -137,16 +133,17 @@ public record NodeReport(
                 memory,
                 cause,
                 offered,
-                results);
+                results,
+                meaning);
     }
 
     public boolean isUnhealthy() {
-        return outcome == Outcome.PROGRESS && state != null && state.startsWith(UNHEALTHY);
+        return outcome == Outcome.PROGRESS && is(ReportCode.HEALTH_CHECK_FAILED);
     }
 
     /// Whether it states, without a command, that its `kb` was removed.
     public boolean statesRemoval() {
-        return command == 0 && state != null && (state.equals(UNINSTALLED) || state.startsWith(UNINSTALLED + ";"));
+        return command == 0 && is(ReportCode.UNINSTALLED);
     }
     /// In order of time over machines, and of number within each: a clock that was set back in between reorders
     /// nothing, as a report counts for no earlier than those before it.
@@ -191,7 +188,8 @@ public record NodeReport(
                 memory,
                 cause,
                 offered,
-                others);
+                others,
+                meaning);
     }
 
     /// What a person is told of a command that was given back.

@@ -3,6 +3,7 @@ package io.hotfleet.planner;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.track.Track;
 import io.hotfleet.planner.Node.Failure;
+import io.hotfleet.planner.ReportMeaning.ReportCode;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.policy.Offer.Dated;
 import java.util.List;
@@ -56,14 +57,15 @@ record Removals(FleetPlan plan, String product) {
 
     private Optional<Release> reportedBuild(NodeReport report) {
         Dated removed = plan.row(product, report.kb());
-        if (removed == null || report.state() == null) {
+        if (removed == null || report.meaning().build() == null) {
             return Optional.empty();
         }
         List<Release> matching = plan.catalogue().releases(product).stream()
                 .filter(release -> removed.release().carries(release)
                         || release.kb().equals(removed.release().baseline()))
                 .filter(release -> !release.kb().equals(report.kb()))
-                .filter(release -> report.state().endsWith("; build " + release.build() + "." + release.revision()))
+                .filter(release -> (release.build() + "." + release.revision())
+                        .equals(report.meaning().build()))
                 .toList();
         return matching.size() == 1 ? Optional.of(matching.getFirst()) : Optional.empty();
     }
@@ -76,8 +78,8 @@ record Removals(FleetPlan plan, String product) {
         if (has == null || older.appears() >= has.appears()) {
             return false;
         }
-        if (report.state() != null || node.canUninstall()) {
-            return NodeReport.ROLLED_BACK.equals(report.state());
+        if (report.state() != null || report.meaning().code() != null || node.canUninstall()) {
+            return report.is(ReportCode.ROLLED_BACK);
         }
         boolean isBaselineUnder = Objects.equals(plan.baselineUnder(product, node.kb()), older.release());
         return report.at() >= has.appears()

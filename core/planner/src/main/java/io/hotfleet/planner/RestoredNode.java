@@ -8,6 +8,7 @@ import io.hotfleet.planner.Node.Fix;
 import io.hotfleet.planner.NodeReport.Outcome;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.policy.Offer.Dated;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -65,7 +66,11 @@ public record RestoredNode(FleetPlan plan, Member member) {
                 report.drainSeconds(),
                 report.installSeconds(),
                 report.downSeconds(),
-                report.memory());
+                report.memory(),
+                null,
+                null,
+                List.of(),
+                report.meaning());
     }
 
     /// The node before [#withoutCommand] of this answer is applied to it: a FIX that was carried out is not repeated.

@@ -4,44 +4,44 @@ import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.track.Standing;
 import io.hotfleet.domain.track.Track;
+import io.hotfleet.planner.ReportMeaning.ReportCode;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.windows.WindowsBuild;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Reads an ONLINE report with the state `present`, in which an agent states what its machine really has: after a
+/// Reads an ONLINE report with the code PRESENT, in which an agent states what its machine really has: after a
 /// snapshot was restored, after a reinstallation, or when the agent is new.
 @NullMarked
 public record StatedUpdate(Supplier<FleetPlan> plans, Member member) {
-    private static final Pattern PRESENT = Pattern.compile("present(; fixed)?(?:; build (\\d{1,6})\\.(\\d{1,6}))?");
 
     /// @param fixed whether the machine has restarted for its fixes
     /// @param build 0 if none is stated, as `revision`
     record Statement(@Nullable String kb, boolean fixed, int build, int revision) {
         static Optional<Statement> of(NodeReport report) {
-            return parse(report.kb(), report.outcome() == NodeReport.Outcome.ONLINE ? report.state() : null);
+            return report.outcome() == NodeReport.Outcome.ONLINE ? of(report.kb(), report.meaning()) : Optional.empty();
         }
 
-        static Optional<Statement> parse(@Nullable String kb, @Nullable String state) {
-            return Optional.ofNullable(state)
-                    .map(PRESENT::matcher)
-                    .filter(Matcher::matches)
-                    .map(found ->
-                            new Statement(kb, found.group(1) != null, number(found.group(2)), number(found.group(3))));
+        static Optional<Statement> of(@Nullable String kb, ReportMeaning meaning) {
+            boolean fixed = meaning.code() == ReportCode.PRESENT_AND_FIXED;
+            if (!fixed && meaning.code() != ReportCode.PRESENT) {
+                return Optional.empty();
+            }
+            String[] build = Objects.requireNonNullElse(meaning.build(), "0.0").split("\\.", 2);
+            return Optional.of(new Statement(kb, fixed, Integer.parseInt(build[0]), Integer.parseInt(build[1])));
         }
 
         String subject() {
             return build == 0 ? String.valueOf(kb) : "build " + build + "." + revision;
         }
 
-        private static int number(@Nullable String digits) {
-            return digits == null ? 0 : Integer.parseInt(digits);
+        /// The form in which a mark stores it.
+        String stored() {
+            return "present" + (build == 0 ? "" : "; " + subject()) + "," + Objects.toString(kb, "");
         }
     }
 
@@ -72,10 +72,7 @@ public record StatedUpdate(Supplier<FleetPlan> plans, Member member) {
         return node.installed(null, track)
                 .with(node.marks()
                         .without(Mark.Kind.UNKNOWN_BUILD)
-                        .with(
-                                Mark.Kind.UNKNOWN_BUILD,
-                                report.state() + "," + Objects.toString(report.kb(), ""),
-                                report.at()));
+                        .with(Mark.Kind.UNKNOWN_BUILD, stated.stored(), report.at()));
     }
 
     /// The node with the update that it stated before the catalogue had it; empty while that stays unknown.
@@ -84,7 +81,7 @@ public record StatedUpdate(Supplier<FleetPlan> plans, Member member) {
                 .of(Mark.Kind.UNKNOWN_BUILD)
                 .findAny()
                 .map(mark -> mark.subject().split(",", 2))
-                .flatMap(parts -> Statement.parse(parts[1], parts[0]))
+                .flatMap(parts -> Statement.of(parts[1], ReportMeaning.ofText(parts[0])))
                 .flatMap(stated -> identified(stated, node).map(built -> onTopOf(built, stated)))
                 .map(release -> node.installed(release.kb(), Track.of(release))
                         .with(node.marks().installed(release.kb(), 0)));

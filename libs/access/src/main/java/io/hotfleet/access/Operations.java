@@ -109,6 +109,7 @@ public record Operations(List<Operation> rows) {
             GET    /api/v1/fleets/{fleet}/inventory.csv viewer
             GET    /api/v1/fleets/{fleet}/inventory/{machine} viewer
             PUT    /api/v1/fleets/{fleet}/machines/{machine}/agent node
+            PUT    /api/v1/fleets/{fleet}/machines/{machine}/offered-updates node
             GET    /api/v1/fleets/{fleet}/overview viewer
             GET    /api/v1/fleets/{fleet}/plan viewer
             GET    /api/v1/fleets/{fleet}/policy viewer

@@ -85,9 +85,12 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
             result = registry.apply(id, declaration, request.prune());
             attach.ifPresent(Runnable::run);
         }
-        List<Diagnostic> diagnostics = Assessment.sorted(
-                Stream.concat(declared.assessment().diagnostics().stream(), result.ringWarnings().stream())
-                        .toList());
+        List<Diagnostic> diagnostics = Assessment.sorted(Stream.of(
+                        declared.assessment().diagnostics(),
+                        result.ringWarnings(),
+                        InstallerWarnings.of(declared, result.policy()))
+                .flatMap(List::stream)
+                .toList());
         return new ApplyResult(
                 id.value(),
                 request.dryRun(),

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hotfleet.domain.apply.ApplyResult;
 import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.reader.FleetReader;
@@ -101,6 +103,40 @@ class ApplyWarningsTest {
                 .map(machine -> machine.facts().product())
                 .containsExactly("windows-server-2025", product);
         assertThat(simulated(table).fleet().machines()).hasSize(2);
+    }
+
+    @Test
+    void updatesThatNobodyInstallsAreAWarning() {
+        assertThat(installerWarnings(yaml("servers: [a]")))
+                .extracting(Diagnostic::code)
+                .containsExactly(DiagnosticCode.OTHER_UPDATES_NOT_INSTALLED);
+        assertThat(List.of("otherUpdates: with-restart", "otherUpdates: install", "installer: external"))
+                .allSatisfy(
+                        setting -> assertThat(installerWarnings(yaml("servers: [a]\npolicy: {%s}".formatted(setting))))
+                                .isEmpty());
+    }
+
+    @Test
+    void virtualMachinesThatAzureMayPatchAreNamed() {
+        Source fleet = yaml("""
+                policy: {otherUpdates: install}
+                defaults: {product: windows-server-2025, edition: datacenter-azure-edition, platform: azure}
+                servers: [vm, scheduled, {name: unsure, patchMode: unknown}, {name: manual, patchMode: other},
+                  {name: arc, edition: standard, platform: on-premises}]""");
+        byte[] export = """
+                [{"name": "scheduled", "type": "Microsoft.Compute/virtualMachines", "properties": {"osProfile": {"windowsConfiguration": {
+                  "provisionVMAgent": true, "patchSettings": {"patchMode": "AutomaticByPlatform", "enableHotpatching": true,
+                  "automaticByPlatformSettings": {"bypassPlatformSafetyChecksOnUserSchedule": true}}}}}}]""".getBytes(StandardCharsets.UTF_8);
+
+        assertThat(installerWarnings(fleet, new Source("vms.json", () -> new ByteArrayInputStream(export))))
+                .flatMap(Diagnostic::machines)
+                .containsExactlyInAnyOrder("vm", "unsure");
+    }
+
+    private static List<Diagnostic> installerWarnings(Source... files) {
+        DeclaredFleet declared = DeclaredFleet.real(
+                FleetReader.read(List.of(files)), VendorFiles.shipped().catalogue(), NOW);
+        return InstallerWarnings.of(declared, declared.fleet().statedPolicy().ofNewFleet());
     }
 
     private static List<String> policyWarnings(String settings) {

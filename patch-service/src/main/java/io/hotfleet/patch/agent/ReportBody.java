@@ -8,6 +8,8 @@ import io.hotfleet.planner.Node.Memory;
 import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.NodeReport.Outcome;
 import io.hotfleet.planner.OtherResult;
+import io.hotfleet.planner.ReportMeaning;
+import io.hotfleet.planner.ReportMeaning.ReportCode;
 import io.hotfleet.planner.RestartCause;
 import io.hotfleet.rest.Faults;
 import io.hotfleet.rest.ProblemException;
@@ -70,7 +72,15 @@ record ReportBody(
                 description =
                         "The results for the command's `others`. After a success, an omitted one counts as FAILED.")
         @Size(max = Command.OTHERS_MAX)
-        List<OtherResult> others) {
+        List<OtherResult> others,
+
+        @Schema(description = "What `state` means. With a code, the text is not interpreted.")
+        ReportCode code,
+
+        @Schema(
+                description = "The machine's build, with the codes PRESENT, PRESENT_AND_FIXED and UNINSTALLED.",
+                pattern = "^" + ReportMeaning.BUILD_SYNTAX + "$")
+        String build) {
     static final int OFFERED_MAX = 20;
     private static final int REPORTS_MAX = 1_000;
     static final int TEXT_CHARACTERS_MAX = 255;
@@ -127,6 +137,11 @@ record ReportBody(
         if (others != null) {
             checkOthers(faults);
         }
+        need(
+                faults,
+                build == null || build.matches(ReportMeaning.BUILD_SYNTAX),
+                "/build",
+                "must be a build such as 26100.1742");
         text(faults, "/machine", machine);
         text(faults, "/kb", kb);
         text(faults, "/state", state);
@@ -199,7 +214,9 @@ record ReportBody(
                 retainedKiB,
                 cause,
                 offered,
-                others);
+                others,
+                code,
+                build);
     }
 
     NodeReport resolved(Member member) {
@@ -217,7 +234,16 @@ record ReportBody(
                 vbs == null ? null : new Memory(vbs, hooks, patchKiB, retainedKiB),
                 cause,
                 offered,
-                others == null ? List.of() : others);
+                others == null ? List.of() : others,
+                meaning());
+    }
+
+    private ReportMeaning meaning() {
+        if (code != null) {
+            return new ReportMeaning(code, build);
+        }
+        ReportMeaning read = ReportMeaning.ofText(state);
+        return build == null ? read : new ReportMeaning(read.code(), build);
     }
 
     private static void need(Faults faults, boolean fulfilled, String pointer, String detail) {

@@ -13,10 +13,10 @@ import java.util.List;
 final class ReportHistory {
     private static final String ADD = """
             insert into history (fleet, machine, seq, at, command, outcome, fix, kb, reason, state, roles, drain_seconds,
-              install_seconds, down_seconds, baseline, on_track, track_moved, hooks, patch_kib, retained_kib, removed)
+              install_seconds, down_seconds, baseline, on_track, track_moved, hooks, patch_kib, retained_kib, removed, code)
             select n.* from unnest($1::int[], $2::int[], $3::int[], $4::int[], $5::bigint[], $6::int[], $7::bool[], $8::text[],
               $9::text[], $10::text[], $11::int[], $12::int[], $13::int[], $14::int[], $15::text[], $16::bool[],
-              $17::bool[], $18::int[], $19::int[], $20::int[], $21::text[]) n""";
+              $17::bool[], $18::int[], $19::int[], $20::int[], $21::text[], $22::text[]) n""";
     private static final Comparator<Entry> BY_KEY = Comparator.comparingInt(Entry::fleet)
             .thenComparingInt(Entry::machine)
             .thenComparingInt(Entry::seq);
@@ -70,6 +70,7 @@ final class ReportHistory {
                 c.ints(e -> e.memory().hooks()),
                 c.ints(e -> e.memory().patchKib()),
                 c.ints(e -> e.memory().retainedKib()),
-                c.of(e -> e.applied().removed(), String[]::new));
+                c.of(e -> e.applied().removed(), String[]::new),
+                c.of(e -> e.report().meaning().codeName(), String[]::new));
     }
 }

@@ -28,7 +28,8 @@ record AgentStatusBody(
             @NotNull @Min(0) Integer passed,
             @NotNull @Min(0) Integer failed,
             @NotNull @Min(0) Integer skipped,
-            @NotNull @Size(max = FAILURES_MAX) List<@NotNull @Valid FailedCheckBody> failures) {}
+            @NotNull @Size(max = FAILURES_MAX) List<@NotNull @Valid FailedCheckBody> failures,
+            @Size(max = FAILURES_MAX) @Nullable List<@NotNull @Valid FailedCheckBody> warnings) {}
 
     record FailedCheckBody(
             @NotNull @Size(max = CHECK_CHARACTERS_MAX) String check,
@@ -45,8 +46,15 @@ record AgentStatusBody(
                                 selfTest.passed(),
                                 selfTest.failed(),
                                 selfTest.skipped(),
-                                selfTest.failures().stream()
-                                        .map(one -> new AgentStatus.FailedCheck(one.check(), one.detail()))
-                                        .toList()));
+                                checks(selfTest.failures()),
+                                checks(selfTest.warnings())));
+    }
+
+    private static List<AgentStatus.FailedCheck> checks(@Nullable List<FailedCheckBody> sent) {
+        return sent == null
+                ? List.of()
+                : sent.stream()
+                        .map(one -> new AgentStatus.FailedCheck(one.check(), one.detail()))
+                        .toList();
     }
 }

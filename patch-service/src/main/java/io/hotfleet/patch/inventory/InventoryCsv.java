@@ -25,7 +25,8 @@ final class InventoryCsv implements StreamingOutput {
     private static final int PAGE_MACHINES = 50_000;
 
     private static final String HEADER = "machine,cluster,product,status,gates,remedies,track,kb,compliance,contact,"
-            + "lastSeen,failedKb,restarts,hotpatches,edition,build,vbs,cores,roles,unhealthy,ring\r\n";
+            + "lastSeen,failedKb,restarts,hotpatches,edition,build,vbs,cores,roles,unhealthy,ring,"
+            + "security,missing,restartPending\r\n";
 
     private final Function<PageRequest, MachinePage> pages;
     private MachinePage page;
@@ -86,7 +87,10 @@ final class InventoryCsv implements StreamingOutput {
                         row.cores(),
                         words(row.roles().stream()),
                         row.unhealthy(),
-                        row.ring())
+                        row.ring(),
+                        row.security().state(),
+                        words(row.security().missing().stream()),
+                        row.security().restartPending())
                 .map(value -> CsvField.of(Objects.toString(value, "")))
                 .collect(Collectors.joining(",", "", "\r\n"));
     }

@@ -42,7 +42,7 @@ final class InventoryService {
         Predicate<MachineRow> filter = query.filter();
         return scan(fleet, reader -> {
             NaturalPage<MachineRow> found = new NaturalPage<>(request, query.descending());
-            reader.forEach((row, _) -> {
+            reader.forEach((row, _, _) -> {
                 if (filter.test(row)) {
                     found.add(query.key(row), row.machine(), row);
                 }

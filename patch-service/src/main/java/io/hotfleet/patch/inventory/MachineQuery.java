@@ -2,6 +2,7 @@ package io.hotfleet.patch.inventory;
 
 import io.hotfleet.api.AgentCounts;
 import io.hotfleet.api.MachineRow;
+import io.hotfleet.api.MachineSecurity;
 import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.domain.eligibility.Status;
@@ -113,6 +114,25 @@ final class MachineQuery {
     @Nullable
     String agent;
 
+    @QueryParam("security")
+    @Parameter(
+            description = "Whether it has the security updates of all products",
+            extensions = @Extension(name = ParameterOrder.ADDED, value = "2"))
+    MachineSecurity.@Nullable SecurityState security;
+
+    @QueryParam("missing")
+    @Parameter(
+            description = "The KB of a missing security update other than the month's Windows update",
+            extensions = @Extension(name = ParameterOrder.ADDED, value = "2"))
+    @Nullable
+    String missing;
+
+    @QueryParam("restartPending")
+    @Parameter(extensions = @Extension(name = ParameterOrder.ADDED, value = "2"))
+    @Schema(enumeration = {"true", "false"})
+    @Nullable
+    String restartPending;
+
     enum MachineColumn {
         NAME,
         STATUS,
@@ -125,7 +145,8 @@ final class MachineQuery {
         TRACK,
         KB,
         COMPLIANCE,
-        LAST_SEEN
+        LAST_SEEN,
+        SECURITY
     }
 
     enum SortOrder {
@@ -138,6 +159,7 @@ final class MachineQuery {
         Parameters.oneOf("failed", failed, List.of("true", "false"));
         Parameters.oneOf("unhealthy", unhealthy, List.of("true", "false"));
         Parameters.oneOf("baselineDue", baselineDue, List.of("true", "false"));
+        Parameters.oneOf("restartPending", restartPending, List.of("true", "false"));
         if (agent != null && !agent.matches("[0-9].*")) {
             Parameters.oneOf(
                     "agent",
@@ -152,6 +174,9 @@ final class MachineQuery {
         String wantedRole = role == null ? null : MachineRole.named(role);
         return row -> is(status, row.status())
                 && is(compliance, row.compliance())
+                && is(security, row.security().state())
+                && (missing == null || row.security().missing().stream().anyMatch(missing::equalsIgnoreCase))
+                && is(restartPending, String.valueOf(row.security().restartPending()))
                 && is(contact, row.contact())
                 && is(baselineDue, String.valueOf(row.baselineDue()))
                 && (agent == null || AgentCounts.traits(row).contains(agent))
@@ -187,6 +212,7 @@ final class MachineQuery {
                     case TRACK -> row.track();
                     case KB -> row.kb() == null ? null : printable(row.kb());
                     case COMPLIANCE -> row.compliance();
+                    case SECURITY -> row.security().state();
                     case LAST_SEEN ->
                         row.lastSeen() == null ? null : row.lastSeen().toEpochMilli();
                 };

@@ -4,6 +4,7 @@ import io.hotfleet.api.AgentStatus;
 import io.hotfleet.api.FactsState;
 import io.hotfleet.api.MachineDetails;
 import io.hotfleet.api.MachineRow;
+import io.hotfleet.api.OfferedUpdate;
 import io.hotfleet.assessment.EligibilityGroup;
 import io.hotfleet.assessment.Explainer;
 import io.hotfleet.assessment.LiveAssessor;
@@ -19,6 +20,8 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.track.Track;
 import io.hotfleet.patch.fleet.LiveTransaction;
+import io.hotfleet.patch.offered.OfferTables;
+import io.hotfleet.patch.offered.OfferTables.StoredOffer;
 import io.hotfleet.patch.rollout.Concerns;
 import io.hotfleet.patch.track.TrackColumns;
 import io.hotfleet.planner.Node;
@@ -36,7 +39,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,9 +49,10 @@ final class MachineReader {
 
     private static final String ALL = """
             select m.name, c.name, m.product, m.roles, n.kb, n.on_track, n.vbs, n.online, n.seq, n.reported,
-              nullif(abs(h.seen_ms), h.registered_ms), n.failed_kb, n.restarts, n.hotpatches, a.status as agent
+              nullif(abs(h.seen_ms), h.registered_ms), n.failed_kb, n.restarts, n.hotpatches, a.status as agent,
+              m.machine, s.searched, s.restart_pending
             from machine m join node n using (fleet, machine) left join heartbeat h using (fleet, machine)
-                left join agent_status a using (fleet, machine)
+                left join agent_status a using (fleet, machine) left join update_search s using (fleet, machine)
             left join cluster c on c.fleet = m.fleet and c.unit = m.unit
             where m.fleet = $1""";
 
@@ -65,6 +68,7 @@ final class MachineReader {
     private final Topology rings;
     private final LiveAssessor assessor;
     private final DueBaselines baselines;
+    private final SecurityReader security;
     private final Map<String, AgentStatus> agents = new HashMap<>();
     private final Map<Inputs, Judgement> judged = new HashMap<>();
     private final Map<List<Object>, ComplianceReport.State> compliance = new HashMap<>();
@@ -92,6 +96,7 @@ final class MachineReader {
         this.policy = plan.definition().policy();
         this.rings = policy.rings().size() > 1 ? in.known().topology() : Topology.NONE;
         this.facts = facts;
+        this.security = new SecurityReader(in, plan);
         this.concerns = concerns;
         this.baselines = new DueBaselines(plan, in.minute());
         this.at = Minutes.instant(in.minute());
@@ -114,27 +119,41 @@ final class MachineReader {
         return facts.state();
     }
 
-    /// Each machine with the gates that it does not pass, in no particular order.
-    void forEach(BiConsumer<MachineRow, List<Finding>> action) {
+    @FunctionalInterface
+    interface Visitor {
+        /// @param gates those that the machine does not pass
+        /// @param missing its other security updates
+        void accept(MachineRow row, List<Finding> gates, List<OfferedUpdate> missing);
+    }
+
+    /// Visits the machines in no particular order.
+    void forEach(Visitor action) {
+        Map<Integer, List<StoredOffer>> offers = new OfferTables(in.sql(), in.fleet()).security();
         in.sql()
                 .read(
                         ALL,
                         row -> {
                             Judgement judgement = judge(row);
+                            List<OfferedUpdate> missing =
+                                    offered(row, offers.getOrDefault(row.getInteger("machine"), List.of()));
                             action.accept(
-                                    line(row, judgement), judgement.group().gates());
+                                    line(row, judgement, missing),
+                                    judgement.group().gates(),
+                                    missing);
                         },
                         in.fleet());
     }
 
     Optional<MachineDetails> find(String name) {
-        return in.sql().list(ALL + " and m.name = $2", this::details, in.fleet(), name).stream()
-                .findFirst();
+        return in.sql().list(ALL + " and m.name = $2", row -> row, in.fleet(), name).stream()
+                .findFirst()
+                .map(this::details);
     }
 
     private MachineDetails details(Row row) {
         Judgement judgement = judge(row);
-        MachineRow line = line(row, judgement);
+        List<OfferedUpdate> offered = offered(row, new OfferTables(in.sql(), in.fleet()).of(row.getInteger("machine")));
+        MachineRow line = line(row, judgement, offered);
         Span span = facts.byMachine().get(line.machine());
         LiveMachine machine = new LiveMachine(
                 line.machine(),
@@ -146,7 +165,10 @@ final class MachineReader {
                 judgement.inputs().track(),
                 !line.has(MachineRow.Contact.OFFLINE));
         return new MachineDetails(
-                facts.state().name(), line, Explainer.explain(machine, judgement.group(), assessor.catalogue(), at));
+                facts.state().name(),
+                line,
+                Explainer.explain(machine, judgement.group(), assessor.catalogue(), at),
+                offered);
     }
 
     private Judgement judge(Row row) {
@@ -185,10 +207,12 @@ final class MachineReader {
                 inputs, known, group, gates, roles, baselines.isDue(inputs.product(), inputs.kb(), group.gates()));
     }
 
-    private MachineRow line(Row row, Judgement judgement) {
+    private MachineRow line(Row row, Judgement judgement, List<OfferedUpdate> offered) {
         Inputs inputs = judgement.inputs();
         Facts known = judgement.facts();
-        String agent = row.getString("agent");
+        ComplianceReport.State windows = compliance.computeIfAbsent(
+                Arrays.asList(inputs.product(), inputs.kb()),
+                _ -> LiveCompliance.of(inputs.product(), inputs.kb(), at, assessor.catalogue()));
         Instant lastSeen = lastSeen(row.getOffsetDateTime(9), row.getLong(10));
         return new MachineRow(
                 row.getString(0),
@@ -198,11 +222,7 @@ final class MachineReader {
                 judgement.gates(),
                 LiveAssessor.track(judgement.group()),
                 inputs.kb(),
-                compliance
-                        .computeIfAbsent(
-                                Arrays.asList(inputs.product(), inputs.kb()),
-                                _ -> LiveCompliance.of(inputs.product(), inputs.kb(), at, assessor.catalogue()))
-                        .name(),
+                windows.name(),
                 contact(lastSeen != null || row.getInteger(8) > 0, row.getBoolean(7))
                         .name(),
                 lastSeen,
@@ -217,7 +237,21 @@ final class MachineReader {
                 ring(row.getString(0)),
                 concerns.of(row.getString(0)),
                 judgement.baselineDue(),
-                agent == null ? null : agents.computeIfAbsent(agent, AgentStatuses::parse));
+                agent(row),
+                security.security(
+                        windows,
+                        offered,
+                        row.getInteger("searched"),
+                        Boolean.TRUE.equals(row.getBoolean("restart_pending"))));
+    }
+
+    private List<OfferedUpdate> offered(Row row, List<StoredOffer> stored) {
+        return security.offered(stored, row.getString(2), agent(row));
+    }
+
+    private @Nullable AgentStatus agent(Row row) {
+        String agent = row.getString("agent");
+        return agent == null ? null : agents.computeIfAbsent(agent, AgentStatuses::parse);
     }
 
     private @Nullable String ring(String machine) {

@@ -3,6 +3,7 @@ package io.hotfleet.patch.inventory;
 import io.hotfleet.api.AgentCounts;
 import io.hotfleet.api.FleetOverview;
 import io.hotfleet.api.MachineRow;
+import io.hotfleet.api.OfferedUpdate;
 import io.hotfleet.domain.NaturalOrder;
 import io.hotfleet.domain.eligibility.Finding;
 import io.hotfleet.domain.eligibility.Remedy;
@@ -26,6 +27,7 @@ final class OverviewCounter {
     private final Map<Installed, Long> installed = new HashMap<>();
     private final Map<Remedy, FleetOverview.RemedyCount> remedies = new EnumMap<>(Remedy.class);
     private final Map<String, Long> agents = new HashMap<>();
+    private final SecurityCounter security = new SecurityCounter();
     private long machines;
     private long failed;
     private long unhealthy;
@@ -39,7 +41,8 @@ final class OverviewCounter {
         return counter.result(fleet, reader);
     }
 
-    private void add(MachineRow row, List<Finding> gates) {
+    private void add(MachineRow row, List<Finding> gates, List<OfferedUpdate> missing) {
+        security.add(row.security(), missing);
         machines++;
         baselineDue += row.baselineDue() ? 1 : 0;
         AgentCounts.traits(row).forEach(trait -> agents.merge(trait, 1L, Long::sum));
@@ -101,7 +104,8 @@ final class OverviewCounter {
                 reader.unknownOffers(),
                 baselineDue,
                 AgentCounts.of(agents),
-                reader.failingMessageTargets());
+                reader.failingMessageTargets(),
+                security.result());
     }
 
     private long of(Object value) {

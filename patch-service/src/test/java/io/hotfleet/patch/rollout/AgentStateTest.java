@@ -57,6 +57,25 @@ class AgentStateTest extends LiveTest {
         assertThat(fleet.slot("sql-2").status()).isEqualTo(200);
     }
 
+    @Test
+    void aCodeDecidesWhateverTheTextSays() {
+        start("{}");
+        long command = fleet.commands().getFirst().get("id").asLong();
+
+        fleet.report(
+                "sql-1", Map.of("outcome", "PROGRESS", "code", "HEALTH_CHECK_FAILED", "state", "ERP antwortet nicht"));
+        fleet.report(
+                "sql-1", Map.of("command", command, "kb", "KB5050009", "outcome", "DEFERRED", "code", "NOT_OFFERED"));
+        pass(Duration.ZERO);
+        pass(Duration.ofMinutes(50));
+        assertThat(fleet.open()).isEmpty();
+        assertThat(Api.get(fleet.path("/machines/sql-1/updates")).findValuesAsText("code"))
+                .containsExactly("NOT_OFFERED", "HEALTH_CHECK_FAILED");
+
+        fleet.report("sql-1", Map.of("outcome", "ONLINE", "code", "PRESENT", "build", "26100.2894"));
+        assertThat(Api.get(fleet.path("/machines/sql-1")).get("kb").asText()).isEqualTo("KB5050009");
+    }
+
     private void start(String policy) {
         fleet = new LiveFleetDriver("""
             {"strategy": "CUMULATIVE", "clock": {"at": "2025-01-14T17:00:00Z"}, "heartbeatSeconds": 10,

@@ -402,6 +402,15 @@ public enum DiagnosticCode {
             WARNING,
             "{kb} is available only from {channels}. These machines are not known to use that source, so it must be"
                     + " installed manually: {machines}"),
+    OTHER_UPDATES_NOT_INSTALLED(
+            WARNING,
+            "Nobody installs the security updates of .NET: Hotfleet only lists them, and automatic updates should be off."
+                    + " Under `policy`, add the line `otherUpdates: with-restart`."),
+    AZURE_MAY_PATCH(
+            WARNING,
+            "Azure updates and restarts a VM in the patch mode AutomaticByPlatform, and ignores slots, rings and blocks."
+                    + " In Azure Update Manager, make sure that the patch orchestration of these VMs is Customer Managed"
+                    + " Schedules: {machines}"),
     WINDOW_TOO_SHORT(
             WARNING,
             "A cumulative update with its restart may take longer than the whole window, so it never starts:"

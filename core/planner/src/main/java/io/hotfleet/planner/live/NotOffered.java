@@ -6,6 +6,8 @@ import io.hotfleet.planner.Mark;
 import io.hotfleet.planner.Marks;
 import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.NodeReport.Outcome;
+import io.hotfleet.planner.ReportMeaning;
+import io.hotfleet.planner.ReportMeaning.ReportCode;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.policy.Offer;
 import java.util.List;
@@ -20,19 +22,16 @@ final class NotOffered {
     /// Each attempt costs a search for updates, and the source's approvals change slowly.
     static final long RETRY_MINUTES = 60;
 
-    private static final String PREFIX = "not offered by the update source";
     /// The `state` of the FAILED report that agents up to version 0.2 send instead.
     private static final String EARLIER_STATE = "the machine's update source does not offer it";
 
     /// How agents that lack the field `offered` begin the result of a complete search.
-    private static final String COMPLETE_SEARCH = PREFIX + "; it offers ";
+    private static final String COMPLETE_SEARCH = ReportMeaning.NOT_OFFERED + "; it offers ";
 
     private NotOffered() {}
 
     static boolean isReported(NodeReport report) {
-        return report.outcome() == Outcome.DEFERRED
-                && report.state() != null
-                && report.state().startsWith(PREFIX);
+        return report.outcome() == Outcome.DEFERRED && report.is(ReportCode.NOT_OFFERED);
     }
 
     /// An earlier agent's report as the current agent would send it; any other report unchanged.
@@ -47,7 +46,7 @@ final class NotOffered {
                 report.command(),
                 report.kb(),
                 Outcome.DEFERRED,
-                PREFIX,
+                ReportMeaning.NOT_OFFERED,
                 report.drainSeconds(),
                 report.installSeconds(),
                 report.downSeconds(),
@@ -100,7 +99,7 @@ final class NotOffered {
         if (report.offered() != null) {
             return report.offered();
         }
-        return report.state().startsWith(COMPLETE_SEARCH)
+        return report.state() != null && report.state().startsWith(COMPLETE_SEARCH)
                 ? List.of(report.state().substring(COMPLETE_SEARCH.length()).split(", ", -1))
                 : List.of();
     }

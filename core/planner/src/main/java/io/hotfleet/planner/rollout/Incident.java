@@ -3,6 +3,7 @@ package io.hotfleet.planner.rollout;
 import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.NodeReport.Outcome;
 import io.hotfleet.planner.OtherResult;
+import io.hotfleet.planner.ReportMeaning.ReportCode;
 import io.hotfleet.planner.scheduler.AppliedReport;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -62,7 +63,7 @@ public record Incident(
 
     /// Empty unless the report shows a failed attempt.
     public static Optional<Incident> of(NodeReport report) {
-        boolean rolledBack = NodeReport.ROLLED_BACK.equals(report.state());
+        boolean rolledBack = report.is(ReportCode.ROLLED_BACK);
         if (report.outcome() == Outcome.FAILED || (report.outcome() == Outcome.PROGRESS && rolledBack)) {
             return of(report, Kind.FAILED, report.kb());
         }

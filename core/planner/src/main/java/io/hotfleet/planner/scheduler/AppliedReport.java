@@ -4,6 +4,7 @@ import io.hotfleet.planner.Command;
 import io.hotfleet.planner.Node;
 import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.OtherResult;
+import io.hotfleet.planner.ReportMeaning.ReportCode;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,7 @@ public record AppliedReport(NodeReport report, @Nullable Command answered, Node 
     public boolean concernsUnit() {
         return report.outcome() != NodeReport.Outcome.PROGRESS
                 || report.isUnhealthy()
-                || (report.command() != 0 && NodeReport.ROLLED_BACK.equals(report.state()))
+                || (report.command() != 0 && report.is(ReportCode.ROLLED_BACK))
                 || before.canUninstall() != after.canUninstall()
                 || before.memory().deniesVbs() != after.memory().deniesVbs();
     }

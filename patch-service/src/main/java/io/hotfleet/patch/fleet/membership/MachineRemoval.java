@@ -34,6 +34,8 @@ final class MachineRemoval {
             "node",
             "heartbeat",
             "agent_status",
+            "update_search",
+            "offered_update",
             "entitlement",
             "incident",
             "signal_day",

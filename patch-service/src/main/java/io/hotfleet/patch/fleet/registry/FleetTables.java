@@ -50,6 +50,8 @@ final class FleetTables {
             "webhook",
             "message_target",
             "agent_status",
+            "update_search",
+            "offered_update",
             "delivery",
             "attachment",
             "hold",

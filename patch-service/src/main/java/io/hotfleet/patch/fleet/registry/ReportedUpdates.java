@@ -4,8 +4,8 @@ import io.hotfleet.api.ReportedUpdate;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.track.TrackColumns;
-import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.NodeReport.Outcome;
+import io.hotfleet.planner.ReportMeaning;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;
@@ -22,10 +22,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ReportedUpdates {
     private static final String PAGE = """
-            select seq, at, outcome, kb, reason, state, install_seconds, down_seconds, on_track, baseline, removed
+            select seq, at, outcome, kb, reason, state, install_seconds, down_seconds, on_track, baseline, removed, code
             from history
             where fleet = $1 and machine = $2 and seq < $3::bigint
-              and (outcome = any($4::int[]) or (outcome = $6::int and starts_with(state, $7::text)))
+              and (outcome = any($4::int[]) or (outcome = $6::int
+                and coalesce(code = 'HEALTH_CHECK_FAILED', starts_with(state, $7::text))))
             order by seq desc limit $5""";
     private static final Integer[] ATTEMPTS = Stream.of(
                     Outcome.INSTALLED, Outcome.RESTARTED, Outcome.FAILED, Outcome.DEFERRED)
@@ -51,7 +52,7 @@ final class ReportedUpdates {
                 ATTEMPTS,
                 page.fetch(),
                 Outcome.PROGRESS.ordinal(),
-                NodeReport.UNHEALTHY)) {
+                ReportMeaning.UNHEALTHY)) {
             updates.add(new ReportedUpdate(
                     row.getInteger(0),
                     Minutes.instant(row.getInteger(1)),
@@ -71,7 +72,9 @@ final class ReportedUpdates {
                             .answer()
                             .name()
                             .toLowerCase(Locale.ROOT),
-                    row.getString(10)));
+                    row.getString(10),
+                    ReportMeaning.stored(row.getString("code"), row.getString(5))
+                            .codeName()));
         }
         return Page.of(updates, page.limit(), update -> Integer.toString(update.seq()));
     }

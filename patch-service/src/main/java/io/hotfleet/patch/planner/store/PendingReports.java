@@ -2,6 +2,7 @@ package io.hotfleet.patch.planner.store;
 
 import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.NodeReport.Outcome;
+import io.hotfleet.planner.ReportMeaning;
 import io.hotfleet.postgres.Transaction;
 import io.vertx.sqlclient.Row;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ public final class PendingReports {
             "delete from pending_report where fleet = $1 and machine = $2 returning machine, seq";
     private static final String HISTORY = """
             )
-            select h.machine, h.seq, h.at, h.command, h.kb, h.outcome, h.down_seconds, h.state
+            select h.machine, h.seq, h.at, h.command, h.kb, h.outcome, h.down_seconds, h.state, h.code
             from taken t cross join lateral (
               select * from history h where h.fleet = $1 and h.machine = t.machine and h.seq = t.seq offset 0) h""";
     private static final String ALL =
@@ -79,7 +80,11 @@ public final class PendingReports {
                     0,
                     0,
                     row.getInteger(6),
-                    null));
+                    null,
+                    null,
+                    null,
+                    List.of(),
+                    ReportMeaning.stored(row.getString("code"), row.getString(7))));
         }
         return reports;
     }

@@ -42,6 +42,7 @@ class AuditedTest {
                         "AgentResource.exchange",
                         "AgentResource.step",
                         "AgentStatusResource.put",
+                        "OfferedUpdatesResource.put",
                         "ClockSkipResource.skip",
                         "HeartbeatResource.heartbeats",
                         "ReportResource.reports",

@@ -87,9 +87,25 @@ class SelfTestScriptTest {
         assertThat(report)
                 .contains("PASS  Installed hotpatches: KB5052105 is listed by the update history and DISM.")
                 .contains("PASS  SQL Server", "PASS  Sign-in", "PASS  Clock", "PASS  Scheduled task")
-                .endsWith("28 passed, 0 failed, 6 skipped.\nexit 0");
+                .endsWith("29 passed, 0 failed, 7 skipped.\nexit 0");
         assertThat(files()).isEqualTo(before);
         assertThat(requests).containsOnly("GET /q/health/ready", "POST /api/v1/node-tokens");
+    }
+
+    @Test
+    void otherInstallersAreWarningsThatDoNotFailTheTest() throws IOException {
+        set("{\"assetTag\": \"7783-7084-3265-9085-8269-3286-77\"}");
+        server.given(
+                "$Fake.registry['HKLM:\\SOFTWARE\\Policies\\Microsoft\\Windows\\WindowsUpdate\\AU'] = @{ AUOptions = 4 }");
+
+        assertThat(selfTest("-SkipUpdateSearch"))
+                .containsSubsequence(
+                        "WARN  Azure patching",
+                        "Fix: ",
+                        "Customer Managed Schedules",
+                        "WARN  Automatic updates",
+                        "Warnings: 2.")
+                .endsWith("exit 0");
     }
 
     @Test

@@ -1,0 +1,41 @@
+package io.hotfleet.apply;
+
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.inventory.Machine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Warns of updates that nobody installs, and of Azure installing them without a slot. Neither can harm a simulation.
+final class InstallerWarnings {
+    private InstallerWarnings() {}
+
+    static List<Diagnostic> of(DeclaredFleet declared, Policy policy) {
+        if (declared.simulatedFrom() != null) {
+            return List.of();
+        }
+        List<Diagnostic> warnings = new ArrayList<>();
+        if (policy.installer() != Policy.Installer.EXTERNAL && !policy.installsOtherUpdates()) {
+            warnings.add(Diagnostic.of(DiagnosticCode.OTHER_UPDATES_NOT_INSTALLED));
+        }
+        // The bypass flag of a VM's export is what the portal calls Customer Managed Schedules.
+        Set<String> scheduled = declared.assessment().diagnostics().stream()
+                .filter(diagnostic -> diagnostic.code() == DiagnosticCode.SAFETY_CHECKS_BYPASSED)
+                .flatMap(diagnostic -> diagnostic.machines().stream())
+                .collect(Collectors.toSet());
+        List<String> patched = declared.fleet().machines().stream()
+                .filter(machine -> machine.facts().is(Fact.PLATFORM, "azure")
+                        && !machine.facts().is(Fact.PATCH_MODE, "other"))
+                .map(Machine::name)
+                .filter(name -> !scheduled.contains(name))
+                .toList();
+        if (!patched.isEmpty()) {
+            warnings.add(Diagnostic.of(DiagnosticCode.AZURE_MAY_PATCH).about(patched));
+        }
+        return warnings;
+    }
+}

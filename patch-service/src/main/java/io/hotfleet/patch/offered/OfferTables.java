@@ -1,0 +1,108 @@
+package io.hotfleet.patch.offered;
+
+import io.hotfleet.domain.fleet.SourceUpdate;
+import io.hotfleet.patch.planner.store.StateWriter.Columns;
+import io.hotfleet.postgres.Transaction;
+import io.vertx.sqlclient.Row;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The offered updates of a live fleet's machines.
+public record OfferTables(Transaction transaction, int fleet) {
+    /// Longer than the longest month stays open in the monthly report.
+    private static final int GONE_KEPT_MINUTES = 70 * 24 * 60;
+
+    private static final String PENDING = """
+            insert into update_search (fleet, machine, restart_pending) values ($1, $2, $3)
+            on conflict (fleet, machine) do update set restart_pending = excluded.restart_pending""";
+    private static final String SEARCHED =
+            "update update_search set searched = $3, first_searched = coalesce(first_searched, $3) where fleet = $1 and machine = $2";
+    private static final String FORGET = """
+            delete from offered_update where fleet = $1 and machine = $2 and name <> all ($3::text[])
+              and (classification <> 'SECURITY' or gone < $4)""";
+    private static final String GONE = """
+            update offered_update set gone = $4
+            where fleet = $1 and machine = $2 and name <> all ($3::text[]) and gone is null""";
+    private static final String PUT = """
+            insert into offered_update
+              (fleet, machine, since, name, kb, title, classification, product, cumulative, hidden, may_restart)
+            select $1, $2, $3, n.* from unnest(
+              $4::text[], $5::text[], $6::text[], $7::text[], $8::text[], $9::bool[], $10::bool[], $11::bool[]) n
+            on conflict (fleet, machine, name) do update set kb = excluded.kb, title = excluded.title,
+              classification = excluded.classification, product = excluded.product, cumulative = excluded.cumulative,
+              hidden = excluded.hidden, may_restart = excluded.may_restart, gone = null""";
+    private static final String READ = """
+            select machine, kb, title, classification, product, cumulative, hidden, may_restart, since
+            from offered_update where fleet = $1""";
+
+    /// @param since the minute in which it was first reported
+    public record StoredOffer(SourceUpdate update, long since) {}
+
+    void restartPending(int machine, boolean pending) {
+        transaction.write(PENDING, fleet, machine, pending);
+    }
+
+    void replace(int machine, List<SourceUpdate> updates, long minute) {
+        int now = Math.toIntExact(minute);
+        Columns<SourceUpdate> c = new Columns<>(updates);
+        String[] names = updates.stream().map(SourceUpdate::name).toArray(String[]::new);
+        transaction.write(SEARCHED, fleet, machine, now);
+        transaction.write(FORGET, fleet, machine, names, now - GONE_KEPT_MINUTES);
+        transaction.write(GONE, fleet, machine, names, now);
+        transaction.write(
+                PUT,
+                fleet,
+                machine,
+                now,
+                names,
+                updates.stream().map(SourceUpdate::kb).toArray(String[]::new),
+                c.of(SourceUpdate::title, String[]::new),
+                c.of(update -> update.classification().name(), String[]::new),
+                c.of(update -> update.product().name(), String[]::new),
+                c.of(SourceUpdate::cumulative, Boolean[]::new),
+                c.of(SourceUpdate::hidden, Boolean[]::new),
+                c.of(SourceUpdate::mayRestart, Boolean[]::new));
+    }
+
+    public List<StoredOffer> of(int machine) {
+        return read(" and machine = $2 and gone is null", fleet, machine).getOrDefault(machine, List.of());
+    }
+
+    /// The security updates that are offered now, by machine.
+    public Map<Integer, List<StoredOffer>> security() {
+        return read(" and classification = 'SECURITY' and gone is null", fleet);
+    }
+
+    /// The security updates that were offered in a recent minute, by machine.
+    public Map<Integer, List<StoredOffer>> securityAt(long minute) {
+        return read(
+                " and classification = 'SECURITY' and since <= $2 and (gone is null or gone > $2)",
+                fleet,
+                Math.toIntExact(minute));
+    }
+
+    private Map<Integer, List<StoredOffer>> read(String condition, Object... parameters) {
+        Map<Integer, List<StoredOffer>> offers = new HashMap<>();
+        // Most machines are offered the same updates, so they share one copy.
+        Map<SourceUpdate, SourceUpdate> distinct = new HashMap<>();
+        transaction.read(
+                READ + condition,
+                row -> offers.computeIfAbsent(row.getInteger(0), _ -> new ArrayList<>(2))
+                        .add(new StoredOffer(distinct.computeIfAbsent(update(row), first -> first), row.getInteger(8))),
+                parameters);
+        return offers;
+    }
+
+    private static SourceUpdate update(Row row) {
+        return new SourceUpdate(
+                row.getString(1),
+                row.getString(2),
+                SourceUpdate.UpdateClassification.valueOf(row.getString(3)),
+                SourceUpdate.UpdatedProduct.valueOf(row.getString(4)),
+                row.getBoolean(5),
+                row.getBoolean(6),
+                row.getBoolean(7));
+    }
+}

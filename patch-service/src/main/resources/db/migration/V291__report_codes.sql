@@ -1,0 +1,2 @@
+-- What a report's state means. Earlier rows have only the text.
+alter table history add column code text;
