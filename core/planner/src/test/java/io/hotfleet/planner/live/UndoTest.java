@@ -1,10 +1,10 @@
 package io.hotfleet.planner.live;
 
-import io.hotfleet.domain.message.Message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.domain.message.Message;
 import io.hotfleet.planner.Command;
 import io.hotfleet.planner.NodeReport.Outcome;
 import io.hotfleet.planner.rollout.Findings;
@@ -252,7 +252,9 @@ class UndoTest extends FleetStory {
         mixedFleet("'healthFindings': 'hold'");
         work();
         new HealthGate(fleet.context())
-                .setFindings(new RolloutId(FEBRUARY), List.of(new Findings.Item("f", false, Message.verbatim("A service has stopped."))));
+                .setFindings(
+                        new RolloutId(FEBRUARY),
+                        List.of(new Findings.Item("f", false, Message.verbatim("A service has stopped."))));
 
         steer(FEBRUARY).undo();
 
