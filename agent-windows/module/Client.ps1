@@ -3,6 +3,11 @@
 
 Add-Type -AssemblyName System.Net.Http
 
+# Windows PowerShell on Server 2016 offers only SSL 3 and TLS 1.0. The value 0 leaves the choice to Windows.
+if ([int] [Net.ServicePointManager]::SecurityProtocol) {
+    [Net.ServicePointManager]::SecurityProtocol = [Net.ServicePointManager]::SecurityProtocol -bor [Net.SecurityProtocolType]::Tls12
+}
+
 $CallAttemptsMax = 3
 $CallSecondsMax = 30
 $PauseMsMax = 10000

@@ -32,6 +32,8 @@ function Read-MachineReport {
     }
     # the builds of Windows that Hotfleet knows
     $builds = @(
+        @{ build = 14393; server = $true; name = 'Windows Server 2016'; product = 'windows-server-2016' }
+        @{ build = 17763; server = $true; name = 'Windows Server 2019'; product = 'windows-server-2019' }
         @{ build = 20348; server = $true; name = 'Windows Server 2022'; product = 'windows-server-2022' }
         @{ build = 26100; server = $true; name = 'Windows Server 2025'; product = 'windows-server-2025' }
         @{ build = 26100; server = $false; name = 'Windows 11 24H2'; product = 'windows-11-24h2' }

@@ -20,6 +20,11 @@ $ErrorActionPreference = 'Stop'
 $url = '{{url}}'
 $token = '{{token}}'
 
+# Windows PowerShell on Server 2016 offers only SSL 3 and TLS 1.0. The value 0 leaves the choice to Windows.
+if ([int] [Net.ServicePointManager]::SecurityProtocol) {
+    [Net.ServicePointManager]::SecurityProtocol = [Net.ServicePointManager]::SecurityProtocol -bor [Net.SecurityProtocolType]::Tls12
+}
+
 {{facts}}
 $read = ${function:Read-MachineReport}
 

@@ -19,6 +19,7 @@ $ofWindows = '-Cluster|-ScheduledTask|-WindowsPackage|^(Get-(CimInstance|ItemPro
     '|Confirm-SecureBootUEFI|Restart-Computer|Invoke-Command|New-Object|New-PSSessionOption|icacls.exe|taskkill.exe|quser.exe|msg.exe|azcmagent|Get-AuthenticodeSignature|Get-CauClusterRole|whoami.exe)$'
 $statics = -split @'
 AuthenticationHeaderValue::new Convert::FromBase64String Convert::ToBase64String DateTimeOffset::FromUnixTimeMilliseconds
+SecurityProtocolType::Tls12 ServicePointManager::SecurityProtocol
 DateTimeOffset::UtcNow Directory::CreateDirectory Directory::Exists ECCurve+NamedCurves::nistP256 ECDsa::Create ECParameters::new ECPoint::new
 Encoding::UTF8 Environment::NewLine File::AppendAllText File::Create File::Delete File::Exists File::Move File::Open
 File::ReadAllBytes File::ReadAllLines File::ReadAllText File::Replace File::WriteAllBytes File::WriteAllText guid::NewGuid

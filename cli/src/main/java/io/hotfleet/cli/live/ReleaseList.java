@@ -3,6 +3,7 @@ package io.hotfleet.cli.live;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.api.BlockView;
+import io.hotfleet.domain.Product;
 import io.hotfleet.domain.calendar.Cadence;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.KnownIssue;
@@ -37,9 +38,12 @@ record ReleaseList(Catalogue catalogue, @Nullable Listing<BlockView> blocks, Ins
         return Cadence.plannedBaselines(product, now, catalogue).findAny().isPresent();
     }
 
-    /// The month from which a product's releases are listed by default: that of its newest known baseline.
+    /// The month from which a product's releases are listed by default: that of its newest known baseline, or its
+    /// newest month if it has no baselines.
     Optional<YearMonth> recent(String product) {
-        return Track.appeared(product, now, catalogue).map(Release::month);
+        return Track.appeared(product, now, catalogue)
+                .map(Release::month)
+                .or(() -> catalogue.newestMonth(product).filter(month -> Product.predatesHotpatching(product)));
     }
 
     JsonNode json(Release release) {
@@ -106,7 +110,10 @@ record ReleaseList(Catalogue catalogue, @Nullable Listing<BlockView> blocks, Ins
                 switch (release.track()) {
                     case SETS -> "puts a machine on the hotpatch track";
                     case KEEPS -> "keeps a machine on the hotpatch track";
-                    default -> "takes a machine off the hotpatch track until the next baseline";
+                    default ->
+                        release.affectsTrack()
+                                ? "takes a machine off the hotpatch track until the next baseline"
+                                : "none; the product has no hotpatches";
                 });
         Terminal.field("Baseline", release.baseline());
         issues(release).forEach(issue -> Terminal.field("Known issue", RolloutText.issue(issue)));

@@ -9,7 +9,7 @@ fleet: my-fleet
 
 # These apply to every machine. A cluster, a server or a single node can override any of them.
 defaults:
-  product: windows-server-2025      # or windows-server-2022-azure-edition, windows-11-24h2
+  product: windows-server-2025      # or windows-server-2022-azure-edition, windows-server-2022, -2019, -2016, windows-11-24h2
   edition: datacenter               # or standard
   platform: on-premises             # or azure, azure-local, other-cloud
   cores: 16

@@ -38,7 +38,7 @@ class IncompleteExportsTest {
     @ParameterizedTest
     @ValueSource(strings = {"check", "compliance", "rehearse"})
     void exportedClusterWithoutAUsableNodeOnlyCausesAWarning(String command) throws IOException {
-        file("servers.csv", "name,os\nweb-1,WS2025\nn1,Windows Server 2019\nn2,Windows Server 2019\n");
+        file("servers.csv", "name,os\nweb-1,WS2025\nn1,Windows Server 2012\nn2,Windows Server 2012\n");
         file(
                 "OLD.clusternode.json",
                 "[{\"Name\": \"n1\", \"State\": 0, \"NodeWeight\": 1}, {\"Name\": \"n2\", \"State\": 0, \"NodeWeight\": 1}]");

@@ -1,8 +1,8 @@
 package io.hotfleet.assessment;
 
+import io.hotfleet.assessment.installed.ServicingWarnings;
 import io.hotfleet.assessment.installed.UncertainReleases;
 import io.hotfleet.assessment.installed.UnlistedUpdates;
-import io.hotfleet.domain.Product;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.Release.TrackEffect;
@@ -61,7 +61,7 @@ public final class InstalledBuilds {
 
     /// @param earlierKb what counts in place of a KB that appeared later
     private static Fleet recognised(Fleet read, Catalogue catalogue, Instant at, String earlierKb) {
-        Fleet fleet = PatchLevels.at(DefaultPolicy.at(read, at), catalogue, at);
+        Fleet fleet = ServicingWarnings.noted(PatchLevels.at(DefaultPolicy.at(read, at), catalogue, at), at);
         boolean measured = fleet.machines().stream().map(Machine::facts).anyMatch(InstalledBuilds::tellsUpdates);
         return measured ? withKbs(fleet, catalogue, at, earlierKb) : fleet;
     }
@@ -150,15 +150,7 @@ public final class InstalledBuilds {
 
         /// All versions of Windows 11 share their KBs, so a KB does not show that the machine's is still serviced.
         Found serviced(Facts facts, Instant at) {
-            if (facts.build() == null) {
-                return Servicing.mayHaveEnded(facts, at) ? new Found(kb, null, remarks) : this;
-            }
-            return with(Servicing.ended(facts, at).stream()
-                    .map(day -> Diagnostic.of(
-                            DiagnosticCode.SERVICING_ENDED,
-                            WindowsBuild.name(WindowsBuild.number(facts.build()), !Product.isClient(facts.product())),
-                            facts.value(Fact.EDITION),
-                            day)));
+            return facts.build() == null && Servicing.mayHaveEnded(facts, at) ? new Found(kb, null, remarks) : this;
         }
 
         private Found with(Stream<Diagnostic> more) {

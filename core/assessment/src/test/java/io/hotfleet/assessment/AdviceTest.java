@@ -39,7 +39,7 @@ class AdviceTest {
         Source file = aCase("configmgr-sql.csv");
         assertThat(compliance(NOVEMBER, new Source(file.name(), file.opener(), List.of("name=Name0"))))
                 .isEqualTo(compliance(NOVEMBER, file))
-                .containsExactly("ORD-APP60 SUFFICES", "ORD-DC60 UNKNOWN");
+                .containsExactly("ORD-APP60 SUFFICES", "ORD-DC60 SUFFICES");
     }
 
     @Test

@@ -133,12 +133,12 @@ class EvidenceCasesTest {
     }
 
     @Test
-    void productNameExcludesAnOlderServerWhoseBuildIsMissing() {
+    void productNameIdentifiesAnOlderServerWhoseBuildIsMissing() {
         CheckReport report = check("e00-fleet.yaml e06-no-wmi.json");
 
-        assertThat(report.machines()).extracting(MachineLine::name).containsExactly("ULM-2025");
-        assertThat(concerned(report.diagnostics(), DiagnosticCode.PRODUCT_UNSUPPORTED))
-                .containsExactly("ULM-2019");
+        assertThat(report.machines())
+                .extracting(one -> one.name() + " " + one.product())
+                .containsExactlyInAnyOrder("ULM-2025 windows-server-2025", "ULM-2019 windows-server-2019");
     }
 
     @Test

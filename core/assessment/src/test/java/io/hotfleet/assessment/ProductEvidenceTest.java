@@ -37,7 +37,7 @@ class ProductEvidenceTest {
                                 "a1,Microsoft Windows Server 2022 Standard,10.0.20348",
                                 "a2,Microsoft Windows Server 2022 Datacenter ...,10.0.20348",
                                 "a3,,10.0.20348",
-                                "a4,,10.0.17763")))
+                                "a4,,10.0.19045")))
                 .containsExactly("a1 server-2022 BLOCKED", "a2 server-2022 UNKNOWN", "a3 server-2022 UNKNOWN");
     }
 
@@ -47,7 +47,7 @@ class ProductEvidenceTest {
         assertThat(machines)
                 .filteredOn(one -> one.remedies().stream().anyMatch(remedy -> !remedy.startsWith("FIND_OUT")))
                 .map(MachineLine::name)
-                .containsExactly("ORD-APP11");
+                .containsExactly("ORD-APP11", "ORD-DC19");
         assertThat(machines)
                 .filteredOn(one -> one.product().equals("unknown"))
                 .map(MachineLine::name)
@@ -89,7 +89,7 @@ class ProductEvidenceTest {
     void defendersPlatformShowsTheProduct() {
         assertThat(check(NOVEMBER, aCase("defender.csv")).machines())
                 .map(one -> one.product() + " " + one.build())
-                .containsExactly("windows-server-2025 26100.33822", "windows-11-24h2 26100.9911");
+                .containsExactly("windows-server-2025 26100.33822", "windows-11-24h2 26100.9911", "windows-server-2019 17763.9487");
         assertThat(verdicts(
                         NOVEMBER,
                         csv(
@@ -118,6 +118,7 @@ class ProductEvidenceTest {
                 .containsExactly(
                         "v1 server-2022-azure-edition BLOCKED",
                         "v2 server-2025 UNKNOWN",
+                        "v3 server-2019 BLOCKED",
                         "v4 unknown UNKNOWN",
                         "v5 11-24h2 UNKNOWN");
     }

@@ -60,8 +60,8 @@ class SystemNamesTest {
     void olderServersAreExcludedAndAlternativesStayOpen(String heading) {
         Source file = csv(
                 heading,
-                "a1,Microsoft Hyper-V Server 2019",
-                "a2,Windows Storage Server 2016 Standard",
+                "a1,Microsoft Hyper-V Server 2012",
+                "a2,Windows Storage Server 2012 R2 Standard",
                 "a3,Windows Server 2019/2022/2025",
                 "a4,Windows 10 or 11");
         assertThat(verdicts(DECEMBER, file)).containsExactly("a3 unknown UNKNOWN", "a4 unknown UNKNOWN");

@@ -17,7 +17,9 @@ public enum Product {
     SERVER_2022_AZURE_EDITION("windows-server-2022-azure-edition"),
     /// Version 24H2 and the later versions that take its updates.
     WINDOWS_11("windows-11-24h2"),
-    SERVER_2022("windows-server-2022");
+    SERVER_2022("windows-server-2022"),
+    SERVER_2019("windows-server-2019"),
+    SERVER_2016("windows-server-2016");
 
     private static final String CLIENT_PREFIX = "windows-11-";
 
@@ -49,5 +51,10 @@ public enum Product {
     /// Whether the id names any version of Windows 11, including one that only an import has added.
     public static boolean isClient(String productId) {
         return productId.startsWith(CLIENT_PREFIX);
+    }
+
+    /// Whether the product is older than hotpatching, so that its releases include no baselines and no hotpatches.
+    public static boolean predatesHotpatching(@Nullable String productId) {
+        return SERVER_2019.is(productId) || SERVER_2016.is(productId);
     }
 }

@@ -30,6 +30,8 @@ public record WindowsBuild(int build, boolean server, String name, String produc
 
     /// In order of their numbers.
     public static final List<WindowsBuild> LIST = List.of(
+            new WindowsBuild(14_393, true, "Windows Server 2016", Product.SERVER_2016.id(), 0, 0),
+            new WindowsBuild(17_763, true, "Windows Server 2019", Product.SERVER_2019.id(), 0, 0),
             new WindowsBuild(20_348, true, "Windows Server 2022", SERVER_2022, 0, 0),
             new WindowsBuild(26_100, true, "Windows Server 2025", SERVER_2025, 1_742, 1_742),
             new WindowsBuild(26_100, false, "Windows 11 24H2", CLIENT, 2_033, 4_929),
@@ -41,8 +43,6 @@ public record WindowsBuild(int build, boolean server, String name, String produc
     private static final Map<Integer, String> SERVERS = Map.of(
             9_200, "Windows Server 2012",
             9_600, "Windows Server 2012 R2",
-            14_393, "Windows Server 2016",
-            17_763, "Windows Server 2019",
             25_398, "Windows Server, version 23H2");
 
     private static final Map<Integer, String> CLIENTS = Map.of(

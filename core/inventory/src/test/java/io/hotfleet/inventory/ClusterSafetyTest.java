@@ -295,7 +295,7 @@ class ClusterSafetyTest {
         Fleet fleet = read(
                 json("SQL.clusternode.json", "[{'NodeName': 'N1'}, {'NodeName': 'N5'}, {'NodeName': 'OLD'}]"),
                 HOSTS,
-                json("old.json", "{'CsName': 'OLD', 'OsBuildNumber': '17763', 'WindowsEditionId': 'ServerStandard'}"));
+                json("old.json", "{'CsName': 'OLD', 'OsBuildNumber': '9600', 'WindowsEditionId': 'ServerStandard'}"));
 
         assertThat(only(fleet, NODES_NOT_DESCRIBED).machines()).containsExactly("N5");
         assertThat(only(fleet, NODES_EXCLUDED).machines()).containsExactly("OLD");
@@ -349,7 +349,7 @@ class ClusterSafetyTest {
     @Test
     void excludedMemberIsAWarningAndNotAnError() {
         Fleet fleet = read(
-                Sources.text("t.csv", "name,os\ndc1,Windows Server 2025\ndc2,Windows Server 2019"),
+                Sources.text("t.csv", "name,os\ndc1,Windows Server 2025\ndc2,Windows Server 2012"),
                 yaml("neverTogether: [{name: dcs, machines: [dc1, dc2]}]"));
 
         assertThat(fleet.groups()).isEmpty();

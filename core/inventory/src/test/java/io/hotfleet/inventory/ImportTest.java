@@ -111,7 +111,7 @@ class ImportTest {
     @Test
     void leavesOutWhatIsNoneOfTheProducts() {
         String rows = """
-                [{"PSComputerName": "OLD", "CurrentBuild": "17763", "EditionID": "ServerStandard"},
+                [{"PSComputerName": "OLD", "CurrentBuild": "9600", "EditionID": "ServerStandard"},
                  {"PSComputerName": "NEW", "CurrentBuild": "26100", "EditionID": "ServerStandard"}]
                 """;
 
@@ -119,7 +119,8 @@ class ImportTest {
 
         assertThat(fleet.machines()).extracting(Machine::name).containsExactly("NEW");
         assertThat(fleet.conflicts())
-                .containsExactly("Excluded because Windows Server 2019 build 17763 does not support hotpatching: OLD");
+                .containsExactly(
+                        "Excluded because Windows Server 2012 R2 build 9600 does not support hotpatching: OLD");
     }
 
     static Stream<Arguments> dates() {

@@ -104,8 +104,9 @@ class VersionCasesTest {
                 "WindowsServer, 2025-datacenter-g2, windows-server-2025 datacenter",
                 "windows-10, win10-22h2-ent, -",
                 "windows-11, win11-23h2-ent, -",
-                "WindowsServer, 2019-datacenter-gensecond, -",
-                "sql2019-ws2019, enterprise, -"
+                "WindowsServer, 2019-datacenter-gensecond, windows-server-2019 datacenter",
+                "sql2019-ws2019, enterprise, windows-server-2019 null",
+                "WindowsServer, 2012-r2-datacenter, -"
             })
     void anImageTellsWhichWindowsItIs(String offer, String sku, String found) {
         Fleet fleet = read("vm.json", """
@@ -166,7 +167,7 @@ class VersionCasesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Windows Server 2019 Standard", "Windows Server 2012 R2 Datacenter", "Windows 10 Pro"})
+    @ValueSource(strings = {"Windows Server 2012 R2 Datacenter", "Windows 10 Pro"})
     void aNameWithoutABuildSaysEnough(String name) {
         assertThatThrownBy(() -> read("g.json", """
                         [{'id': '/x/Microsoft.HybridCompute/machines/A', 'name': 'A', 'properties': {'osSku': '%s'}}]""".formatted(name)))

@@ -3,6 +3,7 @@ package io.hotfleet.publication;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotfleet.domain.Product;
 import io.hotfleet.domain.calendar.Cadence;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.publication.PublishedUpdate.Kind;
@@ -252,7 +253,9 @@ record CatalogueChange(List<JsonNode> rows, List<String> lines) {
         }
 
         private boolean isGuess(PublishedUpdate update) {
-            return update.kind() == Kind.MONTHLY && !hasHotpatch(update.product(), update.month());
+            return update.kind() == Kind.MONTHLY
+                    && !Product.predatesHotpatching(update.product())
+                    && !hasHotpatch(update.product(), update.month());
         }
 
         private void store(ObjectNode row) {

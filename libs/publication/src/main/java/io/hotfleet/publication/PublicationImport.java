@@ -5,10 +5,11 @@ import io.hotfleet.domain.catalog.OtherUpdate.UpdateKind;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.inventory.vendor.Section;
 import io.hotfleet.inventory.vendor.VendorDocument;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,7 +43,6 @@ public record PublicationImport(VendorDocument changes, List<String> lines) {
     private static List<OtherUpdate> newOtherUpdates(VendorDocument known, List<Publication> publications) {
         Set<String> seen = new HashSet<>();
         known.rows(Section.RELEASES).forEach(release -> seen.add(release.kb()));
-        known.rows(Section.OTHER_UPDATES).forEach(update -> seen.add(update.kb()));
         publications.forEach(publication -> publication.updates().forEach(update -> seen.add(update.kb())));
         Set<String> withBuild = publications.stream()
                 .flatMap(publication -> publication.fixes().stream())
@@ -53,13 +53,15 @@ public record PublicationImport(VendorDocument changes, List<String> lines) {
                 .filter(update -> update.kind() == UpdateKind.PREVIEW || !withBuild.contains(update.kb()))
                 .sorted(Comparator.comparing(OtherUpdate::kind).thenComparing(OtherUpdate::toString))
                 .toList();
-        List<OtherUpdate> added = new ArrayList<>();
+        Map<String, OtherUpdate> merged = new LinkedHashMap<>();
+        known.rows(Section.OTHER_UPDATES).forEach(update -> merged.put(update.kb(), update));
         for (OtherUpdate update : listed) {
-            if (!isBeforeCatalogue(update, known) && seen.add(update.kb())) {
-                added.add(update);
+            if (!isBeforeCatalogue(update, known) && !seen.contains(update.kb())) {
+                merged.merge(update.kb(), update, DotNetUpdates::merged);
             }
         }
-        return added;
+        known.rows(Section.OTHER_UPDATES).forEach(unchanged -> merged.remove(unchanged.kb(), unchanged));
+        return List.copyOf(merged.values());
     }
 
     private static boolean isBeforeCatalogue(OtherUpdate update, VendorDocument known) {
@@ -70,6 +72,10 @@ public record PublicationImport(VendorDocument changes, List<String> lines) {
     }
 
     private static String added(OtherUpdate update) {
+        if (update.securityFor() != null) {
+            return "added: DOTNET %s, the security update of %s for %s"
+                    .formatted(update.kb(), update.releaseDate(), String.join(", ", update.securityFor()));
+        }
         return update.kind() == UpdateKind.PREVIEW
                 ? "added: %s PREVIEW %s (%s.%s)"
                         .formatted(update.product(), update.kb(), update.build(), update.revision())

@@ -36,7 +36,7 @@ final class SecurityDocument {
             .toFormatter(Locale.ENGLISH);
     private static final Pattern BUILD = Pattern.compile("10\\.0\\.([0-9]{5})\\.([0-9]{1,6})");
     private static final Pattern KB = Pattern.compile("(?:.*\\D)?([0-9]{7})\\D?");
-    private static final Pattern HOTPATCHED_WINDOWS = Pattern.compile("Windows (Server 202[25]|11)");
+    private static final Pattern SUPPORTED_WINDOWS = Pattern.compile("Windows (Server (201[69]|202[25])|11)");
     private static final String SOURCE = "MSRC security updates";
 
     /// One row as it stands there, before the products' names are known.
@@ -161,8 +161,9 @@ final class SecurityDocument {
             Optional<UpdateKind> neutralKind = neutralKind(fix, told);
             if (kb.matches() && neutralKind.isPresent()) {
                 String number = "KB" + kb.group(1);
-                neutral.put(
-                        number, new OtherUpdate(number, neutralKind.get(), null, null, null, null, "primary", SOURCE));
+                OtherUpdate named =
+                        new OtherUpdate(number, neutralKind.get(), null, null, null, null, "primary", SOURCE);
+                neutral.merge(number, DotNetUpdates.dated(named, told, month), DotNetUpdates::merged);
                 continue;
             }
             boolean server = told.contains("Windows Server");
@@ -182,7 +183,7 @@ final class SecurityDocument {
 
     /// A .NET fix with a Windows build number is part of a cumulative update, which is not neutral.
     private static Optional<UpdateKind> neutralKind(Fix fix, String productName) {
-        if (fix.isHotpatch() || !HOTPATCHED_WINDOWS.matcher(productName).find()) {
+        if (fix.isHotpatch() || !SUPPORTED_WINDOWS.matcher(productName).find()) {
             return Optional.empty();
         }
         if (fix.kind().contains("Servicing Stack")) {

@@ -6,6 +6,8 @@ import io.hotfleet.domain.Product;
 enum WindowsLine {
     SERVER_2025(Product.SERVER_2025.id(), true, 26_100),
     SERVER_2022(Product.SERVER_2022_AZURE_EDITION.id(), true, 20_348),
+    SERVER_2019(Product.SERVER_2019.id(), true, 17_763),
+    SERVER_2016(Product.SERVER_2016.id(), true, 14_393),
     CLIENT(Product.WINDOWS_11.id(), false, 26_100, 26_200, 26_300);
 
     private final String product;

@@ -51,6 +51,8 @@ class CalendarResourceTest {
                         "items.product",
                         hasItems(
                                 "windows-11-24h2",
+                                "windows-server-2016",
+                                "windows-server-2019",
                                 "windows-server-2022",
                                 "windows-server-2022-azure-edition",
                                 "windows-server-2025"));

@@ -1,5 +1,6 @@
 package io.hotfleet.assessment.compliance;
 
+import io.hotfleet.assessment.installed.ServicingWarnings;
 import io.hotfleet.assessment.installed.UncertainReleases;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
@@ -132,7 +133,7 @@ public final class Compliance {
             standards.keySet().retainAll(products);
         }
         standards.forEach((product, its) -> its.sufficient().ifPresent(one -> needed.put(product, shown(one))));
-        Fleet noted = fleet.with(fleet.machines(), remarks.toList());
+        Fleet noted = ServicingWarnings.noted(fleet.with(fleet.machines(), remarks.toList()), at);
         return new ComplianceReport(
                 fleet.name(),
                 at.toString(),

@@ -108,7 +108,7 @@ class ComplianceTest {
 
     @Test
     void whatWasNamedAndCannotBeJudgedIsUnknown() {
-        String rows = Stream.of("srv25 26100 7171", "srv19 17763 1", "M?NCHEN 26100 1742", "srv25b 26100 7092")
+        String rows = Stream.of("srv25 26100 7171", "srv23 25398 1", "M?NCHEN 26100 1742", "srv25b 26100 7092")
                 .map(row -> row.split(" "))
                 .map(row -> """
                         {"CsName": "%s", "OsName": "Microsoft Windows Server", "OsBuildNumber": "%s",
@@ -116,10 +116,10 @@ class ComplianceTest {
                 .collect(Collectors.joining(",", "[", "]"));
         Fleet fleet = FleetReader.read(List.of(Sources.text("ci.json", rows)));
 
-        assertThat(states(fleet)).isEqualTo("srv25 SUFFICES, srv25b SUFFICES, M?NCHEN UNKNOWN, srv19 UNKNOWN");
+        assertThat(states(fleet)).isEqualTo("srv25 SUFFICES, srv25b SUFFICES, M?NCHEN UNKNOWN, srv23 UNKNOWN");
         ComplianceReport report = report(fleet, "2025-11-15");
-        assertThat(TextReport.render(report).replace('\n', ' ')).contains("2 of 4 machines", "unknown: 2", "srv19");
-        assertThat(CsvReport.render(report)).contains("inventory,srv19,,,,,UNKNOWN,");
+        assertThat(TextReport.render(report).replace('\n', ' ')).contains("2 of 4 machines", "unknown: 2", "srv23");
+        assertThat(CsvReport.render(report)).contains("inventory,srv23,,,,,UNKNOWN,");
     }
 
     @Test
@@ -128,10 +128,10 @@ class ComplianceTest {
                 name;build
                 w25;26100.7171
                 w22;20348.4405
-                w19;17763.1
+                w19;17763.7919
                 """)));
 
-        assertThat(states(fleet)).isEqualTo("w25 SUFFICES, w22 SUFFICES, w19 UNKNOWN");
+        assertThat(states(fleet)).isEqualTo("w25 SUFFICES, w22 SUFFICES, w19 MISSING");
     }
 
     @Test

@@ -34,7 +34,7 @@ public final class Cadence {
         boolean ended = hotpatchesEnd(SharedHistory.calendarOf(product))
                 .filter(month::isAfter)
                 .isPresent();
-        return ended ? Kind.CUMULATIVE : planned(month);
+        return ended || Product.predatesHotpatching(product) ? Kind.CUMULATIVE : planned(month);
     }
 
     public static Kind planned(YearMonth month) {

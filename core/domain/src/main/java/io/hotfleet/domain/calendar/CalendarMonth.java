@@ -79,7 +79,7 @@ public record CalendarMonth(
                     case BASELINE -> "Forecast: a planned baseline; every machine restarts.";
                     case HOTPATCH -> "Forecast: a hotpatch, unless Microsoft releases a baseline instead.";
                     case CUMULATIVE, OUT_OF_BAND ->
-                        planned == kind
+                        planned == kind && !Product.predatesHotpatching(product)
                                 ? "Forecast: a cumulative update; every machine restarts, because hotpatches for this product have ended."
                                 : "Forecast: a cumulative update; every machine restarts, because this product has no hotpatches.";
                 };

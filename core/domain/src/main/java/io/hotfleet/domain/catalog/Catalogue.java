@@ -3,6 +3,7 @@ package io.hotfleet.domain.catalog;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
 import java.time.YearMonth;
 import java.util.Collection;
 import java.util.Comparator;
@@ -76,6 +77,21 @@ public final class Catalogue {
 
     public List<OtherUpdate> otherUpdates() {
         return List.copyOf(otherUpdates.values());
+    }
+
+    public Optional<OtherUpdate> otherUpdate(String kb) {
+        return Optional.ofNullable(otherUpdates.get(kb));
+    }
+
+    /// The security updates of .NET Framework for a product, oldest first. Each contains the earlier ones. Microsoft
+    /// publishes a KB for each version of the framework, and the one with the highest number stands for its day.
+    public List<OtherUpdate> dotNetUpdates(String product) {
+        Map<Instant, OtherUpdate> byRelease = new TreeMap<>();
+        otherUpdates.values().stream()
+                .filter(update -> update.secures(product) && isNeutral(update.kb()))
+                .sorted(Comparator.comparing(OtherUpdate::kb))
+                .forEach(update -> byRelease.put(update.appears(), update));
+        return List.copyOf(byRelease.values());
     }
 
     /// Whether the update is listed as having no effect on the track, like one for .NET or the servicing stack.

@@ -19,6 +19,10 @@ public final class CatalogueAge {
     public static SortedMap<String, YearMonth> behind(Map<String, YearMonth> lastMonths, Instant now) {
         SortedMap<String, YearMonth> behind = new TreeMap<>(lastMonths);
         behind.values().removeIf(last -> now.isBefore(Release.appears(PatchTuesday.of(last.plusMonths(1)))));
+        // No further release is due after the end of servicing.
+        behind.entrySet().removeIf(last -> EndOfServicing.of(last.getKey(), null, null)
+                .filter(end -> end.hasPassed(PatchTuesday.of(last.getValue().plusMonths(1))))
+                .isPresent());
         return behind;
     }
 }

@@ -21,6 +21,8 @@ public record EndOfServicing(LocalDate earliest, LocalDate latest) {
     private static final Set<String> ALL_EDITIONS = Set.of();
 
     private static final List<Row> ROWS = List.of(
+            new Row(Product.SERVER_2016, 14_393, ALL_EDITIONS, LocalDate.of(2027, 1, 12)),
+            new Row(Product.SERVER_2019, 17_763, ALL_EDITIONS, LocalDate.of(2029, 1, 9)),
             new Row(Product.SERVER_2022, 20_348, ALL_EDITIONS, LocalDate.of(2031, 10, 14)),
             new Row(Product.SERVER_2022_AZURE_EDITION, 20_348, ALL_EDITIONS, LocalDate.of(2031, 10, 14)),
             new Row(Product.SERVER_2025, 26_100, ALL_EDITIONS, LocalDate.of(2034, 11, 14)),

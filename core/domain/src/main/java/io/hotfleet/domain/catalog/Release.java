@@ -2,6 +2,7 @@ package io.hotfleet.domain.catalog;
 
 import io.hotfleet.domain.Kb;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.Product;
 import io.hotfleet.domain.time.PatchTuesday;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -130,6 +131,11 @@ public record Release(
     /// Whether it is applied to running code, in a regular month or out of band.
     public boolean patchesInMemory() {
         return track == TrackEffect.KEEPS;
+    }
+
+    /// False if its product has no hotpatch track that it could set, keep or break.
+    public boolean affectsTrack() {
+        return !Product.predatesHotpatching(product);
     }
 
     /// Where it is to be had, in words; empty where nobody told, or everywhere.

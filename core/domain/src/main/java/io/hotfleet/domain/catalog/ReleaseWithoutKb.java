@@ -16,8 +16,10 @@ import org.jspecify.annotations.NullMarked;
 /// @param source the CVE record
 @NullMarked
 public record ReleaseWithoutKb(String product, LocalDate releaseDate, int build, int revision, String source) {
-    private static final List<ReleaseWithoutKb> SHIPPED = List.of(new ReleaseWithoutKb(
-            Product.WINDOWS_11.id(), LocalDate.of(2026, 12, 8), 26_100, 10_248, "CVE-2026-122642"));
+    private static final List<ReleaseWithoutKb> SHIPPED = List.of(
+            new ReleaseWithoutKb(Product.WINDOWS_11.id(), LocalDate.of(2026, 12, 8), 26_100, 10_248, "CVE-2026-122642"),
+            new ReleaseWithoutKb(
+                    Product.SERVER_2019.id(), LocalDate.of(2026, 12, 8), 17_763, 9_623, "CVE-2026-145297"));
 
     /// The one that has appeared by then, in the month after the catalogue's last.
     public static Optional<ReleaseWithoutKb> following(Catalogue catalogue, String product, Instant at) {

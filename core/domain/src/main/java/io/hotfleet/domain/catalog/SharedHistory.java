@@ -24,7 +24,7 @@ public final class SharedHistory {
 
     /// What the served product uses of the other are no hotpatches.
     public static boolean hasHotpatches(String product) {
-        return !product.equals(SERVED);
+        return !product.equals(SERVED) && !Product.predatesHotpatching(product);
     }
 
     /// What the served product sees: rows of its own, and what it uses of the other.

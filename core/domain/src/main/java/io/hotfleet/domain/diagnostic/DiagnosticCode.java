@@ -325,6 +325,12 @@ public enum DiagnosticCode {
             WARNING,
             "Servicing of {version} (edition {edition}) ended on {day}; only LTSC editions get updates for longer: "
                     + "{machines}"),
+    SERVER_SERVICING_ENDED(
+            WARNING,
+            "Servicing of {product} ended on {day}; later updates require Extended Security Updates: {machines}"),
+    SERVER_SERVICING_ENDS(
+            WARNING,
+            "Servicing of {product} ends on {day}; later updates require Extended Security Updates: {machines}"),
     RELEASE_UNCERTAIN(
             WARNING,
             "The result rests on {kb}, which the catalogue marks as uncertain; compare it with Microsoft's release "

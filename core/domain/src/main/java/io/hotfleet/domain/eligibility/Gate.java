@@ -150,7 +150,7 @@ public enum Gate {
             case SERVER_2022_AZURE_EDITION -> List.of(AZURE_EDITION);
             case WINDOWS_11 ->
                 List.of("enterprise", "education", "pro", "business-premium", "enterprise-ltsc", "iot-enterprise-ltsc");
-            case SERVER_2022 -> List.of();
+            case SERVER_2022, SERVER_2019, SERVER_2016 -> List.of();
             case null -> List.of();
         };
     }

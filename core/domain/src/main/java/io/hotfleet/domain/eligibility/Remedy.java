@@ -193,7 +193,8 @@ public enum Remedy {
     private static Remedy forEdition(Facts facts) {
         boolean inAzure = facts.is(Fact.PLATFORM, "azure") || facts.is(Fact.PLATFORM, "azure-local");
         boolean mayBeAzureEdition = facts.isUnknown(Fact.EDITION) && facts.isUnknown(Fact.PLATFORM);
-        if (Product.SERVER_2022.is(facts.product()) && !inAzure && !mayBeAzureEdition) {
+        if (Product.predatesHotpatching(facts.product())
+                || (Product.SERVER_2022.is(facts.product()) && !inAzure && !mayBeAzureEdition)) {
             return UPGRADE_TO_SERVER_2025;
         }
         return facts.isUnknown(Fact.EDITION) ? FIND_OUT_EDITION : USE_AN_ELIGIBLE_EDITION;

@@ -85,7 +85,7 @@ public enum Route {
             case WINDOWS_11 -> client(facts);
             case SERVER_2022_AZURE_EDITION -> azureEdition(facts);
             case SERVER_2025 -> server2025(facts);
-            case SERVER_2022 -> NONE;
+            case SERVER_2022, SERVER_2019, SERVER_2016 -> NONE;
             case null -> NONE;
         };
     }

@@ -1,5 +1,6 @@
 package io.hotfleet.domain.track;
 
+import io.hotfleet.domain.Product;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.Release.Kind;
@@ -111,15 +112,23 @@ public record Standing(Release last, Track track) {
     }
 
     /// A build that is no release, or several, may be older than a baseline all the same: then that was missed.
+    /// For a product without baselines, the monthly updates take their place.
     private static Standing measured(Told told, Instant at, Catalogue catalogue) {
-        return catalogue.baselines(told.product()).stream()
-                        .anyMatch(baseline -> !baseline.appears().isAfter(at) && told.isOlderThan(baseline))
+        List<Release> landmarks = Product.predatesHotpatching(told.product())
+                ? catalogue.releases(told.product())
+                : catalogue.baselines(told.product());
+        return landmarks.stream()
+                        .filter(release -> release.releaseDate() != null && release.kind() != Kind.OUT_OF_BAND)
+                        .anyMatch(release -> !release.appears().isAfter(at) && told.isOlderThan(release))
                 ? MISSED
                 : UNKNOWN;
     }
 
     /// Nobody told: the newest regular release before then, if that does not hang on what is not known.
     private static Standing guessed(String product, Boolean eligible, Instant at, Catalogue catalogue) {
+        if (Product.predatesHotpatching(product)) {
+            return guessed(product, false, at, catalogue);
+        }
         if (eligible != null) {
             return guessed(product, (boolean) eligible, at, catalogue);
         }
@@ -130,7 +139,7 @@ public record Standing(Release last, Track track) {
     private static Standing guessed(String product, boolean eligible, Instant at, Catalogue catalogue) {
         return Track.newestBefore(product, at, eligible, catalogue)
                 .map(release -> new Standing(release, Track.of(release)))
-                .orElse(NEW);
+                .orElse(Product.predatesHotpatching(product) ? MISSED : NEW);
     }
 
     /// The newest baseline that has appeared by then and that the machine lacks.

@@ -103,7 +103,8 @@ public sealed interface Track permits Track.OnTrack, Track.OffTrack, Track.Unkno
         return switch (installed.track()) {
             case SETS -> new OnTrack(installed.kb());
             case KEEPS -> new OnTrack(installed.baseline());
-            case BREAKS -> installed.baseline() == null ? new OnTrack(null) : new OffTrack();
+            case BREAKS ->
+                installed.baseline() == null && installed.affectsTrack() ? new OnTrack(null) : new OffTrack();
         };
     }
 

@@ -1,6 +1,7 @@
 package io.hotfleet.domain.track;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.hotfleet.domain.Product;
 import io.hotfleet.domain.calendar.Cadence;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.MissedBaseline;
@@ -77,6 +78,9 @@ public record TrackAnswer(
             Release last = standing.last();
             boolean known = !told.tells() || last != null;
             String kb = last == null ? told.kb() : horizon.kb(last);
+            if (Product.predatesHotpatching(told.product())) {
+                return new TrackAnswer(machine, kb, known, Track.Answer.OFF, false, null, null, null, null);
+            }
             YearMonth end = Cadence.hotpatchesEnd(told.product()).orElse(null);
             if (end != null && YearMonth.from(at.atZone(ZoneOffset.UTC)).isAfter(end)) {
                 Message reason = TrackText.HOTPATCHES_ENDED.of(told.product(), end);

@@ -70,6 +70,7 @@ public final class WhatIf {
     public record Path(Track.Answer track, boolean onTrack, String baseline, int restarts, List<Step> steps) {}
 
     /// @param refusal why the release cannot be installed; null where it can
+    /// @param nextBaseline null for a product without baselines, whose paths have no steps
     public record Outcome(
             Message refusal, Standing before, boolean restarts, YearMonth nextBaseline, Path installed, Path left) {}
 
@@ -81,7 +82,7 @@ public final class WhatIf {
     }
 
     public Outcome on(Standing before) {
-        YearMonth next = Cadence.nextBaseline(product, at, catalogue);
+        YearMonth next = release.affectsTrack() ? Cadence.nextBaseline(product, at, catalogue) : null;
         return switch (before.install(release, catalogue)) {
             case Effect.Refused(Message why) ->
                 new Outcome(why, before, false, next, path(before, next, 0), path(before, next, 0));
@@ -123,7 +124,7 @@ public final class WhatIf {
     private Path path(Standing start, YearMonth last, int restartsBefore) {
         List<Step> steps = new ArrayList<>();
         Standing machine = start;
-        for (YearMonth month = release.month(); !month.isAfter(last); month = month.plusMonths(1)) {
+        for (YearMonth month = release.month(); last != null && !month.isAfter(last); month = month.plusMonths(1)) {
             machine = isOpen(month) ? planned(month, machine, steps) : known(month, machine, steps);
         }
         int restarts =

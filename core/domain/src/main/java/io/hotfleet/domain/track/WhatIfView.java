@@ -77,8 +77,10 @@ public record WhatIfView(
         }
         List<String> sentences = new ArrayList<>();
         sentences.add(restart(release, outcome));
-        sentences.add(track(outcome));
-        sentences.add(months(outcome));
+        if (release.affectsTrack()) {
+            sentences.add(track(outcome));
+            sentences.add(months(outcome));
+        }
         alternatives.forEach(other -> sentences.add(alternative(release, other)));
         sentences.addAll(remarks);
         return String.join(" ", sentences);

@@ -30,7 +30,7 @@ public final class Passing {
             return CLIENT;
         }
         return !WindowsBuild.fits(WindowsBuild.SERVER_2022, number)
-                ? PRODUCT
+                ? WindowsBuild.of(number, true).map(WindowsBuild::product).orElse(PRODUCT)
                 : AZURE_EDITION.equals(edition) ? WindowsBuild.AZURE_EDITION_2022 : WindowsBuild.SERVER_2022;
     }
 

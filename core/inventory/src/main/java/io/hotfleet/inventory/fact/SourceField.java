@@ -294,7 +294,7 @@ public enum SourceField {
             RVTOOLS,
             "OS_according_to_the_VMware_Tools",
             PROVES,
-            "`product` for Server 2025 and Windows 11; excludes Server 2019 and older. Server 2022, Windows 10 and 'or later' may be newer systems"),
+            "`product` for Server 2016, 2019, 2025 and Windows 11; excludes Server 2012 R2 and older. Server 2022, Windows 10 and 'or later' may be newer systems"),
     RVTOOLS_CONFIGURED(
             RVTOOLS,
             "OS_according_to_the_configuration_file",

@@ -20,7 +20,7 @@ public sealed interface SystemName {
     /// @param facts the product, and the edition and the install option if the name has them
     record Supported(Map<Fact, Object> facts) implements SystemName {}
 
-    /// @param version such as `Windows Server 2019`
+    /// @param version such as `Windows Server 2012 R2`
     record Unsupported(String version) implements SystemName {}
 
     record AzureLocal() implements SystemName {}
@@ -65,7 +65,7 @@ public sealed interface SystemName {
     final class Parser {
         private static final int NAME_CHARS_MAX = 200;
         private static final Pattern ALTERNATIVES = Pattern.compile("(?i)^(microsoft )?win.{0,80}(20[12][0-9]|1[01]|r2)"
-                + " ?(/|or|oder) ?(windows )?(server )?(2022|2025|11)\\b");
+                + " ?(/|or|oder) ?(windows )?(server )?(2016|2019|2022|2025|11)\\b");
 
         /// These match a [Headings#key].
         private static final Pattern SERVER = Pattern.compile("(?:microsoft|ms)?(?:windows|win|w)?"
@@ -114,13 +114,13 @@ public sealed interface SystemName {
         }
 
         private static SystemName server(String year, boolean r2, String key) {
-            if (!year.equals("22") && !year.equals("25")) {
+            Optional<Product> named = Product.of("windows-server-20" + year);
+            if (named.isEmpty()) {
                 return new Unsupported("Windows Server " + (2000 + Integer.parseInt(year)) + (r2 ? " R2" : ""));
             }
-            boolean azure = key.contains("azureedition");
-            Product of2022 = azure ? Product.SERVER_2022_AZURE_EDITION : Product.SERVER_2022;
+            boolean azure2022 = named.get() == Product.SERVER_2022 && key.contains("azureedition");
             Map<Fact, Object> facts = new EnumMap<>(Fact.class);
-            facts.put(Fact.PRODUCT, (year.equals("25") ? Product.SERVER_2025 : of2022).id());
+            facts.put(Fact.PRODUCT, (azure2022 ? Product.SERVER_2022_AZURE_EDITION : named.get()).id());
             putIfNamed(facts, key, Fact.EDITION, "azureedition", "datacenter-azure-edition");
             putIfNamed(facts, key, Fact.EDITION, "datacent", "datacenter");
             putIfNamed(facts, key, Fact.EDITION, year + "dc", "datacenter");

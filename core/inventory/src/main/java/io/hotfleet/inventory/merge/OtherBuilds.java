@@ -35,7 +35,10 @@ final class OtherBuilds {
             return false;
         }
         boolean unsupported = !productStated.getAsBoolean()
-                && Product.ids().stream().noneMatch(product -> WindowsBuild.fits(product, base));
+                && Product.ids().stream()
+                        // A client with the build of Server 2016 or 2019 runs Windows 10.
+                        .filter(product -> !Product.predatesHotpatching(product))
+                        .noneMatch(product -> WindowsBuild.fits(product, base));
         Diagnostic reason = unsupported
                 ? Diagnostic.of(DiagnosticCode.PRODUCT_UNSUPPORTED, "Windows build " + base)
                 : Diagnostic.of(

@@ -23,6 +23,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record ProductEvidence(String product, List<String> candidates) {
     private static final List<String> SERVERS_2022 = List.of(WindowsBuild.SERVER_2022, WindowsBuild.AZURE_EDITION_2022);
+    private static final List<String> OLDER_SERVERS = List.of(Product.SERVER_2019.id(), Product.SERVER_2016.id());
     private static final List<String> OF_BUILD_26100 = List.of(Passing.PRODUCT, Passing.CLIENT);
     private static final List<String> ALL =
             Stream.concat(OF_BUILD_26100.stream(), SERVERS_2022.stream()).toList();
@@ -43,6 +44,12 @@ record ProductEvidence(String product, List<String> candidates) {
             return usual.equals(WindowsBuild.SERVER_2022) && edition.isEmpty() ? server2022(facts) : settled(usual);
         }
         String build = Passing.known(facts, Fact.BUILD);
+        List<String> older = olderServers(facts, edition, build, catalogue);
+        if (!older.isEmpty()) {
+            // Each shares its build and its KBs with a version of Windows 10.
+            boolean server = !edition.isEmpty() || inFleetFile;
+            return new ProductEvidence(older.getFirst(), server && older.size() == 1 ? List.of() : older);
+        }
         List<String> possible = ALL.stream()
                 .filter(one -> hasEdition(one, edition) && hasBuild(one, build))
                 .toList();
@@ -64,6 +71,17 @@ record ProductEvidence(String product, List<String> candidates) {
         }
         boolean byDefault = inFleetFile && facts.get(Fact.PRODUCT) == null && left.contains(usual);
         return byDefault ? settled(usual) : new ProductEvidence(left.getFirst(), left);
+    }
+
+    /// Server 2016 and 2019 are candidates only if the build points to them, or, without a build, the updates do.
+    private static List<String> olderServers(FactSheet facts, String edition, String build, Catalogue catalogue) {
+        Set<String> kbs = kbs(facts);
+        return OLDER_SERVERS.stream()
+                .filter(one -> hasEdition(one, edition) && hasBuild(one, build))
+                .filter(one -> !build.isEmpty()
+                        || (kbs.stream().anyMatch(kb -> catalogue.find(one, kb).isPresent())
+                                && owners(facts, build, catalogue).findAny().isEmpty()))
+                .toList();
     }
 
     /// Only in Azure and on Azure Local does the edition make a difference.
@@ -93,10 +111,7 @@ record ProductEvidence(String product, List<String> candidates) {
 
     /// The products that one of the installed updates, or the revision, may belong to.
     private static Stream<String> owners(FactSheet facts, String build, Catalogue catalogue) {
-        Set<String> kbs = new HashSet<>(Set.of(Passing.known(facts, Fact.KB)));
-        if (facts.get(Fact.UPDATES) instanceof List<?> updates) {
-            updates.forEach(update -> kbs.add(((Installed.Update) update).kb()));
-        }
+        Set<String> kbs = kbs(facts);
         Stream<Release> byKb =
                 ALL.stream().flatMap(product -> kbs.stream().flatMap(kb -> catalogue.find(product, kb).stream()));
         Stream<Release> byRevision = OF_BUILD_26100.stream()
@@ -120,5 +135,13 @@ record ProductEvidence(String product, List<String> candidates) {
             return SERVERS_2022;
         }
         return release.month().isAfter(LAST_SHARED_MONTH) ? List.of(release.product()) : OF_BUILD_26100;
+    }
+
+    private static Set<String> kbs(FactSheet facts) {
+        Set<String> kbs = new HashSet<>(Set.of(Passing.known(facts, Fact.KB)));
+        if (facts.get(Fact.UPDATES) instanceof List<?> updates) {
+            updates.forEach(update -> kbs.add(((Installed.Update) update).kb()));
+        }
+        return kbs;
     }
 }

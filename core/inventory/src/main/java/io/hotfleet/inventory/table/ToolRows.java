@@ -17,6 +17,7 @@ import io.hotfleet.inventory.fact.SystemName;
 import io.hotfleet.inventory.fact.ValueSpellings;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.windows.WindowsVersion;
+import io.hotfleet.windows.WindowsBuild;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -206,8 +207,7 @@ public final class ToolRows {
             if (system.isEmpty()) {
                 suggested(text("osaccordingtotheconfigurationfile"));
             } else {
-                named(SystemName.of(system) instanceof SystemName.Unsupported old
-                        && !old.version().equals("Windows 10"));
+                named(!SystemName.of(system).equals(new SystemName.Unsupported("Windows 10")));
             }
         }
 
@@ -216,8 +216,13 @@ public final class ToolRows {
         private void wsus() {
             Matcher agent = BASE_BUILD.matcher(text("clientversion", "version"));
             int build = agent.matches() ? Integer.parseInt(agent.group(1)) : Integer.MAX_VALUE;
-            if (build == BUILD_OF_SERVER_2022 && SystemName.of(system) instanceof SystemName.Supported supported) {
-                facts.putAll(supported.facts());
+            Map<Fact, Object> described =
+                    SystemName.of(system) instanceof SystemName.Supported supported ? supported.facts() : Map.of();
+            String product = String.valueOf(described.get(Fact.PRODUCT));
+            if (WindowsBuild.fits(product, build)) {
+                facts.putAll(described);
+            } else if (Product.predatesHotpatching(product)) {
+                suggested(system);
             } else {
                 named(build < BUILD_OF_SERVER_2022 || system.matches(".*(200[38]|2012|Windows [78]).*"));
             }

@@ -29,7 +29,7 @@ public record WindowsVersion(
     private static final String SERVER_2025 = Product.SERVER_2025.id();
     private static final String CLIENT = Product.WINDOWS_11.id();
     private static final Pattern HOTPATCHES_NOWHERE =
-            Pattern.compile("(windows|server) (7|8|8\\.1|10|2003|2008|2012|2016|2019)\\b|windows 11 .*(2[1-3]h2|26h1)");
+            Pattern.compile("(windows|server) (7|8|8\\.1|10|2003|2008|2012)\\b|windows 11 .*(2[1-3]h2|26h1)");
     private static final String MULTI_SESSION_ID = "serverrdsh";
     private static final int MULTI_SESSION_SKU = 175;
 
@@ -237,6 +237,12 @@ public record WindowsVersion(
     private String byName(Kind kind) {
         if (kind == Kind.CLIENT) {
             return lower(osName).contains("windows 11") ? CLIENT : null;
+        }
+        if (osName != null
+                && SystemName.of(osName) instanceof SystemName.Supported named
+                && named.facts().get(Fact.PRODUCT) instanceof String product
+                && Product.predatesHotpatching(product)) {
+            return product;
         }
         String name = lower(osName);
         return name.contains("2025") ? SERVER_2025 : name.contains("2022") ? WindowsBuild.SERVER_2022 : null;

@@ -237,25 +237,26 @@ class SavedTablesTest {
     }
 
     @Test
-    void olderServerIsExcludedByName() {
+    void olderServerKeepsItsProduct() {
         Fleet fleet = Sources.cases("v13-older-server-row.csv");
 
-        assertThat(names(fleet)).containsExactly("web-01");
-        assertThat(fleet.conflicts())
-                .contains("Excluded because Windows Server 2019 does not support hotpatching: alt-01");
+        assertThat(names(fleet)).containsExactlyInAnyOrder("web-01", "alt-01");
+        assertThat(fleet.machines())
+                .extracting(machine -> machine.facts().product())
+                .contains("windows-server-2019");
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "Win2012R2",
-                "Microsoft Windows Server 2016 Datacenter",
+                "Microsoft Windows Server 2008 Datacenter",
                 "Windows 10 Pro",
                 "Windows 11 23H2",
                 "Ubuntu 24.04",
                 "Azure Stack HCI",
                 "Windows Server, version 23H2",
-                "2019"
+                "2012"
             })
     void otherProductAffectsItsRowOnly(String product) {
         Fleet fleet = FleetReader.read(

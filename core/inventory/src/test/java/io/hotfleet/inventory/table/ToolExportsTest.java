@@ -53,9 +53,7 @@ class ToolExportsTest {
         Fleet fleet = Sources.cases("d13-adcomputer.csv");
 
         assertThat(lines(fleet, Fact.PRODUCT, Fact.EDITION, Fact.BUILD))
-                .containsExactly(
-                        "APP-01 windows-server-2025 standard 26100", "APP-02 windows-server-2022 datacenter 20348");
-        assertThat(concerned(fleet, DiagnosticCode.PRODUCT_UNSUPPORTED)).containsExactly("ALT-01.birke.example");
+                .containsExactlyInAnyOrder("APP-01 windows-server-2025 standard 26100", "APP-02 windows-server-2022 datacenter 20348", "ALT-01 windows-server-2019 standard 17763");
     }
 
     @Test
@@ -84,7 +82,7 @@ class ToolExportsTest {
                         web-02;poweredOn;False;;4;efi;False;Prod;esx-1;;Microsoft Windows Server 2016 or later (64-bit)
                         web-03;poweredOn;False;;4;bios;False;Prod;esx-1;;Microsoft Windows Server 2022 (64-bit)
                         web-04;poweredOff;False;;4;efi;;Prod;esx-1;Microsoft Windows Server 2012 (64-bit);
-                        old-01;poweredOn;False;;2;bios;False;Prod;esx-2;;Microsoft Windows Server 2019 (64-bit)
+                        old-01;poweredOn;False;;2;bios;False;Prod;esx-2;;Microsoft Windows Server 2012 (64-bit)
                         VMware vCenter Server;poweredOn;False;;4;bios;False;Prod;esx-2;;VMware Photon OS (64-bit)
                         tpl-2025;poweredOff;True;;4;efi;True;Prod;esx-2;Microsoft Windows Server 2025 (64-bit);""")
                 .sheet("vHost", "Host;Cluster;# Cores\nesx-1;Prod;32")
@@ -113,8 +111,10 @@ class ToolExportsTest {
                 """);
 
         assertThat(lines(fleet, Fact.PRODUCT, Fact.EDITION, Fact.BUILD))
-                .containsExactly("APP-01 windows-server-2025 ? 26100.33730", "NB-01 windows-11-24h2 ? 26100.6899");
-        assertThat(concerned(fleet, DiagnosticCode.PRODUCT_UNSUPPORTED)).containsExactly("OLD-01");
+                .containsExactly(
+                        "APP-01 windows-server-2025 ? 26100.33730",
+                        "NB-01 windows-11-24h2 ? 26100.6899",
+                        "OLD-01 windows-server-2019 ? 17763.9487");
         assertThat(concerned(fleet, DiagnosticCode.ROWS_REJECTED)).isEmpty();
     }
 
@@ -125,12 +125,13 @@ class ToolExportsTest {
                 app-01.birke.example,10.0.0.1,Windows Server 2025 Datacenter,10.0.26100.1150,14.11.2026 10:00:00
                 nb-01.birke.example,10.0.0.2,Windows 10 Pro,1451.2510.27012.0,14.11.2026 10:00:00
                 old-01.birke.example,10.0.0.3,Windows Server 2019 Standard,10.0.17763.3532,14.11.2026 10:00:00
+                old-02.birke.example,10.0.0.4,Windows Server 2016 Standard,10.0.17763.3532,14.11.2026 10:00:00
                 """);
 
         assertThat(lines(fleet, Fact.EDITION, Fact.BUILD, Fact.UPDATE_SOURCE))
-                .containsExactly("app-01 datacenter ? ?", "nb-01 ? ? ?");
-        assertThat(concerned(fleet, DiagnosticCode.PRODUCT_ONLY_SUGGESTED)).containsExactly("nb-01.birke.example");
-        assertThat(concerned(fleet, DiagnosticCode.PRODUCT_UNSUPPORTED)).containsExactly("old-01.birke.example");
+                .containsExactly("app-01 datacenter ? ?", "nb-01 ? ? ?", "old-01 standard ? ?", "old-02 ? ? ?");
+        assertThat(concerned(fleet, DiagnosticCode.PRODUCT_ONLY_SUGGESTED))
+                .containsExactlyInAnyOrder("nb-01.birke.example", "old-02.birke.example");
     }
 
     @Test
