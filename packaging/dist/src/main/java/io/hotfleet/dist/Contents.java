@@ -15,6 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
@@ -25,6 +28,8 @@ record Contents(Path checkout) {
 
     static final List<String> COMPLETIONS =
             List.of("share/bash-completion/completions/hotfleet", "share/zsh/site-functions/_hotfleet");
+
+    private static final Pattern RELATIVE_LINK = Pattern.compile("]\\(([\\w.][\\w./-]*)[#)]");
 
     /// The command, for any system that has Java.
     FileTree command() throws IOException {
@@ -42,7 +47,33 @@ record Contents(Path checkout) {
                 .text(MANUAL_PAGE, ManualPage.of(commands, Version.number()))
                 .text(COMPLETIONS.get(0), Shell.BASH.completionScript(commands.getCommandSpec()))
                 .text(COMPLETIONS.get(1), Shell.ZSH.completionScript(commands.getCommandSpec()))
-                .addAll(sources("README.md", "CHANGELOG.md", "SECURITY.md", "docs", "examples"));
+                .addAll(manual());
+    }
+
+    /// The manual and the examples, with every file that a page links to, so that the links work in a package.
+    FileTree manual() throws IOException {
+        FileTree tree = sources("README.md", "CHANGELOG.md", "SECURITY.md", "docs", "examples");
+        int before;
+        do {
+            before = tree.entries().size();
+            tree.addAll(sources(linkTargets(tree).toArray(String[]::new)));
+        } while (tree.entries().size() > before);
+        return tree;
+    }
+
+    private Set<String> linkTargets(FileTree tree) throws IOException {
+        Set<String> targets = new TreeSet<>();
+        for (String page : tree.entries().keySet()) {
+            if (page.endsWith(".md")) {
+                RELATIVE_LINK
+                        .matcher(Files.readString(checkout.resolve(page)))
+                        .results()
+                        .map(link -> Path.of(page).resolveSibling(link.group(1)).normalize())
+                        .filter(target -> !target.startsWith("..") && Files.exists(checkout.resolve(target)))
+                        .forEach(target -> targets.add(target.toString()));
+            }
+        }
+        return targets;
     }
 
     FileTree windows(Path runtime) throws IOException {

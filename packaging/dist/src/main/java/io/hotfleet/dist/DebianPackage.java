@@ -20,7 +20,8 @@ import org.apache.commons.compress.archivers.ar.ArArchiveOutputStream;
 record DebianPackage(Path sources, Archives archives, String version, String architecture) {
     private static final String ROOT = "usr/lib/hotfleet";
 
-    void write(FileTree installation, Path work, Path target) throws IOException {
+    /// @param manual the part of the installation that also appears below `/usr/share/doc`
+    void write(FileTree installation, FileTree manual, Path work, Path target) throws IOException {
         FileTree data = installation
                 .under(ROOT)
                 .add("usr/bin/hotfleet", link("usr/bin", Installation.LAUNCHER))
@@ -31,9 +32,11 @@ record DebianPackage(Path sources, Archives archives, String version, String arc
                 .add(
                         "usr/share/zsh/vendor-completions/_hotfleet",
                         link("usr/share/zsh/vendor-completions", Contents.COMPLETIONS.get(1)))
-                .add("usr/share/doc/hotfleet/docs", link("usr/share/doc/hotfleet", "docs"))
-                .add("usr/share/doc/hotfleet/examples", link("usr/share/doc/hotfleet", "examples"))
                 .file("usr/lib/systemd/system/hotfleet.service", sources.resolve("hotfleet.service"));
+        for (String path : manual.entries().keySet()) {
+            String top = path.replaceFirst("/.*", "");
+            data.add("usr/share/doc/hotfleet/" + top, link("usr/share/doc/hotfleet", top));
+        }
         FileTree control = new FileTree()
                 .text(
                         "control",

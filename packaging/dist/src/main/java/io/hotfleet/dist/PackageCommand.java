@@ -71,7 +71,7 @@ final class PackageCommand implements Callable<Integer> {
                 Contents.removable(linux, List.of()).under("hotfleet-" + version),
                 next("hotfleet-%s-linux-%s.tar.gz".formatted(version, architecture)));
         new DebianPackage(checkout.resolve("packaging/debian"), archives, version, architecture)
-                .write(linux, work, next("hotfleet_%s_%s.deb".formatted(version, architecture)));
+                .write(linux, contents.manual(), work, next("hotfleet_%s_%s.deb".formatted(version, architecture)));
         archives.tarGz(contents.chart(), next("hotfleet-%s.tgz".formatted(version)));
         Files.writeString(next("hotfleet-%s.yaml".formatted(version)), manifest);
         Files.writeString(next("hotfleet-%s.cdx.json".formatted(version)), bill);

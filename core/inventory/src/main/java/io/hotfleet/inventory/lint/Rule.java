@@ -86,8 +86,7 @@ public enum Rule {
             OPT_IN),
     HOTPATCH_BYPASS(
             Level.WARNING,
-            "Azure rejected hotpatching together with customer-managed schedules in 2025-03 (HTTP 400), although"
-                    + " an unconfirmed source from 2026-10 says that it is allowed",
+            "Azure may reject hotpatching together with customer-managed schedules (HTTP 400), so try it on one VM first",
             resource -> optedIn(resource) && resource.is(BYPASS, true),
             BYPASS,
             OPT_IN),

@@ -13,6 +13,7 @@ public enum Page {
     GETTING_STARTED("docs/getting-started.md"),
     REHEARSE("docs/rehearse.md"),
     FIRST_ROLLOUT("docs/first-rollout.md"),
+    WALKTHROUGH("docs/walkthrough.md"),
     KUBERNETES("docs/kubernetes.md");
 
     private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```\\w*\n(.*?)^ *```");

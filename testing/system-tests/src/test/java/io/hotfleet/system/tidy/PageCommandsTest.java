@@ -30,8 +30,9 @@ class PageCommandsTest {
             .map(Sources::text)
             .collect(Collectors.joining());
 
+    /// The walk-through needs systemd and Windows, so only its commands and options are checked.
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "WALKTHROUGH")
     void everyBlockIsATutorialOrACommandBlock(Page page) {
         boolean followed = TESTS.contains("follow(\"" + page.path() + "\"");
         List<List<String>> named = Stream.of(CommandBlock.values())
