@@ -89,7 +89,10 @@ class ProductEvidenceTest {
     void defendersPlatformShowsTheProduct() {
         assertThat(check(NOVEMBER, aCase("defender.csv")).machines())
                 .map(one -> one.product() + " " + one.build())
-                .containsExactly("windows-server-2025 26100.33822", "windows-11-24h2 26100.9911", "windows-server-2019 17763.9487");
+                .containsExactly(
+                        "windows-server-2025 26100.33822",
+                        "windows-11-24h2 26100.9911",
+                        "windows-server-2019 17763.9487");
         assertThat(verdicts(
                         NOVEMBER,
                         csv(

@@ -16,6 +16,7 @@ import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.DefaultPolicy;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.rehearsal.forecast.Outlook;
+import io.hotfleet.rehearsal.simulation.DotNetCalendar;
 import io.hotfleet.rehearsal.simulation.Period;
 import io.hotfleet.rehearsal.simulation.SimulationInput;
 import io.hotfleet.rehearsal.simulation.Timeline;
@@ -65,7 +66,8 @@ public final class RehearsalPlanner {
                 .map(product ->
                         Slots.of(product, first.orElseThrow(), terms.period().to(), vendor.catalogue()))
                 .toList();
-        SimulationInput input = SimulationInput.of(fleet, assessment, terms.period(), terms.seed(), timeline.events());
+        SimulationInput input = SimulationInput.of(fleet, assessment, terms.period(), terms.seed(), timeline.events())
+                .with(DotNetCalendar.of(products, terms.period(), fleet.policy(), vendor.catalogue()));
         return new RehearsalPlan(
                 input,
                 terms,

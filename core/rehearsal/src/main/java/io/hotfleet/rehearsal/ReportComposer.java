@@ -20,7 +20,9 @@ import io.hotfleet.planner.summary.FleetSummary.Cluster;
 import io.hotfleet.planner.summary.FleetSummary.Group;
 import io.hotfleet.planner.summary.MissedBaselines;
 import io.hotfleet.rehearsal.forecast.Draws;
+import io.hotfleet.rehearsal.simulation.DotNetCalendar;
 import io.hotfleet.rehearsal.simulation.RunResult;
+import io.hotfleet.report.DotNetReport;
 import io.hotfleet.report.Report;
 import io.hotfleet.report.Report.ClusterLine;
 import io.hotfleet.report.Report.Forecast;
@@ -85,6 +87,7 @@ final class ReportComposer {
                 strategies,
                 saved(strategies.get(Strategy.HOTPATCH.name()), strategies.get(Strategy.CUMULATIVE.name())),
                 otherRestarts(),
+                dotNet(),
                 clusters(),
                 groups(),
                 terms.detail() ? machines(assessment) : null,
@@ -207,6 +210,21 @@ final class ReportComposer {
                 .multiply(BigDecimal.valueOf(plan.terms().period().months()))
                 .divide(BigDecimal.valueOf(12), 0, RoundingMode.HALF_UP);
         return new OtherRestarts(perYear, total.intValueExact());
+    }
+
+    private DotNetReport dotNet() {
+        DotNetCalendar calendar = plan.input().dotNet();
+        Map<String, DotNetReport.DotNetFigures> figures = new LinkedHashMap<>();
+        Map<String, Integer> omitted = new LinkedHashMap<>();
+        for (Strategy strategy : Strategy.values()) {
+            RunResult result = results.get(strategy.name());
+            if (fleet.policy().installsOtherUpdates()) {
+                figures.put(strategy.name(), result.dotNet());
+            } else {
+                omitted.put(strategy.name(), calendar.hotpatchedIn(result.summary()));
+            }
+        }
+        return new DotNetReport(calendar.months(false), calendar.months(true), figures, omitted);
     }
 
     private List<ClusterLine> clusters() {

@@ -48,6 +48,7 @@ public final class Headline {
         Caveats.assumed(report.eligibility(), report.servers()).ifPresent(sentences::add);
         otherStrategy();
         Caveats.nodesDown(report.eligibility()).ifPresent(sentences::add);
+        DotNetSection.sentence(report, saving.strategy()).ifPresent(sentences::add);
         waste();
         trouble();
         missingMonths();

@@ -41,7 +41,10 @@ final class Outline {
             sections.add(MonthSections.forecast(report));
         }
         sections.add(MonthSections.costs(report));
-        sections.add(StrategySections.otherRestarts(report.otherRestarts()));
+        if (DotNetSection.isCounted(report)) {
+            sections.add(DotNetSection.of(report.dotNet()));
+        }
+        sections.add(StrategySections.otherRestarts(report.otherRestarts(), DotNetSection.isCounted(report)));
         if (report.machinesInDetail() != null) {
             sections.add(FleetSections.machines(report.machinesInDetail()));
         }

@@ -51,6 +51,7 @@ public record Report(
         Map<String, Strategy> strategies,
         Saved saved,
         OtherRestarts otherRestarts,
+        @JsonInclude(JsonInclude.Include.NON_NULL) DotNetReport dotNet,
         List<ClusterLine> clustersInDetail,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<GroupLine> groupsInDetail,
         @JsonInclude(JsonInclude.Include.NON_NULL) List<MachineLine> machinesInDetail,

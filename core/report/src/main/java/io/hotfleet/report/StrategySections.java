@@ -182,14 +182,14 @@ final class StrategySections {
         return new Section("groups", tr("Groups"), blocks);
     }
 
-    static Section otherRestarts(Report.OtherRestarts other) {
+    static Section otherRestarts(Report.OtherRestarts other, boolean countsDotNet) {
+        String causes = countsDotNet ? tr("drivers and firmware") : tr(".NET, drivers and firmware");
         String text = other.perServerAndYear() == 0
-                ? tr("Restarts for .NET, drivers and firmware are not counted. Set otherRestartsPerYear to "
-                        + "estimate them.")
+                ? tr("Restarts for %s are not counted. Set otherRestartsPerYear to " + "estimate them.", causes)
                 : tr(
-                        "The report assumes %s per server and year for .NET, drivers and firmware, or %s in "
+                        "The report assumes %s per server and year for %s, or %s in "
                                 + "this period. They apply to every strategy and are not included in the other figures.",
-                        Words.counted(other.perServerAndYear(), "restart"), Words.count(other.total()));
+                        Words.counted(other.perServerAndYear(), "restart"), causes, Words.count(other.total()));
         return Section.of("other", tr("Other restarts"), new Paragraph(text));
     }
 

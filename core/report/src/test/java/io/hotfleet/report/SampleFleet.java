@@ -47,6 +47,7 @@ record SampleFleet(
                         cumulative.roleMoves() - hotpatch.roleMoves(),
                         hotpatch.cost().total().negate()),
                 new OtherRestarts(2, 2 * play.servers()),
+                null,
                 clusters,
                 List.of(),
                 machines,

@@ -6,6 +6,7 @@ import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.hotpatch.signature.SignatureFault;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.planner.NodeReport;
+import io.hotfleet.planner.OtherOffer;
 import io.hotfleet.planner.memory.Stall;
 import io.hotfleet.planner.summary.FleetSummary;
 import io.hotfleet.rehearsal.memory.LocalFleet;
@@ -88,6 +89,11 @@ final class VerifyingControlPlane implements ControlPlane {
         @Override
         public List<Stall> stalls() {
             return local.stalls();
+        }
+
+        @Override
+        public void offer(int machine, List<OtherOffer> offers) {
+            local.offer(machine, offers);
         }
 
         @Override

@@ -1,8 +1,8 @@
 package io.hotfleet.domain.catalog;
 
 import io.hotfleet.domain.Kb;
-import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.Product;
+import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.time.PatchTuesday;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -73,7 +73,10 @@ class RemedyTest {
 
             assertThat(verdict.fixable()).isFalse();
             assertThat(verdict.restart()).isFalse();
-            assertThat(verdict.gates()).filteredOn(finding -> finding.gate() != Gate.EDITION || !Product.predatesHotpatching(product)).isNotEmpty().allSatisfy(finding -> assertReads(finding.gate(), finding));
+            assertThat(verdict.gates())
+                    .filteredOn(finding -> finding.gate() != Gate.EDITION || !Product.predatesHotpatching(product))
+                    .isNotEmpty()
+                    .allSatisfy(finding -> assertReads(finding.gate(), finding));
         }
     }
 

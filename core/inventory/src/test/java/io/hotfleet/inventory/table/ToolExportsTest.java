@@ -53,7 +53,10 @@ class ToolExportsTest {
         Fleet fleet = Sources.cases("d13-adcomputer.csv");
 
         assertThat(lines(fleet, Fact.PRODUCT, Fact.EDITION, Fact.BUILD))
-                .containsExactlyInAnyOrder("APP-01 windows-server-2025 standard 26100", "APP-02 windows-server-2022 datacenter 20348", "ALT-01 windows-server-2019 standard 17763");
+                .containsExactlyInAnyOrder(
+                        "APP-01 windows-server-2025 standard 26100",
+                        "APP-02 windows-server-2022 datacenter 20348",
+                        "ALT-01 windows-server-2019 standard 17763");
     }
 
     @Test

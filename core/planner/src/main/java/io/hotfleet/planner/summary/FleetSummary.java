@@ -40,6 +40,29 @@ public record FleetSummary(
         groups = groups == null ? List.of() : groups;
     }
 
+    public FleetSummary withMonths(List<Month> rows) {
+        return new FleetSummary(
+                fleet,
+                strategy,
+                catalogue,
+                restarts,
+                fixRestarts,
+                restartsPerServer,
+                nodeDowntimeMinutes,
+                serviceDowntimeMinutes,
+                roleMoves,
+                roleInterruptionMinutes,
+                quorumLosses,
+                maxNodesDownPerCluster,
+                exposureDays,
+                rows,
+                clusters,
+                unknownTracks,
+                missedBaselines,
+                warnings,
+                groups);
+    }
+
     /// The median is nearest-rank.
     public record Spread(int min, int median, int max) {}
 
@@ -62,7 +85,25 @@ public record FleetSummary(
             int offTrack,
             long nodeDowntimeMinutes,
             BigDecimal hoursTo95Percent,
-            Quantiles exposureDays) {}
+            Quantiles exposureDays) {
+
+        public Month plusRestarts(int count, long downtimeMinutes) {
+            return new Month(
+                    month,
+                    product,
+                    releases,
+                    kind,
+                    planned,
+                    hotpatched,
+                    restarted + count,
+                    failed,
+                    pending,
+                    offTrack,
+                    nodeDowntimeMinutes + downtimeMinutes,
+                    hoursTo95Percent,
+                    exposureDays);
+        }
+    }
 
     /// @param poolQuorumLosses absent unless it uses Storage Spaces Direct
     public record Cluster(

@@ -29,7 +29,7 @@ public final class Rounding {
         return tenths(minutes, MINUTES_AN_HOUR);
     }
 
-    static BigDecimal days(long minutes) {
+    public static BigDecimal days(long minutes) {
         return tenths(minutes, MINUTES_A_DAY);
     }
 
@@ -40,7 +40,7 @@ public final class Rounding {
     /// The value of a rank, from 1; empty where there are fewer.
     ///
     /// @param counts how often each value occurs
-    static OptionalInt ranked(SortedMap<Integer, Integer> counts, long rank) {
+    public static OptionalInt ranked(SortedMap<Integer, Integer> counts, long rank) {
         long reached = 0;
         for (Map.Entry<Integer, Integer> entry : counts.entrySet()) {
             reached += entry.getValue();

@@ -6,8 +6,10 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.planner.NodeReport;
+import io.hotfleet.planner.OtherOffer;
 import io.hotfleet.planner.memory.RehearsedFleet;
 import io.hotfleet.planner.memory.Stall;
+import io.hotfleet.planner.memory.VirtualTime;
 import io.hotfleet.planner.policy.Strategy;
 import io.hotfleet.planner.scheduler.StepResult;
 import io.hotfleet.planner.summary.FleetSummary;
@@ -77,6 +79,14 @@ public final class LocalFleet implements ManagedFleet {
     @Override
     public Optional<String> packageFault(int machine, String kb) {
         return Optional.empty();
+    }
+
+    @Override
+    public void offer(int machine, List<OtherOffer> offers) {
+        if (!(planner instanceof VirtualTime engine)) {
+            throw new IllegalStateException("Only the rollout engine installs other updates");
+        }
+        engine.offer(SimulationInput.number(machine), offers);
     }
 
     @Override

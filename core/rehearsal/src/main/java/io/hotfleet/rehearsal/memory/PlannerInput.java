@@ -42,6 +42,7 @@ public final class PlannerInput {
         return fleet.policy().rings().size() == 1
                 && Scheduler.supports(fleet.policy())
                 && fleet.policy().failureGate() == null
+                && !input.installsDotNet()
                 && fleet.groups().isEmpty()
                 && fleet.clusters().stream().allMatch(cluster -> cluster.witnessHost() == null)
                 && input.events().stream().noneMatch(FleetEvent.Away.class::isInstance);

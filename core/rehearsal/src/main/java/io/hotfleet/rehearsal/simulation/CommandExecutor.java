@@ -7,6 +7,7 @@ import io.hotfleet.node.kernel.History;
 import io.hotfleet.planner.Command;
 import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.NodeReport.Outcome;
+import io.hotfleet.planner.OtherResult;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -47,7 +48,7 @@ final class CommandExecutor {
         if (machines.isOffline(machine)) {
             return report(machine, at + 1, Ended.failed(command, null));
         }
-        return work(machine, at, command.id(), UpdateWork.of(command));
+        return work(machine, at, command.id(), UpdateWork.of(command), OtherResult.allInstalled(command));
     }
 
     /// The machine refuses what it is offered, for the reason of this code.
@@ -60,7 +61,7 @@ final class CommandExecutor {
     void install(int machine, long at, Release release) {
         List<String> roles = input.machine(machine).facts().roles();
         boolean restart = release.restarts(roles == null ? Set.of() : Set.copyOf(roles));
-        work(machine, at, 0, UpdateWork.of(release, restart));
+        work(machine, at, 0, UpdateWork.of(release, restart), List.of());
     }
 
     void away(int machine, long at) {
@@ -87,18 +88,29 @@ final class CommandExecutor {
         return taken;
     }
 
+    NodeReport lastReport() {
+        return reports.getLast();
+    }
+
     boolean hasReports() {
         return !reports.isEmpty();
     }
 
-    private long work(int machine, long at, long command, UpdateWork work) {
+    private long work(int machine, long at, long command, UpdateWork work, List<OtherResult> others) {
         UpdateCycle cycle =
                 UpdateCycle.draw(work, assumed(machine, command, work), input.seed(), machines.key(machine));
+        if (!others.isEmpty()) {
+            cycle = cycle.plusOtherUpdates(usual);
+        }
         long end = cycle.endMinute(at);
 
         machines.busyUntil(machine, end);
         Outcome outcome = work.restart() ? Outcome.RESTARTED : Outcome.INSTALLED;
-        return report(machine, end, new Ended(command, work.installs().orElse(null), outcome, null, cycle));
+        report(machine, end, new Ended(command, work.installs().orElse(null), outcome, null, cycle));
+        if (!others.isEmpty()) {
+            reports.add(reports.removeLast().with(others));
+        }
+        return end;
     }
 
     /// Only the cluster's own updating restarts softly: what a person installs does not, and a fix may be one of the

@@ -10,14 +10,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// What each machine installs in a run, for a later comparison with what it really did.
 public final class InstallLog {
     private final Map<String, List<Report.PredictedInstall>> byMachine = new HashMap<>();
     private final String[] names;
+    /// The comparison is of Windows updates; it recognises a restart for .NET by itself.
+    private final Set<String> dotNet;
 
     InstallLog(SimulationInput input, RunSpec spec) {
         names = input.names();
+        dotNet = input.dotNet().all().map(DotNetCalendar.Update::kb).collect(Collectors.toSet());
         long machineMonths = (long) input.names().length * input.period().months();
         if (spec.detail()
                 && spec.progress().strategy() == Strategy.HOTPATCH
@@ -30,6 +35,7 @@ public final class InstallLog {
         boolean restarted = report.outcome() == NodeReport.Outcome.RESTARTED;
         if (!byMachine.isEmpty()
                 && report.kb() != null
+                && !dotNet.contains(report.kb())
                 && (restarted || report.outcome() == NodeReport.Outcome.INSTALLED)) {
             String at = Instant.EPOCH.plus(Duration.ofMinutes(report.at())).toString();
             byMachine

@@ -5,6 +5,7 @@ import io.hotfleet.domain.pricing.Costs;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.planner.Command;
 import io.hotfleet.planner.NodeReport;
+import io.hotfleet.planner.OtherOffer;
 import io.hotfleet.planner.memory.Stall;
 import io.hotfleet.planner.summary.FleetSummary;
 import io.hotfleet.report.Report;
@@ -46,6 +47,9 @@ public interface ManagedFleet {
     /// The code of the signature fault for which the machine with this index refuses a hotpatch package; empty if it
     /// accepts the package.
     Optional<String> packageFault(int machine, String kb);
+
+    /// Replaces the other updates that the machine with this index is offered.
+    void offer(int machine, List<OtherOffer> offers);
 
     FleetSummary summary();
 

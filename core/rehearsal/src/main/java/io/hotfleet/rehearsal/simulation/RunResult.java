@@ -2,6 +2,7 @@ package io.hotfleet.rehearsal.simulation;
 
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.planner.summary.FleetSummary;
+import io.hotfleet.report.DotNetReport;
 import io.hotfleet.report.Report;
 import java.util.List;
 
@@ -12,6 +13,7 @@ import java.util.List;
 /// @param restarts by machine, in the fleet's order; null unless asked for
 public record RunResult(
         FleetSummary summary,
+        DotNetReport.DotNetFigures dotNet,
         Report.Cost costs,
         String digest,
         RestartWeekends weekends,

@@ -18,7 +18,8 @@ public record SimulationInput(
         long seed,
         List<FleetEvent> events,
         String[] names,
-        Map<String, Integer> indexes) {
+        Map<String, Integer> indexes,
+        DotNetCalendar dotNet) {
     public static SimulationInput of(
             Fleet fleet, Assessment assessment, Period period, long seed, List<FleetEvent> events) {
         Map<String, Integer> indexes = HashMap.newHashMap(fleet.machines().size());
@@ -27,7 +28,17 @@ public record SimulationInput(
             names[indexes.size()] = machine.name();
             indexes.put(machine.name(), indexes.size());
         }
-        return new SimulationInput(fleet, assessment, period, seed, List.copyOf(events), names, indexes);
+        return new SimulationInput(
+                fleet, assessment, period, seed, List.copyOf(events), names, indexes, DotNetCalendar.EMPTY);
+    }
+
+    public SimulationInput with(DotNetCalendar calendar) {
+        return new SimulationInput(fleet, assessment, period, seed, events, names, indexes, calendar);
+    }
+
+    /// Whether the period has a .NET update that the policy may install.
+    public boolean installsDotNet() {
+        return fleet.policy().installsOtherUpdates() && dotNet.all().findAny().isPresent();
     }
 
     /// The number of the machine with this index: the planner counts from 1, in order of registration.

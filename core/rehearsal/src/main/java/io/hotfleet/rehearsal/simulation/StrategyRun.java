@@ -36,6 +36,7 @@ final class StrategyRun {
     private final InstallLog installs;
     private final RestartWeekends weekends;
     private final CommandExecutor nodes;
+    private final DotNetRun dotNet;
     private final List<FactChange> factChanges = new ArrayList<>();
     private final boolean licensed;
     private final RunProgress progress;
@@ -53,6 +54,7 @@ final class StrategyRun {
         this.installs = new InstallLog(input, spec);
         this.weekends = new RestartWeekends(input);
         this.nodes = new CommandExecutor(input, history);
+        this.dotNet = new DotNetRun(input);
         this.progress = spec.progress();
         this.events = new EventQueue(Math.max(1, input.events().size()));
         this.backMinutes = new long[input.names().length];
@@ -71,7 +73,8 @@ final class StrategyRun {
             long barrier = exchangeUntil(until);
             history.settle(until);
             apply(until);
-            long next = earlier(barrier, events.nextTime());
+            dotNet.offer(until, fleet);
+            long next = earlier(earlier(barrier, events.nextTime()), dotNet.nextRelease(until));
             if (next < 0) {
                 break;
             }
@@ -134,6 +137,7 @@ final class StrategyRun {
         int machine = SimulationInput.indexOfNumber(command.machine());
         if (command.action() == Command.Action.INSTALL) {
             install(machine, command);
+            dotNet.note(command, nodes.lastReport());
             return;
         }
         if (command.action() == Command.Action.UNINSTALL) {
@@ -235,6 +239,10 @@ final class StrategyRun {
 
     RestartWeekends weekends() {
         return weekends;
+    }
+
+    DotNetRun dotNet() {
+        return dotNet;
     }
 
     InstallLog installs() {

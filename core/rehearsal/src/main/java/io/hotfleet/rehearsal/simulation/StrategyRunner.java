@@ -23,7 +23,8 @@ public final class StrategyRunner {
         StrategyRun run = new StrategyRun(input, spec, fleet);
         String digest = run.run();
         return new RunResult(
-                fleet.summary(),
+                run.dotNet().addedTo(fleet.summary()),
+                run.dotNet().figures(),
                 spec.progress().strategy().hotpatches() ? fleet.cost() : free(input.period()),
                 digest,
                 run.weekends(),

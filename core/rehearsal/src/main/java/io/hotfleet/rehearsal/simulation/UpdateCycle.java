@@ -33,6 +33,12 @@ public record UpdateCycle(int drainSeconds, int installSeconds, int downSeconds)
         return new UpdateCycle(drain, install, down);
     }
 
+    /// Further updates before the same restart take as long as a hotpatch.
+    UpdateCycle plusOtherUpdates(Assumptions assumptions) {
+        return new UpdateCycle(
+                drainSeconds, installSeconds + assumptions.hotpatchInstall().seconds(), downSeconds);
+    }
+
     /// The minute at which the cycle that began at `atMinute` has ended: rounded up, and later than its start.
     public long endMinute(long atMinute) {
         long seconds = (long) drainSeconds + installSeconds + downSeconds;
