@@ -177,7 +177,7 @@ public record UpdateSelector(
                     && ComponentPatches.prerequisite(plan, query.member(), query.node(), offer.row())
                             .isEmpty()) {
                 boolean restart = offer.row().release().restarts(query.member().roles());
-                if (!restart || (!holds() && visible(offer, query))) {
+                if (!restart || (!holds(query) && visible(offer, query))) {
                     return new SelectedUpdate(offer, offer.row(), restart, Due.OUT_OF_BAND);
                 }
             }
@@ -235,10 +235,10 @@ public record UpdateSelector(
                         offer.hotpatch(),
                         hotpatch.restarts(query.member().roles()),
                         Due.HOTPATCH);
-            case CatchUp(Release baseline) -> holds() ? null : catchUp(offer, baseline, query);
+            case CatchUp(Release baseline) -> holds(query) ? null : catchUp(offer, baseline, query);
             case Cumulative unused -> {
                 boolean gap = passes && query.onTrack() && offer.hotpatch() == null;
-                yield holds()
+                yield holds(query)
                         ? null
                         : new SelectedUpdate(offer, offer.cumulative(), true, gap ? Due.NO_HOTPATCH : gate(query));
             }
@@ -294,8 +294,8 @@ public record UpdateSelector(
     }
 
     /// The cumulative strategy has nothing to wait for.
-    private boolean holds() {
-        return plan.definition().policy().holds()
+    private boolean holds(Query query) {
+        return plan.definition().policy().holds(query.member().product())
                 && plan.definition().strategy().hotpatches();
     }
 

@@ -109,4 +109,9 @@ class DotNetTest {
         assertThat(Rehearsal.restarts(installing, "HOTPATCH")).isEqualTo(9 * 3);
         assertThat(Rehearsal.restarts(installing, "CUMULATIVE")).isEqualTo(9 * 3);
     }
+
+    @Test
+    void olderServersDoNotWaitForABaseline() {
+        assertRestarts(year(2026, "ifRestartNeeded: hold"), 6);
+    }
 }

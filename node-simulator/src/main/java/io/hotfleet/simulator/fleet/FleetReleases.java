@@ -1,5 +1,6 @@
 package io.hotfleet.simulator.fleet;
 
+import io.hotfleet.domain.Product;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Lineage;
 import io.hotfleet.domain.catalog.Release;
@@ -50,10 +51,12 @@ public final class FleetReleases {
                 .findFirst();
     }
 
+    /// For a product without baselines, its newest cumulative update.
     Optional<Release> newestBaseline(String product, Instant at) {
+        Release.Kind kind = Product.predatesHotpatching(product) ? Release.Kind.CUMULATIVE : Release.Kind.BASELINE;
         String named = SharedHistory.calendarOf(product);
         return rows.stream()
-                .filter(row -> row.product().equals(named) && row.kind() == Release.Kind.BASELINE)
+                .filter(row -> row.product().equals(named) && row.kind() == kind)
                 .filter(row -> !row.appears().isAfter(at))
                 .max(ORDER);
     }

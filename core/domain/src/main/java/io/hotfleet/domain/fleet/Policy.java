@@ -2,6 +2,7 @@ package io.hotfleet.domain.fleet;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.hotfleet.domain.Product;
 import io.hotfleet.domain.catalog.MissedBaseline;
 import java.time.Duration;
 import java.util.Collection;
@@ -315,6 +316,11 @@ public record Policy(
         return healthChecks == null
                 ? List.of()
                 : healthChecks.stream().filter(check -> check.appliesTo(roles)).toList();
+    }
+
+    /// A product without baselines has none to wait for, and would never be patched.
+    public boolean holds(String product) {
+        return holds() && !Product.predatesHotpatching(product);
     }
 
     public boolean holds() {

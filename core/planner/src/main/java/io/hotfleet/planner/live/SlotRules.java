@@ -316,7 +316,7 @@ record SlotRules(
                 .findFirst()
                 .map(issue -> WaitText.KNOWN_ISSUE_HELD.of(issue.kb(), Message.english(issue.symptom())))
                 .or(() -> Optional.of(WaitText.RESTART_FORBIDDEN.of(offer.month()))
-                        .filter(unused -> policy().holds()));
+                        .filter(unused -> policy().holds(member.product())));
     }
 
     Policy policy() {

@@ -109,7 +109,7 @@ public final class Summarizer {
     /// later one.
     private int pending(int line) {
         OfferLine one = lines.all().get(line);
-        boolean holds = plan.definition().policy().holds()
+        boolean holds = plan.definition().policy().holds(one.product())
                 && plan.definition().strategy().hotpatches();
         if (!holds || !one.regular() || one.appears() > clock) {
             return machines.pending(line);
