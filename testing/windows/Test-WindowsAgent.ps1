@@ -45,6 +45,7 @@ try {
     Assert-That ([bool] (Get-Request '(?s)/connect .*"product":\s*"windows-')) 'the installer sends the facts'
     Start-ScheduledTask -TaskName 'Hotfleet agent'
     Wait-Until { Get-Request '/reports .*present; build \d+\.\d+' } 'the task reports the build'
+    Wait-Until { Get-Request '/offered-updates .*"updates":\[' } 'the task reports the offered updates'
     Test-Self $installed $true 'Health checks as SYSTEM'
 
     # The task would observe only ten minutes after a start, and send means only after an hour.

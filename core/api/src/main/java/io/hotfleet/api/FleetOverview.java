@@ -37,7 +37,7 @@ public record FleetOverview(
         unknownOffers = unknownOffers == null ? List.of() : unknownOffers;
         agents = agents == null ? AgentCounts.of(Map.of()) : agents;
         security = security == null
-                ? new SecurityCounts(0, compliance.missing(), machines - compliance.missing(), 0, 0, List.of())
+                ? new SecurityCounts(0, 0, machines, 0, 0, List.of())
                 : security;
     }
 

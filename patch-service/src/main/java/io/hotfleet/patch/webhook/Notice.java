@@ -79,7 +79,7 @@ record Notice(String id, String fleet, String type, String subject, Instant at, 
         if (type.equals("rollout.undone")) {
             return "Undone: " + data.path("reason").asText();
         }
-        return "%s: %d of %d machines are up to date, and %d failed."
+        return "%s: %d of %d machines have the update, and %d failed."
                         .formatted(
                                 isAborted() ? "Aborted" : "Finished",
                                 totals().done(),

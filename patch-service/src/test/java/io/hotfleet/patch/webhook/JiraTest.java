@@ -32,7 +32,7 @@ class JiraTest extends ReceiverCase {
                 .extracting(issue -> issue.at("/resolution/name").asText())
                 .isEqualTo("Done");
         assertThat(jira.status).isEqualTo("done");
-        assertThat(jira.comments).containsExactly("Finished: 2 of 2 machines are up to date, and 0 failed.");
+        assertThat(jira.comments).containsExactly("Finished: 2 of 2 machines have the update, and 0 failed.");
         assertThat(warnings).isEmpty();
     }
 
