@@ -36,9 +36,7 @@ public record FleetOverview(
     public FleetOverview {
         unknownOffers = unknownOffers == null ? List.of() : unknownOffers;
         agents = agents == null ? AgentCounts.of(Map.of()) : agents;
-        security = security == null
-                ? new SecurityCounts(0, 0, machines, 0, 0, List.of())
-                : security;
+        security = security == null ? new SecurityCounts(0, 0, machines, 0, 0, List.of()) : security;
     }
 
     /// The machines that are shown to people as blocked.

@@ -75,6 +75,14 @@ public record OfferTables(Transaction transaction, int fleet) {
         return read(" and classification = 'SECURITY' and gone is null", fleet);
     }
 
+    /// The same for some machines.
+    public Map<Integer, List<StoredOffer>> security(List<Integer> machines) {
+        return read(
+                " and machine = any($2) and classification = 'SECURITY' and gone is null",
+                fleet,
+                machines.toArray(Integer[]::new));
+    }
+
     /// The security updates that were offered in a recent minute, by machine.
     public Map<Integer, List<StoredOffer>> securityAt(long minute) {
         return read(
