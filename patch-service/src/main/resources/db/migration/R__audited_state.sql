@@ -48,7 +48,10 @@ begin
         where f.id = $2;
     when 'rollout' then return query
         select $3[1], to_json(s) from (
-            select r.state, r.reason from fleet f join rollout r using (fleet) where f.id = $2 and r.rollout = $3[1]) s;
+            select r.state, r.reason from fleet f join rollout r using (fleet) where f.id = $2 and r.rollout = $3[1]) s
+        union all
+        select $3[1] || '/expedite', json_build_object('soak_minutes', expedited_soak, 'restarts_until', to_timestamp(restarts_until * 60.0))
+        from fleet f join rollout r using (fleet) where f.id = $2 and r.rollout = $3[1] and expedited_soak is not null;
     when 'dismissal' then return query
         select $3[1], to_json(s) from (
             select finding_key, reason from fleet f join dismissal using (fleet) where f.id = $2 and finding = $3[1]) s
@@ -101,6 +104,13 @@ begin
         select e.key, e.content::json from imported_entry e where e.section = 'knownIssues';
     when 'other-update' then return query
         select e.key, e.content::json from imported_entry e where e.section = 'otherUpdates';
+    when 'fixed-cves' then return query
+        select e.key, json_build_object('cves', jsonb_array_length(e.content -> 0 -> 'cves'), 'md5', md5(e.content::text))
+        from imported_entry e where e.section = 'fixedCves';
+    when 'exploited-cve' then return query
+        -- the first import has thousands, so they are grouped by the month in which they were added
+        select left(e.content -> 0 ->> 'dateAdded', 7), json_object_agg(e.key, (e.content -> 0) - 'cve' order by e.key)
+        from imported_entry e where e.section = 'exploitedCves' group by 1;
     end case;
 end $$;
 

@@ -1,10 +1,14 @@
 package io.hotfleet.cli.command;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.hotfleet.assessment.Assessments;
+import io.hotfleet.cli.live.LiveCves;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.cli.output.ReportOutputs;
 import io.hotfleet.report.ComplianceReport;
 import io.hotfleet.report.ComplianceReport.State;
+import io.hotfleet.report.CveDocument;
+import io.hotfleet.report.CveReport;
 import io.hotfleet.report.Document;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.client.InputFile;
@@ -28,9 +32,21 @@ import picocli.CommandLine.Parameters;
 final class ComplianceCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FLEET",
-            arity = "1..*",
+            arity = "0..*",
             description = "files or folders that describe the fleet; later ones take precedence; - for standard input")
-    private List<String> fleet;
+    private List<String> fleet = List.of();
+
+    @Option(
+            names = "--cve",
+            paramLabel = "ID",
+            description = "check for the fix of this CVE, in place of the month's update")
+    private String cve;
+
+    @Option(names = "--fleet", paramLabel = "NAME", description = "with --cve: a live fleet, in place of files")
+    private String liveFleet;
+
+    @Option(names = "--local", description = "with --fleet: use the local stack although a login is saved")
+    private boolean local;
 
     @Mixin
     private ColumnOption columns;
@@ -51,10 +67,28 @@ final class ComplianceCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (fleet.isEmpty() == (liveFleet == null)) {
+            throw Failure.badInput("name either the files of a fleet, or a live fleet with --fleet and --cve");
+        }
+        if (liveFleet != null && (cve == null || check.at() != null)) {
+            throw Failure.badInput(
+                    "--fleet needs --cve and takes no --at; for the month's update, run 'hotfleet machine list' or 'hotfleet report'");
+        }
         server.check();
         Map<String, OutputFile> wanted = check.outputs();
+        if (liveFleet != null) {
+            return write(wanted, LiveCves.ofFleet(server.connection(local), liveFleet, cve));
+        }
         List<InputFile> files = columns.files(fleet);
         ReportOutputs.requireApart(wanted, files);
+        if (cve != null) {
+            Assessments assessments = server.isLocal()
+                    ? LocalFiles.assessments()
+                    : new Assessments(LiveCves.vendorData(server.connection(local)));
+            return write(
+                    wanted,
+                    assessments.cve(cve, LocalFiles.sources(files), check.strict(), LocalFiles.instant(check.at())));
+        }
         if (server.isLocal()) {
             ComplianceReport report = LocalFiles.assessments()
                     .compliance(LocalFiles.sources(files), check.strict(), LocalFiles.instant(check.at()));
@@ -73,6 +107,11 @@ final class ComplianceCommand implements Callable<Integer> {
                     : 0;
         });
         return exitCode;
+    }
+
+    private int write(Map<String, OutputFile> wanted, CveReport report) {
+        ReportOutputs.write(wanted, CveDocument.of(report, check.language().language()));
+        return fail && !report.machines().stream().allMatch(CveReport.Line::passes) ? 1 : 0;
     }
 
     private static boolean allSuffice(InputStream report) {

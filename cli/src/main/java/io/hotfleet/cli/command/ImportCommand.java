@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         mixinStandardHelpOptions = true,
-        description = "Import releases, known issues, prices and Azure images, all or none.",
+        description = "Import releases, known issues, CVEs, prices and Azure images, all or none.",
         footer = {
             "",
             "A file is one of these:",
@@ -49,7 +49,8 @@ import picocli.CommandLine.Parameters;
             "- the page \"Windows Server release information\" or \"Windows 11 release",
             "  information\", or the support article of an update, saved as HTML;",
             "- MSRC's security updates of a month, as CVRF (XML or JSON) or CSAF. They",
-            "  confirm releases; only the pages add them.",
+            "  list CVEs and confirm releases; only the pages add releases;",
+            "- CISA's Known Exploited Vulnerabilities, as JSON or CSV.",
             "",
             "Missing entries are added, and identical ones change nothing. Without",
             "--replace, a different entry is an error in a vendor data file, and is",
@@ -66,7 +67,8 @@ final class ImportCommand implements Callable<Integer> {
 
     @Option(
             names = "--online",
-            description = "download Microsoft's release pages and security feed; honours HTTPS_PROXY and NO_PROXY")
+            description =
+                    "download Microsoft's release pages and security feed, and CISA's exploited CVEs; honours HTTPS_PROXY and NO_PROXY")
     private boolean online;
 
     @Option(
@@ -137,7 +139,9 @@ final class ImportCommand implements Callable<Integer> {
     private List<Publication> download(List<String> report) {
         OnlineSources sources = mirror == null ? OnlineSources.MICROSOFT : OnlineSources.mirror(mirror);
         try {
-            return sources.download(proxiedClient(), Instant.now(), report::add);
+            List<Publication> all = new ArrayList<>(sources.download(proxiedClient(), Instant.now(), report::add));
+            all.addAll(sources.downloadExploited(proxiedClient(), failure -> Messages.print("warning: " + failure)));
+            return all;
         } catch (DownloadFailed e) {
             throw Failure.of("nothing was imported: " + e.getMessage());
         }

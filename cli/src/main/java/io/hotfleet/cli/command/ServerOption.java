@@ -3,6 +3,7 @@ package io.hotfleet.cli.command;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotfleet.cli.connection.CaCertOption;
+import io.hotfleet.cli.connection.ConnectionOptions;
 import io.hotfleet.cli.connection.SharedAddress;
 import io.hotfleet.stack.Service;
 import io.hotfleet.stack.client.Http;
@@ -40,6 +41,10 @@ final class ServerOption {
     /// Whether the work is done in this process.
     boolean isLocal() {
         return server == null;
+    }
+
+    ConnectionOptions connection(boolean local) {
+        return ConnectionOptions.of(server, caCert, local);
     }
 
     /// The merged inventory of the files, as JSON.

@@ -38,6 +38,15 @@ public final class ConnectionOptions {
     @Option(names = "--local", description = "use the local stack although a login is saved")
     private boolean local;
 
+    /// For a command that has a `--server` of its own.
+    public static ConnectionOptions of(@Nullable String server, CaCertOption caCert, boolean local) {
+        ConnectionOptions options = new ConnectionOptions();
+        options.servers = server == null ? List.of() : List.of(server);
+        options.caCert = caCert;
+        options.local = local;
+        return options;
+    }
+
     /// @throws Failure if the local stack is meant and does not run
     public Connection open() {
         Home home = Home.current();

@@ -96,7 +96,8 @@ public final class NotifyCommand {
                 names = "--events",
                 paramLabel = "EVENT",
                 split = ",",
-                description = "some of hold, finding, failure, not-back, approval, restarts and end (default: all)")
+                description =
+                        "some of hold, finding, failure, not-back, approval, deadline, restarts and end (default: all)")
         private @Nullable List<String> events;
 
         @Option(

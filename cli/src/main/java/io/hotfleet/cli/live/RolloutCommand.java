@@ -23,12 +23,13 @@ import picocli.CommandLine.Parameters;
         name = "rollout",
         mixinStandardHelpOptions = true,
         description =
-                "List, watch, approve, pause, resume, abort and undo rollouts, and accept or skip their machines.",
+                "List, watch, approve, expedite, pause, resume, abort and undo rollouts, and accept or skip their machines.",
         subcommands = {
             RolloutCommand.ListRollouts.class,
             RolloutCommand.Watch.class,
             RolloutHealthCommand.class,
             ApproveCommand.class,
+            ExpediteCommand.class,
             RolloutCommand.Pause.class,
             RolloutCommand.Resume.class,
             RolloutCommand.Abort.class,
@@ -159,6 +160,10 @@ public final class RolloutCommand {
             return verb();
         }
 
+        JsonNode send(JsonApi patch, String path) {
+            return patch.post(path, null);
+        }
+
         void report(RolloutView changed, String subject) {
             Terminal.line("Rollout %s is %s".formatted(subject, RolloutText.stateAndAuthor(changed)));
         }
@@ -172,8 +177,8 @@ public final class RolloutCommand {
         int steer(FleetApi fleet, RolloutView rollout) {
             String subject = "%s of fleet %s".formatted(rollout.id(), fleet.name());
             confirm(rollout, subject);
-            JsonNode response = fleet.patch()
-                    .post(JsonApi.with(fleet.path(path(rollout) + "/" + action()), "reason", reason), null);
+            JsonNode response =
+                    send(fleet.patch(), JsonApi.with(fleet.path(path(rollout) + "/" + action()), "reason", reason));
             RolloutView changed = Responses.read(response, RolloutView.class);
             if (changed.waitingFor() != null && fleet.view().paused() != null) {
                 Messages.print("the fleet is paused; nothing happens until 'hotfleet fleet resume %s'"

@@ -7,12 +7,14 @@ import io.hotfleet.api.RolloutUpdate;
 import io.hotfleet.api.RolloutView;
 import io.hotfleet.api.UnitView;
 import io.hotfleet.domain.catalog.KnownIssue;
+import io.hotfleet.planner.rollout.RolloutDeadline;
 import io.hotfleet.planner.rollout.RolloutProgress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Rollouts as text.
 final class RolloutText {
@@ -76,7 +78,14 @@ final class RolloutText {
                 + (rollout.accepted() == 0 ? "" : " (%d accepted)".formatted(rollout.accepted()))
                 + count(rollout.findings(), rollout.findings() == 1 ? "health finding" : "health findings")
                 + count(rollout.skipped(), "skipped")
-                + count(rollout.superseded(), "superseded");
+                + count(rollout.superseded(), "superseded")
+                + lateness(rollout.deadline());
+    }
+
+    private static String lateness(@Nullable RolloutDeadline deadline) {
+        return deadline == null
+                ? ""
+                : deadline.missed() ? ", deadline missed" : deadline.atRisk() ? ", deadline at risk" : "";
     }
 
     static String concern(Concern concern) {
@@ -96,6 +105,16 @@ final class RolloutText {
         Terminal.field("Reason", rollout.state().equals("HELD") ? "" : Terminal.message(rollout.why()));
         Terminal.field("Waiting", waiting(rollout));
         Terminal.field("Progress", progress(rollout));
+        Terminal.field("Expedited", ExpediteCommand.describe(rollout));
+        RolloutDeadline deadline = rollout.deadline();
+        if (deadline != null) {
+            Terminal.field(
+                    "Deadline",
+                    Terminal.time(deadline.at())
+                            + (deadline.exploitedCve() == null
+                                    ? ""
+                                    : ", because %s is exploited".formatted(deadline.exploitedCve())));
+        }
         for (RolloutUpdate update : rollout.updates()) {
             Terminal.field(
                     "Update", "%s, %s, %s".formatted(update.kb(), Terminal.word(update.kind()), restart(update)));

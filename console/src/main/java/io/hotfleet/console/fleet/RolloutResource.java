@@ -8,10 +8,15 @@ import io.hotfleet.api.RolloutFailure;
 import io.hotfleet.api.RolloutView;
 import io.hotfleet.api.UnitView;
 import io.hotfleet.console.page.Address;
+import io.hotfleet.domain.time.Durations;
+import io.hotfleet.planner.Expedite;
 import io.hotfleet.planner.WaitCode;
+import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.rest.Page;
+import io.hotfleet.rest.ProblemException;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -34,7 +39,8 @@ import org.jboss.resteasy.reactive.RestQuery;
 @Produces(MediaType.TEXT_HTML)
 @RunOnVirtualThread
 class RolloutResource {
-    private static final String ACTION = "{rollout}/{action:pause|resume|abort|undo|approve|restart|accept|skip|offer}";
+    private static final String ACTION =
+            "{rollout}/{action:pause|resume|abort|undo|approve|restart|accept|skip|offer|expedite|cancel-expedite}";
 
     /// What changes a rollout in each state.
     private static final Map<String, List<String>> ACTIONS = Map.of(
@@ -118,9 +124,16 @@ class RolloutResource {
             @PathParam("rollout") String rollout,
             @PathParam("action") String action,
             @RestForm String machine,
-            @RestForm String reason) {
+            @RestForm String reason,
+            @RestForm @DefaultValue("1h") String soak,
+            @RestForm boolean restarts) {
         if (action.equals("approve")) {
             rollouts.approve(fleet, rollout, new Rollouts.Approval(Address.required("/reason", reason)));
+        } else if (action.equals("expedite")) {
+            rollouts.expedite(
+                    fleet, rollout, minutes(soak), restarts ? Expedite.RESTART_MINUTES : 0, Address.orNull(reason));
+        } else if (action.equals("cancel-expedite")) {
+            rollouts.cancelExpedite(fleet, rollout, Address.orNull(reason));
         } else {
             List<String> machines = Address.orNull(machine) == null
                     ? List.of()
@@ -144,10 +157,20 @@ class RolloutResource {
             actions.add("restart");
         }
         actions.addAll(ACTIONS.getOrDefault(rollout.state(), List.of()));
+        if (rollout.in(RolloutState.Name.RUNNING, RolloutState.Name.HELD)) {
+            actions.add("expedite");
+        }
         // Only a hotpatch can be uninstalled.
         if (rollout.undo() == null && rollout.hotpatch().isPresent()) {
             actions.add("undo");
         }
         return actions;
+    }
+
+    private static int minutes(String soak) {
+        if (!soak.matches("[0-9]{1,6}[mhd]")) {
+            throw ProblemException.invalid("/soak", "must be a duration such as 30m or 2h");
+        }
+        return (int) (Durations.seconds(soak) / 60);
     }
 }

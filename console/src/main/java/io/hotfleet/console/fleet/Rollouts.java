@@ -63,6 +63,22 @@ public interface Rollouts {
             @QueryParam("machine") List<String> machines,
             @QueryParam("reason") String reason);
 
+    @POST
+    @Path("fleets/{fleet}/rollouts/{rollout}/expedite")
+    void expedite(
+            @PathParam("fleet") String fleet,
+            @PathParam("rollout") String rollout,
+            @QueryParam("soakMinutes") Integer soakMinutes,
+            @QueryParam("restartMinutes") int restartMinutes,
+            @QueryParam("reason") String reason);
+
+    @DELETE
+    @Path("fleets/{fleet}/rollouts/{rollout}/expedite")
+    void cancelExpedite(
+            @PathParam("fleet") String fleet,
+            @PathParam("rollout") String rollout,
+            @QueryParam("reason") String reason);
+
     @PUT
     @Path("fleets/{fleet}/approvals/{rollout}")
     void approve(@PathParam("fleet") String fleet, @PathParam("rollout") String rollout, Approval approval);

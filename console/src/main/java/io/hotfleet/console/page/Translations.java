@@ -2,12 +2,14 @@ package io.hotfleet.console.page;
 
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.eligibility.Remedy;
+import io.hotfleet.domain.fleet.LateMachines;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.report.CheckReport;
 import io.hotfleet.report.FirstPage;
 import io.hotfleet.report.Headline;
 import io.hotfleet.report.HtmlReport;
 import io.hotfleet.report.Language;
+import io.hotfleet.report.LateWords;
 import io.hotfleet.report.PlanReport;
 import io.hotfleet.report.Report;
 import io.hotfleet.report.Sentence;
@@ -15,6 +17,7 @@ import io.quarkus.qute.RawString;
 import io.quarkus.qute.TemplateExtension;
 import io.quarkus.qute.TemplateExtension.TemplateAttribute;
 import io.quarkus.runtime.annotations.RegisterResources;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -71,6 +74,14 @@ final class Translations {
 
     static RawString asTimeline(UpdatePlan plan, @TemplateAttribute("locale") Object locale) {
         return new RawString(PlanReport.timeline(plan, language(locale)));
+    }
+
+    static String inWords(LateMachines group, @TemplateAttribute("locale") Object locale) {
+        return LateWords.sentence(group, language(locale), ZoneOffset.UTC);
+    }
+
+    static String namesInWords(LateMachines group, @TemplateAttribute("locale") Object locale) {
+        return LateWords.names(group, language(locale));
     }
 
     static String updateInWords(UpdatePlan.Entry entry, @TemplateAttribute("locale") Object locale) {

@@ -3,6 +3,7 @@ package io.hotfleet.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.planner.WaitCode;
+import io.hotfleet.planner.rollout.RolloutDeadline;
 import io.hotfleet.planner.rollout.RolloutId;
 import io.hotfleet.planner.rollout.RolloutProgress;
 import io.hotfleet.planner.rollout.RolloutState;
@@ -54,7 +55,9 @@ public record RolloutView(
         int skipped,
         int superseded,
         int findings,
-        boolean heldByFindings) {
+        boolean heldByFindings,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RolloutDeadline deadline,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Expedited expedited) {
     public RolloutView {
         updates = updates == null ? List.of() : updates;
     }
@@ -80,6 +83,9 @@ public record RolloutView(
     public @Nullable Message why() {
         return Message.besideOptional(reason, message);
     }
+
+    /// @param restartsUntil null unless restarts may begin outside the maintenance windows now
+    public record Expedited(long soakMinutes, @Nullable Instant restartsUntil) {}
 
     public boolean in(RolloutState.Name... states) {
         return Stream.of(states).anyMatch(one -> one.name().equals(state));

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hotfleet.assessment.actuals.Actuals;
 import io.hotfleet.assessment.compliance.Compliance;
+import io.hotfleet.assessment.compliance.CveCompliance;
 import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.vendor.VendorData;
@@ -18,6 +19,7 @@ import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.report.ActualsReport;
 import io.hotfleet.report.CheckReport;
 import io.hotfleet.report.ComplianceReport;
+import io.hotfleet.report.CveReport;
 import io.hotfleet.report.Document;
 import io.hotfleet.report.Explanation;
 import io.hotfleet.report.Format;
@@ -101,6 +103,11 @@ public final class Assessments {
                         InstalledBuilds.recognised(read, vendor.catalogue(), at), vendor.catalogue(), at)
                 .rings(FleetRings.DEFAULT_SEED);
         return Compliance.report(PatchLevels.unknown(read), at, vendor.catalogue(), rings::of);
+    }
+
+    /// Whether each machine has the fix of a CVE.
+    public CveReport cve(String cve, List<Source> sources, boolean strict, Instant at) {
+        return new CveCompliance(cve, at, vendor.catalogue()).of(PatchLevels.unknown(fleet(sources, strict)));
     }
 
     /// Compares installation history with a rehearsal.

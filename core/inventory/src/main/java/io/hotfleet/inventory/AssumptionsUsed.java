@@ -8,8 +8,10 @@ import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.time.Durations;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /// The assumptions and the policy of a report, spelt as in a fleet file: durations as texts such as `8m`.
@@ -40,6 +42,13 @@ public final class AssumptionsUsed {
             spelt.put("missedBaseline", PolicySetting.word(used.missedBaseline()));
         }
         spelt.put("clusterSoak", Durations.spelled(used.clusterSoakMinutes() * 60));
+        for (PolicySetting<Integer> deadline : List.of(PolicySetting.DEADLINE, PolicySetting.EXPLOITED_DEADLINE)) {
+            Optional.ofNullable(deadline.setIn(used))
+                    .ifPresent(minutes -> spelt.put(deadline.key(), Durations.spelled(minutes * 60)));
+        }
+        if (used.hotpatchWindow() != null) {
+            spelt.put("hotpatchWindow", PolicySetting.word(used.hotpatchWindow()));
+        }
         spelt.put("rings", used.rings().stream().map(AssumptionsUsed::ring).toList());
         if (!used.orders().isEmpty()) {
             spelt.put(

@@ -120,7 +120,8 @@ class PolicySettingsTest {
                 choice.words().stream().collect(Collectors.toMap(word -> word, word -> word));
             case PolicySetting.Flag() -> Map.of("true", "true", "false", "false");
             case PolicySetting.Count(int max) -> Map.of("0", "0", "" + max, "" + max);
-            case PolicySetting.Minutes() -> Map.of("0m", "0", "2h", "120");
+            case PolicySetting.Minutes span ->
+                Map.of("0m", "0", "2h", "120", span.daysMax() + "d", "" + span.daysMax() * 1_440);
             case PolicySetting.Rings() ->
                 Map.of("[{name: r, share: 100%, soak: 1h}]", "[{name:r,sharePercent:100.0,soakMinutes:60}]");
             case PolicySetting.Orders() -> Map.of("[{first: [a], then: [b*]}]", "[{first:[a],then:[b*]}]");

@@ -56,6 +56,8 @@ public final class NextUpdates {
             work(selector, candidate, minute).ifPresent(work -> {
                 MaintenanceWindow window = candidate.window();
                 long start = window == null
+                                || (plan.definition().policy().hotpatchesAtAnyTime()
+                                        && !work.key().restart())
                         ? work.from()
                         : Math.max(work.from(), windows.at(window, work.from()).start());
                 groups.computeIfAbsent(work.key(), absent -> new ArrayList<>())

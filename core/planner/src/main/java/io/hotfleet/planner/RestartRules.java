@@ -44,8 +44,12 @@ public record RestartRules(
 
     /// The first minute in which the unit's next node may be updated.
     public long soaked(UnitSnapshot unit) {
+        return soaked(unit, null);
+    }
+
+    long soaked(UnitSnapshot unit, @Nullable Expedite expedite) {
         return unit.unit().cluster()
-                ? unit.state().restedFrom() + fleet.policy().clusterSoakMinutes()
+                ? unit.state().restedFrom() + Expedite.shortened(fleet.policy().clusterSoakMinutes(), expedite)
                 : 0;
     }
 

@@ -2,6 +2,7 @@ package io.hotfleet.planner;
 
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.policy.Offer;
+import java.util.Map;
 import java.util.Optional;
 
 /// When an offer opens for a ring.
@@ -58,5 +59,10 @@ public interface RingGate {
     /// The minute in which the offer's pilots had soaked healthily; NEVER if they have not.
     default long proven(Offer offer) {
         return Minutes.NEVER;
+    }
+
+    /// The active rollouts that are expedited, by id.
+    default Map<String, Expedite> expedited() {
+        return Map.of();
     }
 }

@@ -5,8 +5,10 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.policy.Offer;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import java.util.function.ToIntFunction;
@@ -23,6 +25,7 @@ public final class RolloutGates implements RingGate {
     private final ToIntFunction<String> pilots;
     private final List<Entry> rollouts;
     private final IntUnaryOperator batchOf;
+    private final Map<String, Expedite> expedited = new HashMap<>();
     private final IdentityHashMap<Offer, Optional<Entry>> byOffer = new IdentityHashMap<>();
     private final IdentityHashMap<Offer, Optional<Offer>> apart = new IdentityHashMap<>();
 
@@ -51,7 +54,8 @@ public final class RolloutGates implements RingGate {
             long soakEnds,
             long ended,
             long reopened,
-            @Nullable Message harm) {}
+            @Nullable Message harm,
+            @Nullable Expedite expedite) {}
 
     /// @param pilots the last ring that tries the updates of a product for the others
     /// @param batchOf by machine number
@@ -60,6 +64,16 @@ public final class RolloutGates implements RingGate {
         this.pilots = pilots;
         this.plan = plan;
         this.rollouts = rollouts;
+        for (Entry rollout : rollouts) {
+            if (rollout.expedite() != null && rollout.status() == Status.ACTIVE) {
+                expedited.put(rollout.id(), rollout.expedite());
+            }
+        }
+    }
+
+    @Override
+    public Map<String, Expedite> expedited() {
+        return expedited;
     }
 
     @Override

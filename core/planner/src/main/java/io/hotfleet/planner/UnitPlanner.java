@@ -32,8 +32,16 @@ public final class UnitPlanner {
     private final RestartRules rules;
     private final Restraints restraints;
     private final RelatedMachines related;
+    private final WindowExemptions exemptions;
     private final WindowCache windows = new WindowCache();
     private NextOffer lastNextOffer = new NextOffer("", 0, 0, 0);
+
+    /// The work that a decision considers.
+    private enum Among {
+        ALL,
+        EXEMPT,
+        REQUESTED
+    }
 
     /// Most units of a round ask the same, and its gates do not change.
     private record NextOffer(String product, int ring, long after, long minute) {}
@@ -64,6 +72,7 @@ public final class UnitPlanner {
         this.others = new OtherWork(selector, rules, trials);
         this.installsOthers =
                 plan.definition().policy().installsOtherUpdates() && selector.ringGate() instanceof RolloutGates;
+        this.exemptions = new WindowExemptions(plan.definition().policy(), selector.ringGate());
     }
 
     /// The same for a live fleet.
@@ -98,11 +107,14 @@ public final class UnitPlanner {
 
     /// Ignores related machines that are merely busy. They matter only once the unit's window is open.
     private Decision decideOutOfTurn(UnitSnapshot snapshot, long minute) {
-        Decision usual = decideAmong(snapshot, minute, false);
+        Decision usual = decideAmong(snapshot, minute, Among.ALL);
+        if (usual instanceof Wait wait && exemptions.arePossible() && !isExternal()) {
+            usual = sooner(wait, decideAmong(snapshot, minute, Among.EXEMPT));
+        }
         if (!snapshot.hasRequests()) {
             return usual;
         }
-        Decision requested = decideAmong(snapshot, minute, true);
+        Decision requested = decideAmong(snapshot, minute, Among.REQUESTED);
         if (requested instanceof Hold hold && !(usual instanceof Act)) {
             // Only a unit that is held is woken when the obstacle ends.
             return new Hold(snapshot.after(usual, 0).state().due(), hold.code(), hold.message());
@@ -110,7 +122,17 @@ public final class UnitPlanner {
         return requested instanceof Act ? requested : usual;
     }
 
-    private Decision decideAmong(UnitSnapshot snapshot, long minute, boolean onlyRequested) {
+    /// A restart that waits for the window must not keep the unit's hotpatches waiting.
+    private static Decision sooner(Wait usual, Decision exempt) {
+        return switch (exempt) {
+            case Act act -> act;
+            case Wait wait -> wait.until() < usual.until() ? wait : usual;
+            case Rest rest -> new Wait(Math.min(rest.until(), usual.until()), usual.code());
+            case Hold hold -> new Hold(Math.min(hold.until(), usual.until()), hold.code(), hold.message());
+        };
+    }
+
+    private Decision decideAmong(UnitSnapshot snapshot, long minute, Among among) {
         long retry = Minutes.NEVER;
         Obstacle held = null;
         Work deferred = null;
@@ -119,7 +141,9 @@ public final class UnitPlanner {
             for (int i = 0; i < snapshot.nodes().size(); i++) {
                 Node node = snapshot.nodes().get(i);
                 Work work = node.online() ? work(snapshot, i, minute, pass) : null;
-                if (onlyRequested && work != null && !work.isRequested(node, minute)) {
+                if (work != null
+                        && ((among == Among.REQUESTED && !work.isRequested(node, minute))
+                                || (among == Among.EXEMPT && exemptions.until(work) <= minute))) {
                     continue;
                 }
                 Obstacle obstacle = work == null ? null : obstacle(snapshot, work, minute);
@@ -148,7 +172,7 @@ public final class UnitPlanner {
             return timed(snapshot, deferred, minute);
         }
         long next = Math.min(retry, nextOffer(snapshot.unit(), minute));
-        if (onlyRequested) {
+        if (among != Among.ALL) {
             return held == null ? new Rest(next) : new Hold(next, held.code(), held.message());
         }
         Obstacle missing = held == null ? works.missing(snapshot, minute) : held;
@@ -206,6 +230,16 @@ public final class UnitPlanner {
                 .or(() -> open.restart() ? related.refusal(snapshot.unit(), member, minute) : Optional.empty());
     }
 
+    /// The minute before which the unit's open command may begin outside its window; 0 if it may not.
+    public long freeUntil(UnitSnapshot snapshot, long minute) {
+        Command open = snapshot.state().open();
+        Work work = exemptions.arePossible()
+                ? works.work(snapshot, snapshot.indexOf(open.machine()), minute, open.action())
+                : null;
+        boolean same = work != null && RequestStep.of(work).equals(RequestStep.of(open));
+        return Math.max(snapshot.requestedUntil(), same ? exemptions.until(work) : 0);
+    }
+
     /// What keeps a machine from the next step of its request; empty if it only waits for its turn in its cluster.
     public Optional<Obstacle> obstacleTo(OpenRequest request, UnitSnapshot snapshot, Member member, long minute) {
         if (isExternal()) {
@@ -228,11 +262,13 @@ public final class UnitPlanner {
                 return Optional.of(new Obstacle(
                         WaitCode.RETRY, WaitText.RETRY_DUE.of(Minutes.instant(work.retryAt(node, minute)))));
             }
-            if (plan.definition().policy().clusterSoakMinutes() > 0 && rules.soaked(snapshot) > minute) {
+            if (plan.definition().policy().clusterSoakMinutes() > 0
+                    && rules.soaked(snapshot, exemptions.expedite(work)) > minute) {
                 return Optional.of(new Obstacle(
                         WaitCode.CLUSTER_SOAK,
                         WaitText.CLUSTER_SOAK_UNTIL.of(
-                                snapshot.unit().name(), Minutes.instant(rules.soaked(snapshot)))));
+                                snapshot.unit().name(),
+                                Minutes.instant(rules.soaked(snapshot, exemptions.expedite(work))))));
             }
             return work.restart() ? related.refusal(snapshot.unit(), member, minute) : Optional.empty();
         }
@@ -244,7 +280,7 @@ public final class UnitPlanner {
     /// The first minute after this one in which time alone may change what a live unit does; or NEVER.
     public long nextChange(UnitSnapshot snapshot, long minute) {
         Unit unit = snapshot.unit();
-        long next = nextOffer(unit, minute);
+        long next = Math.min(nextOffer(unit, minute), exemptions.nextEnd(minute));
         if (installsOthers) {
             next = Math.min(next, others.nextChange(unit, minute));
         }
@@ -327,7 +363,7 @@ public final class UnitPlanner {
         if (isExternal()) {
             return new Wait(nextOffer(snapshot.unit(), minute), WaitCode.EXTERNAL_INSTALLER);
         }
-        long soaked = rules.soaked(snapshot);
+        long soaked = rules.soaked(snapshot, exemptions.expedite(work));
         if (soaked > minute) {
             return new Wait(soaked, WaitCode.CLUSTER_SOAK);
         }
@@ -347,8 +383,9 @@ public final class UnitPlanner {
     }
 
     /// Null if the work may begin at any time.
-    private static MaintenanceWindow window(UnitSnapshot snapshot, Work work, long minute) {
-        return work.isRequested(snapshot.node(work.member().number()), minute)
+    private MaintenanceWindow window(UnitSnapshot snapshot, Work work, long minute) {
+        return minute < exemptions.until(work)
+                        || work.isRequested(snapshot.node(work.member().number()), minute)
                 ? null
                 : snapshot.unit().window();
     }
@@ -384,7 +421,7 @@ public final class UnitPlanner {
         // Work outside the window is no overrun of it.
         return new Act(
                 command,
-                selected == null || work.isRequested(snapshot.node(machine), minute)
+                selected == null || minute < exemptions.until(work) || work.isRequested(snapshot.node(machine), minute)
                         ? 0
                         : selected.offer().appears(),
                 window);

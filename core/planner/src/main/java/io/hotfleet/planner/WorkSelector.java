@@ -6,6 +6,7 @@ import io.hotfleet.planner.Command.Action;
 import io.hotfleet.planner.Node.Failure;
 import io.hotfleet.planner.policy.FleetPlan;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +57,7 @@ final class WorkSelector {
 
     /// A request frees only the updates that were confirmed from the rings.
     private @Nullable Work installation(UnitSnapshot unit, Node node, Member member, long minute) {
-        Work usual = installation(selector, unit, node, member, minute);
+        Work usual = expeditedFirst(unit, node, member, minute);
         Work early = OpenRequest.isActive(node, RequestAction.UPDATE, minute)
                 ? installation(WithoutRings.selector(selector, false), unit, node, member, minute)
                 : null;
@@ -103,6 +104,23 @@ final class WorkSelector {
             work = work == null ? other : work;
         }
         return work;
+    }
+
+    /// An expedited release does not queue behind an earlier one that it contains, and that may wait for its window.
+    private @Nullable Work expeditedFirst(UnitSnapshot unit, Node node, Member member, long minute) {
+        Work usual = installation(selector, unit, node, member, minute);
+        Set<String> expedited = selector.ringGate().expedited().keySet();
+        if (expedited.isEmpty() || usual == null || usual.selected() == null) {
+            return usual;
+        }
+        int index = usual.selected().offer().index();
+        Work urgent = installation(
+                selector.among(offer -> offer.index() >= index && expedited.contains(offer.rollout())),
+                unit,
+                node,
+                member,
+                minute);
+        return urgent != null && isFree(urgent) && (usual.restart() || !urgent.restart()) ? urgent : usual;
     }
 
     private boolean hasRollouts() {

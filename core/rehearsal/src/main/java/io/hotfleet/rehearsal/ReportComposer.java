@@ -91,6 +91,7 @@ final class ReportComposer {
                 clusters(),
                 groups(),
                 terms.detail() ? machines(assessment) : null,
+                results.get(Strategy.HOTPATCH.name()).late(),
                 warnings(diagnostics),
                 diagnostics,
                 fleet.inputs(),

@@ -35,6 +35,7 @@ final class Outline {
         if (!report.groupsInDetail().isEmpty()) {
             sections.add(StrategySections.groups(report.groupsInDetail()));
         }
+        LateWords.section(report.late()).ifPresent(sections::add);
         sections.add(MonthSections.knowledge(report));
         sections.add(MonthSections.months(report));
         if (!MonthSections.forecastMonths(report).isEmpty()) {

@@ -2,10 +2,12 @@ package io.hotfleet.report;
 
 import static io.hotfleet.report.Language.tr;
 
+import io.hotfleet.domain.fleet.LateMachines;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.fleet.UpdatePlan.Entry;
 import io.quarkus.qute.RawString;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 public final class PlanReport {
 
     private static final String CSV_HEADER =
-            "name,cluster,ring,product,action,kb,restart,start,end,zone,localStart,localEnd,night,rollout,awaitsApproval,held,reason,others\r\n";
+            "name,cluster,ring,product,action,kb,restart,start,end,zone,localStart,localEnd,night,rollout,awaitsApproval,held,reason,others,missedDeadline,lateCause\r\n";
 
     /// A terminal shows the nights and the first machines.
     private static final int TEXT_ROWS_MAX = 200;
@@ -71,7 +73,11 @@ public final class PlanReport {
 
     private static String csv(UpdatePlan plan) {
         StringBuilder csv = new StringBuilder(CSV_HEADER);
+        Map<String, LateMachines> firstMissed = new HashMap<>();
+        Objects.requireNonNullElse(plan.late(), List.<LateMachines>of())
+                .forEach(group -> group.machines().forEach(name -> firstMissed.putIfAbsent(name, group)));
         for (Entry entry : plan.machines()) {
+            LateMachines late = firstMissed.get(entry.name());
             boolean timed = entry.start() != null;
             csv.append(Stream.of(
                             entry.name(),
@@ -91,7 +97,9 @@ public final class PlanReport {
                             entry.awaitsApproval(),
                             entry.held(),
                             entry.reason(),
-                            String.join(" ", entry.others()))
+                            String.join(" ", entry.others()),
+                            late == null ? null : late.due(),
+                            late == null ? null : late.cause())
                     .map(value -> CsvField.of(Objects.toString(value, "")))
                     .collect(Collectors.joining(",", "", "\r\n")));
         }

@@ -61,6 +61,9 @@ record PlanSections(UpdatePlan plan) {
         if (totals.held() > 0) {
             sentences.add(tr("Held, without a time: %s.", Words.counted(totals.held(), "server")));
         }
+        if (plan.late() != null) {
+            sentences.add(LateWords.verdict(plan.late()));
+        }
         if (plan.paused()) {
             sentences.add(tr("The fleet is paused. These times apply if it is resumed now, with its agents running."));
         }
@@ -82,6 +85,9 @@ record PlanSections(UpdatePlan plan) {
     /// @param rowsMax of each table
     List<Section> outline(int rowsMax) {
         List<Section> sections = new ArrayList<>(List.of(FleetSections.warnings(plan.warnings(), plan.diagnostics())));
+        LateWords.section(plan.late())
+                .filter(unused -> !List.of().equals(plan.late()))
+                .ifPresent(sections::add);
         Column ring = Column.text(tr("Ring"));
         Column update = Column.wrapped(tr("Update"));
         Column names = Column.wrapped(tr("Servers"));

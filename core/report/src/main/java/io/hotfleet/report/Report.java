@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.eligibility.Step;
 import io.hotfleet.domain.eligibility.Target;
+import io.hotfleet.domain.fleet.LateMachines;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.pricing.Meter;
 import java.math.BigDecimal;
@@ -31,6 +32,7 @@ import java.util.TreeMap;
 /// @param inputs what became of each file: one line each
 /// @param inputMessages the codes of those lines; empty in a report of an earlier version
 /// @param assumptions every assumption with the value used, as the fleet file spells it
+/// @param late under the strategy HOTPATCH; absent if the policy has no deadline
 /// @param digest SHA-256 of the event history
 /// @param machinesInDetail only with `--detail`, else absent
 @JsonIgnoreProperties(value = "headline", allowGetters = true)
@@ -55,6 +57,7 @@ public record Report(
         List<ClusterLine> clustersInDetail,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<GroupLine> groupsInDetail,
         @JsonInclude(JsonInclude.Include.NON_NULL) List<MachineLine> machinesInDetail,
+        @JsonInclude(JsonInclude.Include.NON_NULL) List<LateMachines> late,
         List<String> warnings,
         List<Diagnostic> diagnostics,
         List<String> inputs,

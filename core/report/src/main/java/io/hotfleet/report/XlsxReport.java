@@ -23,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class XlsxReport {
     /// Excel's limit is 1,048,576 rows; a longer table continues on another sheet.
-    private static final int SHEET_ROWS_MAX = 1_000_000;
+    static final int SHEET_ROWS_MAX = 1_000_000;
 
     private static final int CELL_CHARS_MAX = 32_767;
     private static final int ROWS_IN_MEMORY_MAX = 1_000;
@@ -107,7 +107,7 @@ final class XlsxReport {
         return rows;
     }
 
-    private static Sheet lines(String name, String title, List<String> lines) {
+    static Sheet lines(String name, String title, List<String> lines) {
         return new Sheet(name, List.of(title), List.of(160), lines.stream().map(List::of));
     }
 

@@ -51,6 +51,7 @@ record SampleFleet(
                 clusters,
                 List.of(),
                 machines,
+                null,
                 warnings,
                 List.of(),
                 List.of("fleet.yaml: fleet file of " + play.servers() + " machines"),

@@ -123,6 +123,8 @@ public record Operations(List<Operation> rows) {
             POST   /api/v1/fleets/{fleet}/rollouts/{rollout}/resume operator
             POST   /api/v1/fleets/{fleet}/rollouts/{rollout}/undo operator
             POST   /api/v1/fleets/{fleet}/rollouts/{rollout}/offer operator
+            POST   /api/v1/fleets/{fleet}/rollouts/{rollout}/expedite operator
+            DELETE /api/v1/fleets/{fleet}/rollouts/{rollout}/expedite operator
             POST   /api/v1/fleets/{fleet}/rollouts/{rollout}/skip operator
             POST   /api/v1/fleets/{fleet}/rollouts/{rollout}/accept operator
             GET    /api/v1/fleets/{fleet}/rollouts/{rollout}/units viewer
@@ -188,6 +190,12 @@ public record Operations(List<Operation> rows) {
             GET    /api/v1/other-updates viewer
             PUT    /api/v1/other-updates admin all-fleets
             DELETE /api/v1/other-updates/{kb} admin all-fleets
+            GET    /api/v1/fixed-cves viewer
+            PUT    /api/v1/fixed-cves admin all-fleets
+            DELETE /api/v1/fixed-cves/{product}/{kb} admin all-fleets
+            GET    /api/v1/exploited-cves viewer
+            PUT    /api/v1/exploited-cves admin all-fleets
+            DELETE /api/v1/exploited-cves/{cve} admin all-fleets
             GET    /api/v1/known-issues viewer
             PUT    /api/v1/known-issues admin all-fleets
             DELETE /api/v1/known-issues/{product}/{kb} admin all-fleets

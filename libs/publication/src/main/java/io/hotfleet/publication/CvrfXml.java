@@ -65,8 +65,13 @@ final class CvrfXml {
             throw new InvalidInput(name, "is nested more than " + DEPTH_MAX + " elements deep");
         }
         String element = xml.getLocalName();
+        if (element.equals("Vulnerability")) {
+            document.vulnerability("");
+        }
         if (element.equals("FullProductName")) {
             document.product(String.valueOf(xml.getAttributeValue(null, "ProductID")), text());
+        } else if (element.equals("CVE")) {
+            document.vulnerability(text());
         } else if (element.equals("Remediation")) {
             remediation(depth);
         } else if (element.equals("ID") && parent.equals("Identification")) {

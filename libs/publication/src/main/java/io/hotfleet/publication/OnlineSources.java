@@ -15,6 +15,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
@@ -23,11 +24,13 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param pages the address of the folder of the pages, ending in a slash
 /// @param feed the same for the feed's documents, which have names such as `2026-Dec`
+/// @param exploited the same for CISA's catalogue of exploited vulnerabilities
 @NullMarked
-public record OnlineSources(URI pages, URI feed) {
+public record OnlineSources(URI pages, URI feed, URI exploited) {
     public static final OnlineSources MICROSOFT = new OnlineSources(
             URI.create("https://learn.microsoft.com/en-us/windows/release-health/"),
-            URI.create("https://api.msrc.microsoft.com/cvrf/v3.0/cvrf/"));
+            URI.create("https://api.msrc.microsoft.com/cvrf/v3.0/cvrf/"),
+            URI.create("https://www.cisa.gov/sites/default/files/feeds/"));
 
     private static final List<String> PAGES = List.of("windows-server-release-info", "windows11-release-information");
     private static final DateTimeFormatter DOCUMENT = DateTimeFormatter.ofPattern("uuuu-MMM", Locale.ENGLISH);
@@ -46,7 +49,7 @@ public record OnlineSources(URI pages, URI feed) {
             if (plain
                     && ("https".equals(folder.getScheme())
                             || ("http".equals(folder.getScheme()) && LOOPBACK.contains(folder.getHost())))) {
-                return new OnlineSources(folder, folder);
+                return new OnlineSources(folder, folder, folder);
             }
         } catch (URISyntaxException reportedBelow) {
             // The address is not repeated, because it may contain a password.
@@ -78,6 +81,23 @@ public record OnlineSources(URI pages, URI feed) {
                                 () -> notes.accept(document + " is not published (HTTP 404); skipped"));
             }
             return publications;
+        }
+    }
+
+    /// A firewall may admit only Microsoft's servers, so a failure here must not keep releases from being imported.
+    ///
+    /// @param failure receives the reason, unless a mirror merely has no copy
+    public List<Publication> downloadExploited(HttpClient.Builder client, Consumer<String> failure) {
+        URI catalogue = exploited.resolve("known_exploited_vulnerabilities.json");
+        try (Download download = new Download(client)) {
+            Optional<Publication> found = download.get(catalogue, "application/json", PAGE_LIMITS);
+            if (found.isEmpty() && equals(MICROSOFT)) {
+                throw new DownloadFailed(catalogue + " does not exist (HTTP 404)");
+            }
+            return found.stream().toList();
+        } catch (DownloadFailed e) {
+            failure.accept("the exploited CVEs were not updated: " + e.getMessage());
+            return List.of();
         }
     }
 

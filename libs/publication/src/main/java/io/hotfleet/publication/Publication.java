@@ -40,7 +40,8 @@ public record Publication(
         List<SecurityFix> fixes,
         List<OtherUpdate> otherUpdates,
         TreeMap<String, Integer> skipped,
-        Map<String, List<String>> channels) {
+        Map<String, List<String>> channels,
+        PublishedCves cves) {
     private static final int HEAD_BYTES = 4_096;
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -64,10 +65,11 @@ public record Publication(
         Charset charset = charset(start);
         String head = new String(start, charset);
         String bare = head.replaceFirst("^\\uFEFF", "").stripLeading();
-        if (bare.startsWith("<") && CvrfXml.begins(bare)) {
+        boolean cvrf = bare.startsWith("<") && CvrfXml.begins(bare);
+        if (cvrf || KevCatalogue.begins(bare)) {
             Reader text = new InputStreamReader(in, charset);
             long unused = text.skip(head.length() - bare.length());
-            return Optional.of(CvrfXml.read(name, text));
+            return Optional.of(cvrf ? CvrfXml.read(name, text) : KevCatalogue.read(name, bare, text));
         }
         if (bare.replace("\0", "").startsWith("<")) {
             Document page = Jsoup.parse(in, null, "");
@@ -104,6 +106,9 @@ public record Publication(
         if (!channels.isEmpty()) {
             return "%s (%s): read".formatted(name, title);
         }
+        if (!cves.exploited().isEmpty()) {
+            return "%s (%s): %d read".formatted(name, title, cves.count());
+        }
         long read = updates.size()
                 + otherUpdates.size()
                 + fixes.stream().map(fix -> fix.product() + fix.kb()).distinct().count();
@@ -112,11 +117,12 @@ public record Publication(
                 .map(entry -> entry.getValue() + " " + entry.getKey())
                 .collect(Collectors.joining(", "));
         return "%s (%s): %d update%s read%s"
-                .formatted(
-                        name,
-                        title,
-                        read,
-                        read == 1 ? "" : "s",
-                        passed == 0 ? "" : String.format(Locale.ENGLISH, ", %d skipped (%s)", passed, why));
+                        .formatted(
+                                name,
+                                title,
+                                read,
+                                read == 1 ? "" : "s",
+                                passed == 0 ? "" : String.format(Locale.ENGLISH, ", %d skipped (%s)", passed, why))
+                + (cves.count() == 0 ? "" : "; CVEs: " + cves.count());
     }
 }

@@ -22,7 +22,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record PublicationImport(VendorDocument changes, List<String> lines) {
     /// The sections that publications can change.
-    public static final List<Section<?>> SECTIONS = List.of(Section.RELEASES, Section.OTHER_UPDATES);
+    public static final List<Section<?>> SECTIONS =
+            List.of(Section.RELEASES, Section.OTHER_UPDATES, Section.FIXED_CVES, Section.EXPLOITED_CVES);
 
     public static PublicationImport of(VendorDocument known, List<Publication> publications, OnConflict onConflict) {
         List<OtherUpdate> others = newOtherUpdates(known, publications);
@@ -33,7 +34,9 @@ public record PublicationImport(VendorDocument changes, List<String> lines) {
                 known.json(Section.RELEASES).valueStream().toList(), otherKbs, publications, onConflict);
         List<Release> releases = Section.RELEASES.read(change.rows(), "");
         return new PublicationImport(
-                VendorDocument.EMPTY.with(Section.RELEASES, releases).with(Section.OTHER_UPDATES, others),
+                PublishedCves.changes(known, publications)
+                        .with(Section.RELEASES, releases)
+                        .with(Section.OTHER_UPDATES, others),
                 Stream.concat(change.lines().stream(), others.stream().map(PublicationImport::added))
                         .toList());
     }

@@ -73,7 +73,8 @@ final class ReleasePage {
                 List.of(),
                 List.copyOf(read.previews.values()),
                 read.passedOver,
-                Map.of());
+                Map.of(),
+                PublishedCves.NONE);
     }
 
     /// Build 26100 is Windows Server 2025 on one page and Windows 11 24H2 on the other.

@@ -5,14 +5,19 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotfleet.domain.InvalidInput;
+import io.hotfleet.domain.catalog.FixedCves;
 import io.hotfleet.domain.catalog.OtherUpdate;
 import io.hotfleet.domain.catalog.OtherUpdate.UpdateKind;
+import io.hotfleet.domain.catalog.SharedHistory;
+import io.hotfleet.domain.catalog.Vulnerabilities;
 import java.io.IOException;
 import java.time.YearMonth;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.DateTimeParseException;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -48,10 +53,11 @@ final class SecurityDocument {
 
     private final String name;
     private final Map<String, String> products = new HashMap<>();
-    private final Set<Fix> fixes = new LinkedHashSet<>();
+    private final Map<Fix, Set<String>> cvesByFix = new LinkedHashMap<>();
     private final TreeMap<String, Integer> passedOver = new TreeMap<>();
     private YearMonth month;
     private boolean one;
+    private Set<String> currentCve = Set.of();
 
     SecurityDocument(String name) {
         this.name = name;
@@ -93,6 +99,8 @@ final class SecurityDocument {
         }
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             JsonNode vulnerability = JSON.readTree(parser);
+            vulnerability(
+                    vulnerability.path(vulnerability.has("CVE") ? "CVE" : "cve").asText());
             vulnerability.path("Remediations").forEach(this::cvrf);
             vulnerability.path("remediations").forEach(this::csaf);
         }
@@ -112,8 +120,8 @@ final class SecurityDocument {
         String[] details = row.path("details").asText().split(":", 3);
         if (row.path("category").asText().equals("vendor_fix") && details.length > 1) {
             row.path("product_ids")
-                    .forEach(id -> fixes.add(new Fix(
-                            id.asText(), details[1], details[0], row.path("url").asText())));
+                    .forEach(id -> fix(
+                            id.asText(), details[1], details[0], row.path("url").asText()));
         }
     }
 
@@ -132,7 +140,21 @@ final class SecurityDocument {
     }
 
     void fix(String productId, String kind, String build, String kb) {
-        fixes.add(new Fix(productId, kind, build.strip(), kb.strip()));
+        cvesByFix
+                .computeIfAbsent(new Fix(productId, kind, build.strip(), kb.strip()), unused -> new HashSet<>())
+                .addAll(currentCve);
+    }
+
+    /// The following fixes belong to it. An advisory, such as ADV990001, is no CVE.
+    void vulnerability(String id) {
+        currentCve = Vulnerabilities.CVE.matcher(id).matches() ? Set.of(id) : Set.of();
+    }
+
+    private void listCves(Fix fix, String product, String kb, Map<String, FixedCves> into) {
+        FixedCves update = new FixedCves(product, kb, List.copyOf(cvesByFix.get(fix)));
+        if (!update.cves().isEmpty()) {
+            into.merge(update.key(), update, PublishedCves::joined);
+        }
     }
 
     /// @param id of a CVRF document, such as `2026-Nov`
@@ -154,7 +176,8 @@ final class SecurityDocument {
     Publication publication() {
         Set<SecurityFix> updates = new LinkedHashSet<>();
         Map<String, OtherUpdate> neutral = new TreeMap<>();
-        for (Fix fix : fixes) {
+        Map<String, FixedCves> cves = new TreeMap<>();
+        for (Fix fix : cvesByFix.keySet()) {
             Matcher build = BUILD.matcher(fix.build());
             Matcher kb = KB.matcher(fix.kb());
             String told = products.getOrDefault(fix.product(), "");
@@ -163,7 +186,12 @@ final class SecurityDocument {
                 String number = "KB" + kb.group(1);
                 OtherUpdate named =
                         new OtherUpdate(number, neutralKind.get(), null, null, null, null, "primary", SOURCE);
-                neutral.merge(number, DotNetUpdates.dated(named, told, month), DotNetUpdates::merged);
+                OtherUpdate dated = DotNetUpdates.dated(named, told, month);
+                neutral.merge(number, dated, DotNetUpdates::merged);
+                if (dated.securityFor() != null) {
+                    dated.securityFor()
+                            .forEach(product -> listCves(fix, SharedHistory.calendarOf(product), number, cves));
+                }
                 continue;
             }
             boolean server = told.contains("Windows Server");
@@ -174,11 +202,19 @@ final class SecurityDocument {
                 passedOver.merge("of other products", 1, Integer::sum);
                 continue;
             }
+            listCves(fix, product, "KB" + kb.group(1), cves);
             updates.add(new SecurityFix(
                     product, "KB" + kb.group(1), Integer.parseInt(build.group(2)), fix.isHotpatch(), title()));
         }
         return new Publication(
-                name, title(), List.of(), List.copyOf(updates), List.copyOf(neutral.values()), passedOver, Map.of());
+                name,
+                title(),
+                List.of(),
+                List.copyOf(updates),
+                List.copyOf(neutral.values()),
+                passedOver,
+                Map.of(),
+                new PublishedCves(List.copyOf(cves.values()), List.of()));
     }
 
     /// A .NET fix with a Windows build number is part of a cumulative update, which is not neutral.

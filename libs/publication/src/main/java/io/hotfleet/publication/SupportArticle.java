@@ -48,7 +48,14 @@ final class SupportArticle {
         }
         String title = "channels of KB" + kb.group(1);
         return new Publication(
-                name, title, List.of(), List.of(), List.of(), new TreeMap<>(), Map.of("KB" + kb.group(1), channels));
+                name,
+                title,
+                List.of(),
+                List.of(),
+                List.of(),
+                new TreeMap<>(),
+                Map.of("KB" + kb.group(1), channels),
+                PublishedCves.NONE);
     }
 
     private static boolean isAvailable(String name, Element row) {

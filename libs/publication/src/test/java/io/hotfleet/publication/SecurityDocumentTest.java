@@ -41,7 +41,7 @@ class SecurityDocumentTest {
     void aDocumentAloneAddsNoRelease(OnConflict onConflict) {
         PublicationImport result = importOf(onConflict, read(PublicationServer.sample("cvrf-2027-jan-revised.json")));
 
-        assertThat(result.changes().isEmpty()).isTrue();
+        assertThat(result.changes().json().fieldNames()).toIterable().containsExactly("fixedCves");
         assertThat(result.lines())
                 .hasSize(3)
                 .allMatch(line -> line.matches("not added: .*import the release information page.*"));
@@ -104,10 +104,14 @@ class SecurityDocumentTest {
     void xmlAndJsonAreReadAlikeInEachEncoding(Charset charset) {
         Publication served = read(PublicationServer.sample("cvrf-2026-nov.xml"));
 
-        assertThat(served.line()).isEqualTo("file (MSRC security updates of 2026-11): 2 updates read");
+        assertThat(served.line()).isEqualTo("file (MSRC security updates of 2026-11): 2 updates read; CVEs: 1");
         assertThat(read(("\uFEFF\r\n" + xml("2026-NOV", NOVEMBER)).getBytes(charset)))
+                .usingRecursiveComparison()
+                .ignoringFields("cves")
                 .isEqualTo(served);
         assertThat(read(("\uFEFF" + json("2026-Nov", NOVEMBER)).getBytes(charset)))
+                .usingRecursiveComparison()
+                .ignoringFields("cves")
                 .isEqualTo(served);
     }
 

@@ -7,6 +7,7 @@ import io.hotfleet.hotpatch.signature.SignatureFault;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.OtherOffer;
+import io.hotfleet.planner.ahead.DeadlineWatch;
 import io.hotfleet.planner.memory.Stall;
 import io.hotfleet.planner.summary.FleetSummary;
 import io.hotfleet.rehearsal.memory.LocalFleet;
@@ -94,6 +95,11 @@ final class VerifyingControlPlane implements ControlPlane {
         @Override
         public void offer(int machine, List<OtherOffer> offers) {
             local.offer(machine, offers);
+        }
+
+        @Override
+        public Optional<DeadlineWatch> deadlines() {
+            return local.deadlines();
         }
 
         @Override

@@ -58,6 +58,16 @@ public class FakePatch implements Standings, PatchVendorData {
     }
 
     @Override
+    public FixedList fixedCves() {
+        return new FixedList(List.of());
+    }
+
+    @Override
+    public ExploitedList exploitedCves() {
+        return new ExploitedList(List.of());
+    }
+
+    @Override
     public IssueList knownIssues() {
         return new IssueList(issues);
     }

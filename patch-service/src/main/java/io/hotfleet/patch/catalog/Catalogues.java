@@ -6,6 +6,7 @@ import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.Release.Kind;
 import io.hotfleet.domain.catalog.Release.Restart;
 import io.hotfleet.domain.catalog.Release.TrackEffect;
+import io.hotfleet.domain.catalog.Vulnerabilities;
 import io.hotfleet.inventory.vendor.Section;
 import io.hotfleet.postgres.vendor.ImportedVendorData;
 import io.smallrye.mutiny.Uni;
@@ -74,6 +75,7 @@ public class Catalogues {
                         .map(rows -> Catalogue.of(releases(rows)))
                         .chain(read -> imported.current(Section.KNOWN_ISSUES).map(read::withKnownIssues))
                         .chain(read -> imported.current(Section.OTHER_UPDATES).map(read::withOtherUpdates))
+                        .chain(read -> vulnerabilities().map(read::with))
                         .map(read -> keep(new Snapshot(version, read)));
     }
 
@@ -89,6 +91,11 @@ public class Catalogues {
             snapshot = read;
         }
         return read.catalogue();
+    }
+
+    private Uni<Vulnerabilities> vulnerabilities() {
+        return imported.current(Section.FIXED_CVES).chain(fixed -> imported.current(Section.EXPLOITED_CVES)
+                .map(exploited -> new Vulnerabilities(fixed, exploited)));
     }
 
     private static List<Release> releases(RowSet<Row> rows) {

@@ -76,6 +76,10 @@ class ImportSchedule {
         }
         try {
             imports.get().store(sources.download(client, now, note -> Log.infof("Online import: %s", note)));
+            imports.get().store(sources.downloadExploited(client, failure -> {
+                count("exploited-failed");
+                Log.warnf("Online import: %s", failure);
+            }));
             due = now.plus(interval);
             count("succeeded");
         } catch (RuntimeException e) {
@@ -87,7 +91,8 @@ class ImportSchedule {
 
     private void count(String result) {
         Counter.builder("hotfleet.patch.online.imports")
-                .description("Scheduled online imports of releases that succeeded or failed")
+                .description(
+                        "Scheduled online imports of releases that succeeded or failed; exploited-failed if only CISA's catalogue was unavailable")
                 .tag("result", result)
                 .register(metrics)
                 .increment();

@@ -52,7 +52,9 @@ class OnlineImport {
         Catalogue catalogue = await(catalogues::current);
         VendorDocument known = VendorDocument.EMPTY
                 .with(Section.RELEASES, catalogue.rows())
-                .with(Section.OTHER_UPDATES, catalogue.otherUpdates());
+                .with(Section.OTHER_UPDATES, catalogue.otherUpdates())
+                .with(Section.FIXED_CVES, catalogue.vulnerabilities().fixed())
+                .with(Section.EXPLOITED_CVES, catalogue.vulnerabilities().exploited());
         PublicationImport result = PublicationImport.of(known, publications, OnConflict.REPLACE_UNCERTAIN);
         VendorDocument changes = result.changes();
         AuditedRequest request = new AuditedRequest(
@@ -60,15 +62,20 @@ class OnlineImport {
         if (!changes.rows(Section.RELEASES).isEmpty()) {
             audited(request, "release", () -> releases.run(changes.rows(Section.RELEASES), true));
         }
-        if (!changes.rows(Section.OTHER_UPDATES).isEmpty()) {
+        put(request, "other-update", Section.OTHER_UPDATES, changes);
+        put(request, "fixed-cves", Section.FIXED_CVES, changes);
+        put(request, "exploited-cve", Section.EXPLOITED_CVES, changes);
+        result.lines().forEach(line -> Log.infof("Online import: %s", line));
+    }
+
+    private void put(AuditedRequest request, String kind, Section<?> section, VendorDocument changes) {
+        if (!changes.rows(section).isEmpty()) {
             audited(
                     request,
-                    "other-update",
+                    kind,
                     () -> imported.put(
-                            Section.OTHER_UPDATES,
-                            changes.json(Section.OTHER_UPDATES).valueStream().toList()));
+                            section, changes.json(section).valueStream().toList()));
         }
-        result.lines().forEach(line -> Log.infof("Online import: %s", line));
     }
 
     private <T> void audited(AuditedRequest request, String kind, Supplier<Uni<T>> change) {

@@ -6,7 +6,9 @@ import io.hotfleet.api.RingSchedule;
 import io.hotfleet.api.RolloutFailure;
 import io.hotfleet.api.RolloutView;
 import io.hotfleet.api.UnitView;
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.patch.rollout.RolloutTables.Filter;
+import io.hotfleet.planner.Expedite;
 import io.hotfleet.planner.live.Steering;
 import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.rollout.RolloutId;
@@ -19,10 +21,14 @@ import io.hotfleet.rest.PageRequest;
 import io.hotfleet.rest.ProblemException;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.ext.web.RoutingContext;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotEmpty;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
@@ -260,6 +266,50 @@ class RolloutResource {
             @RestQuery @Size(max = Remark.NOTE_CHARACTERS_MAX) @Pattern(regexp = Remark.NOTE_SYNTAX) String reason) {
         return rollouts.steer(
                         fleet, rollout, ifMatch, remark("offer", machine, reason), steering -> steering.offer(machine))
+                .answer();
+    }
+
+    @POST
+    @Audited("rollout")
+    @Path("{rollout}/expedite")
+    @Operation(
+            summary = "Shorten a rollout's soaks, and let its hotpatch ignore maintenance windows",
+            description =
+                    "No soak lasts longer than `soakMinutes`. Restarts ignore the windows only for the next `restartMinutes`. Rings, approval, quorum, holds and health still apply. It replaces an earlier expedite.")
+    public RestResponse<RolloutView> expedite(
+            @PathParam("fleet") FleetId fleet,
+            @PathParam("rollout") RolloutId rollout,
+            @HeaderParam(HttpHeaders.IF_MATCH) String ifMatch,
+            @RestQuery @DefaultValue("" + Expedite.SOAK_MINUTES) @Min(0) @Max(Policy.MINUTES_MAX) int soakMinutes,
+            @RestQuery @DefaultValue("0") @Min(0) @Max(Expedite.RESTART_MINUTES_MAX) int restartMinutes,
+            @RestQuery @Size(max = Remark.NOTE_CHARACTERS_MAX) @Pattern(regexp = Remark.NOTE_SYNTAX) String reason) {
+        String options = "--soak " + soakMinutes + "m" + (restartMinutes == 0 ? "" : " --allow-restarts");
+        return rollouts.steer(
+                        fleet,
+                        rollout,
+                        ifMatch,
+                        remark("expedite", List.of(options), reason),
+                        steering -> steering.expedite(soakMinutes, restartMinutes))
+                .answer();
+    }
+
+    @DELETE
+    @Audited("rollout")
+    @Path("{rollout}/expedite")
+    @Operation(
+            summary = "Return an expedited rollout to its soaks and maintenance windows",
+            description = "Rings that have opened stay open, and commands that have been started finish.")
+    public RestResponse<RolloutView> cancelExpedite(
+            @PathParam("fleet") FleetId fleet,
+            @PathParam("rollout") RolloutId rollout,
+            @HeaderParam(HttpHeaders.IF_MATCH) String ifMatch,
+            @RestQuery @Size(max = Remark.NOTE_CHARACTERS_MAX) @Pattern(regexp = Remark.NOTE_SYNTAX) String reason) {
+        return rollouts.steer(
+                        fleet,
+                        rollout,
+                        ifMatch,
+                        remark("expedite", List.of("--cancel"), reason),
+                        Steering::cancelExpedite)
                 .answer();
     }
 }

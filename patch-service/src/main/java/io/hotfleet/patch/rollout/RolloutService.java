@@ -129,7 +129,8 @@ class RolloutService {
                         DecisionTables.latest(
                                 in.transaction(),
                                 in.row().number(),
-                                counted.rollout().key().id())))
+                                counted.rollout().key().id()),
+                        in.minute()))
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.agent.RingTables;
 import io.hotfleet.patch.planner.store.BlockTables;
 import io.hotfleet.patch.planner.store.MessageColumn;
+import io.hotfleet.planner.Expedite;
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.rollout.RingState;
@@ -31,19 +32,20 @@ final class RolloutTables implements RolloutStore {
     private static final String COLUMNS = """
             rollout, product, month, appeared, state, reason, started, changed, version, accepted,
               kb, opened, soak_from, reopened, wait_code, wait_reason, wait_until, findings, batches, batch_soak_from,
-            message, wait_message""";
+            message, wait_message, expedited_soak, restarts_until""";
     private static final String ALL = "select " + COLUMNS + " from rollout where fleet = $1 order by rollout";
     private static final String PAGE = "select " + COLUMNS + """
             \sfrom rollout where fleet = $1 and ($2::text is null or rollout > $2) and ($3::text is null or state = $3)
               and ($4::text is null or product = $4) and ($5::text is null or month = $5) order by rollout limit $6""";
     private static final String WRITE = "insert into rollout (fleet, " + COLUMNS + """
-            ) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23)
+            ) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25)
             on conflict (fleet, rollout) do update set state = excluded.state, reason = excluded.reason,
                 message = excluded.message, wait_message = excluded.wait_message,
               changed = excluded.changed, version = excluded.version, accepted = excluded.accepted,
               opened = excluded.opened, soak_from = excluded.soak_from, reopened = excluded.reopened,
               wait_code = excluded.wait_code, wait_reason = excluded.wait_reason, wait_until = excluded.wait_until,
-                findings = excluded.findings, batches = excluded.batches, batch_soak_from = excluded.batch_soak_from""";
+                findings = excluded.findings, batches = excluded.batches, batch_soak_from = excluded.batch_soak_from,
+                expedited_soak = excluded.expedited_soak, restarts_until = excluded.restarts_until""";
     private static final String KEEP = """
             update rollout set rings = $3, health = $4
             where fleet = $1 and rollout = $2 and (rings is distinct from $3 or health is distinct from $4)""";
@@ -90,6 +92,7 @@ final class RolloutTables implements RolloutStore {
     public void write(Rollout rollout) {
         RingState rings = rollout.rings();
         Waiting waiting = rollout.waiting();
+        Expedite expedite = rings.expedite();
         transaction.write(
                 WRITE,
                 fleet,
@@ -114,7 +117,9 @@ final class RolloutTables implements RolloutStore {
                 rings.batches(),
                 rings.batchSoakFrom() == Minutes.NEVER ? null : (Integer) (int) rings.batchSoakFrom(),
                 MessageColumn.write(rollout.state().message()),
-                waiting == null ? null : MessageColumn.write(waiting.message()));
+                waiting == null ? null : MessageColumn.write(waiting.message()),
+                expedite == null ? null : expedite.soakMinutes(),
+                expedite == null || expedite.restartsUntil() == 0 ? null : (Integer) (int) expedite.restartsUntil());
     }
 
     @Override
@@ -166,6 +171,7 @@ final class RolloutTables implements RolloutStore {
                         .mapToInt(Integer::intValue)
                         .toArray(),
                 RingState.stored(row.getArrayOfIntegers(11), row.getInteger(12))
+                        .with(expedite(row))
                         .withBatches(
                                 row.getInteger("batches"),
                                 Objects.requireNonNullElse(row.getLong("batch_soak_from"), Minutes.NEVER)),
@@ -173,5 +179,10 @@ final class RolloutTables implements RolloutStore {
                         row.getString(14), MessageColumn.read(row, "wait_reason", "wait_message"), row.getInteger(16)),
                 row.getInteger(13),
                 FindingsColumn.read(row.getArrayOfStrings("findings")));
+    }
+
+    private static Expedite expedite(Row row) {
+        Integer soak = row.getInteger("expedited_soak");
+        return soak == null ? null : new Expedite(soak, Objects.requireNonNullElse(row.getLong("restarts_until"), 0L));
     }
 }

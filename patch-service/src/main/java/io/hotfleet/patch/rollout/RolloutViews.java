@@ -4,10 +4,12 @@ import io.hotfleet.api.RolloutUpdate;
 import io.hotfleet.api.RolloutView;
 import io.hotfleet.api.RolloutView.UndoView;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.Expedite;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.rollout.Rollout;
+import io.hotfleet.planner.rollout.RolloutDeadline;
 import io.hotfleet.planner.rollout.RolloutProgress;
 import io.hotfleet.planner.rollout.Waiting;
 import io.hotfleet.rest.FleetId;
@@ -21,7 +23,9 @@ final class RolloutViews {
 
     private RolloutViews() {}
 
-    static RolloutView of(FleetId fleet, Rollout rollout, RolloutProgress progress, FleetPlan plan, Remark remark) {
+    static RolloutView of(
+            FleetId fleet, Rollout rollout, RolloutProgress progress, FleetPlan plan, Remark remark, long minute) {
+        Expedite expedite = rollout.rings().expedite();
         RolloutProgress.Ring total = progress.total();
         boolean active = !rollout.state().ended()
                 && (!rollout.state().halted() || rollout.state().undoes());
@@ -59,7 +63,13 @@ final class RolloutViews {
                 total.skipped(),
                 total.superseded(),
                 rollout.findings().open().size(),
-                rollout.findings().hold(plan.definition().policy()) != null);
+                rollout.findings().hold(plan.definition().policy()) != null,
+                RolloutDeadline.of(rollout, total, plan, minute).orElse(null),
+                expedite == null || rollout.state().ended() || rollout.state().undoes()
+                        ? null
+                        : new RolloutView.Expedited(
+                                expedite.soakMinutes(),
+                                expedite.restartsUntil() > minute ? Minutes.instant(expedite.restartsUntil()) : null));
     }
 
     /// Empty if its releases are no longer offered.

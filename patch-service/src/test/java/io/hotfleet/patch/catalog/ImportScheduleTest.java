@@ -10,6 +10,7 @@ import io.hotfleet.publication.PublicationServer;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
@@ -32,6 +33,7 @@ class ImportScheduleTest {
     /// The other tests expect the shipped catalogue.
     @AfterEach
     void removeImports() {
+        given().delete("/api/v1/exploited-cves/CVE-2099-0001").then().statusCode(204);
         catalogue().rows().stream()
                 .filter(release -> release.source() != null && release.source().startsWith("Windows "))
                 .forEach(release -> given().delete("/api/v1/releases/{p}/{kb}", release.product(), release.kb())
@@ -53,12 +55,15 @@ class ImportScheduleTest {
             assertThat(catalogue().find(PRODUCT, "KB9000003")).isEmpty();
 
             server.serve("2030-Mar", 404, new byte[0]);
+            server.serve("known_exploited_vulnerabilities.json", 200, """
+                    {"catalogVersion": "2030.03.12", "vulnerabilities": [
+                     {"cveID": "CVE-2099-0001", "dateAdded": "2030-03-12", "dueDate": "2030-03-15"}]}""".getBytes(StandardCharsets.UTF_8));
             run(server, Duration.ofMinutes(15));
             assertThat(catalogue().find(PRODUCT, "KB9000003")).isPresent();
             assertThat(catalogue().isNeutral("KB9000060")).isTrue();
             assertThat(given().get("/api/v1/audit?caller=" + OnlineImport.CALLER)
                             .asString())
-                    .contains("KB9000003", "KB9000060");
+                    .contains("KB9000003", "KB9000060", "CVE-2099-0001");
             given().get("/q/metrics")
                     .then()
                     .body(containsString("hotfleet_patch_online_imports_total{result=\"failed\"} 1"));

@@ -116,6 +116,62 @@ class MessageTest extends LiveTest {
     }
 
     @Test
+    void anExploitedCveWarnsBeforeItsDeadlineAndExpeditingMeetsIt() throws Exception {
+        inJanuary("{'deadlineMinutes': 20160, 'exploitedDeadlineMinutes': 4320}")
+                .cluster("sql", 3, "{\"day\": \"saturday\", \"start\": \"22:00\", \"hours\": 6, \"zone\": \"UTC\"}");
+        target("ops", "'kind': 'email', 'to': ['ops@contoso.example'], 'events': ['deadline']")
+                .ok();
+        assertThat(mail()).isEmpty();
+        try {
+            Api.put(
+                            "fixed-cves",
+                            List.of(Map.of(
+                                    "product",
+                                    "windows-server-2025",
+                                    "kb",
+                                    "KB5050009",
+                                    "cves",
+                                    List.of("CVE-2099-0002"))))
+                    .ok();
+            Api.put("exploited-cves", List.of(Map.of("cve", "CVE-2099-0002", "dateAdded", "2025-01-14")))
+                    .ok();
+            assertThat(mail())
+                    .contains(
+                            "3 machines will miss a deadline",
+                            "- sql-3: ",
+                            "CVE-2099-0002 is exploited",
+                            "waiting for the maintenance window");
+            assertThat(fleet.rollout(ROLLOUT).at("/deadline/atRisk").asBoolean())
+                    .isTrue();
+
+            String expedite = fleet.path("/rollouts/" + ROLLOUT + "/expedite");
+            assertThat(Api.post(expedite + "?restartMinutes=-1", "").status()).isEqualTo(400);
+            Api.post(expedite + "?restartMinutes=600", "").ok();
+            assertThat(mail()).isEmpty();
+            assertThat(fleet.commands()).hasSize(1);
+            assertThat(Api.get(fleet.path("/plan")).get("late")).isEmpty();
+
+            Api.call("DELETE", expedite, "").ok();
+            settle(Duration.ofDays(3));
+            assertThat(mail()).contains("3 machines have missed a deadline");
+        } finally {
+            Api.call("DELETE", "fixed-cves/windows-server-2025/KB5050009", "").ok();
+            Api.call("DELETE", "exploited-cves/CVE-2099-0002", "").ok();
+        }
+    }
+
+    @Test
+    void aMissingApprovalPutsTheDeadlineAtRiskAlthoughThePlanMeetsIt() throws Exception {
+        inJanuary("{'deadlineMinutes': 2880, 'approvalRequired': true}").machines(null, List.of("web"));
+        target("ops", "'kind': 'email', 'to': ['ops@contoso.example'], 'events': ['deadline']")
+                .ok();
+        assertThat(mail()).isEmpty();
+
+        clock.move(Duration.ofMinutes(30));
+        assertThat(mail()).contains("Deadline at risk (January 2025");
+    }
+
+    @Test
     void restartingMachineIsReportedOnlyWhenItIsOverdue() throws Exception {
         inJanuary("{}").cluster("sql", 3, "null");
         target("ops", OPS).ok();

@@ -29,12 +29,15 @@ public final class Catalogue {
     private final Map<String, Map<String, Release>> rows;
     private final List<KnownIssue> knownIssues;
     private final Map<String, OtherUpdate> otherUpdates;
+    private final Vulnerabilities vulnerabilities;
     private final TreeMap<String, ReleaseHistory> histories = new TreeMap<>();
 
     private Catalogue(
             Map<String, Map<String, Release>> rows,
             List<KnownIssue> knownIssues,
-            Map<String, OtherUpdate> otherUpdates) {
+            Map<String, OtherUpdate> otherUpdates,
+            Vulnerabilities vulnerabilities) {
+        this.vulnerabilities = vulnerabilities;
         this.otherUpdates = otherUpdates;
         this.knownIssues = knownIssues;
         this.rows = rows;
@@ -46,7 +49,7 @@ public final class Catalogue {
 
     /// A catalogue without known issues.
     public static Catalogue of(Collection<Release> releases) {
-        return new Catalogue(Map.of(), List.of(), Map.of()).overlaid(releases);
+        return new Catalogue(Map.of(), List.of(), Map.of(), Vulnerabilities.NONE).overlaid(releases);
     }
 
     /// The same catalogue with further rows; a row replaces the one of the same product and KB.
@@ -60,19 +63,27 @@ public final class Catalogue {
             merged.computeIfAbsent(release.product(), unused -> new LinkedHashMap<>())
                     .put(release.kb(), release);
         }
-        return new Catalogue(merged, knownIssues, otherUpdates);
+        return new Catalogue(merged, knownIssues, otherUpdates, vulnerabilities);
     }
 
     /// The same releases with these known issues in place of the present ones.
     public Catalogue withKnownIssues(List<KnownIssue> issues) {
-        return new Catalogue(rows, List.copyOf(issues), otherUpdates);
+        return new Catalogue(rows, List.copyOf(issues), otherUpdates, vulnerabilities);
     }
 
     /// The same releases with these previews and neutral updates in place of the present ones.
     public Catalogue withOtherUpdates(List<OtherUpdate> updates) {
         Map<String, OtherUpdate> byKb = new LinkedHashMap<>();
         updates.forEach(update -> byKb.put(update.kb(), update));
-        return new Catalogue(rows, knownIssues, byKb);
+        return new Catalogue(rows, knownIssues, byKb, vulnerabilities);
+    }
+
+    public Catalogue with(Vulnerabilities known) {
+        return new Catalogue(rows, knownIssues, otherUpdates, known);
+    }
+
+    public Vulnerabilities vulnerabilities() {
+        return vulnerabilities;
     }
 
     public List<OtherUpdate> otherUpdates() {

@@ -366,6 +366,13 @@ public enum DiagnosticCode {
             "The role {role} has no pilot, so its machines get updates that no earlier ring has tried on this role: {machines}"),
     PLAN_UPDATE_WITHOUT_PILOT(
             WARNING, "{kb} has no pilot on {product}, so it reaches ring {ring} untested: {machines}"),
+    DEADLINE_MISSED(WARNING, "These machines miss a deadline of the policy: {machines}"),
+    DEADLINE_BEFORE_RESTART(
+            WARNING,
+            "With `otherUpdates: with-restart`, a security update waits for the next restart and misses its deadline. Set `otherUpdates: install` to meet it on: {machines}"),
+    DEADLINE_CVES_UNKNOWN(
+            WARNING,
+            "`exploitedDeadline` cannot be applied to every update, because CISA's catalogue or a month's CVEs have not been imported. `hotfleet import --online` fetches the catalogue and the last two months."),
     PLAN_ONE_RING(
             WARNING, "The policy has only one ring, so no role and no update has a pilot. Add rings under `policy`."),
     PLAN_RING_OVERTAKEN(

@@ -34,7 +34,15 @@ public record DeclaredPolicy(
         @Schema(maxItems = HealthCheck.CHECKS_MAX) @Nullable List<HealthCheck> healthChecks,
         @Schema(maxItems = Policy.ORDERS_MAX) @Nullable List<Policy.Order> order,
         Policy.@Nullable OtherUpdates otherUpdates,
-        @Schema(maxItems = Policy.EXCLUDED_MAX) @Nullable List<String> excludeOtherUpdates) {
+        @Schema(maxItems = Policy.EXCLUDED_MAX) @Nullable List<String> excludeOtherUpdates,
+
+        @Schema(minimum = "0", maximum = "" + Policy.MINUTES_MAX) @Nullable
+        Integer deadlineMinutes,
+
+        @Schema(minimum = "0", maximum = "" + Policy.MINUTES_MAX) @Nullable
+        Integer exploitedDeadlineMinutes,
+
+        Policy.@Nullable HotpatchWindow hotpatchWindow) {
 
     public static final DeclaredPolicy NONE = of(setting -> null);
 
@@ -63,7 +71,10 @@ public record DeclaredPolicy(
                 PolicySetting.HEALTH_CHECKS.from(values),
                 PolicySetting.ORDER.from(values),
                 PolicySetting.OTHER_UPDATES.from(values),
-                PolicySetting.EXCLUDE_OTHER_UPDATES.from(values));
+                PolicySetting.EXCLUDE_OTHER_UPDATES.from(values),
+                PolicySetting.DEADLINE.from(values),
+                PolicySetting.EXPLOITED_DEADLINE.from(values),
+                PolicySetting.HOTPATCH_WINDOW.from(values));
     }
 
     public boolean states(PolicySetting<?> setting) {

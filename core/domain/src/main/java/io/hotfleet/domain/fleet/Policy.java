@@ -27,6 +27,9 @@ import org.jspecify.annotations.NullUnmarked;
 /// @param order null for none
 /// @param otherUpdates null for REPORT
 /// @param excludeOtherUpdates the KBs of other updates that are never installed; null for none
+/// @param deadlineMinutes from a security update's release to its installation; null for no limit
+/// @param exploitedDeadlineMinutes the same for the fix of an exploited CVE
+/// @param hotpatchWindow null for KEEP
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @NullUnmarked
 public record Policy(
@@ -46,7 +49,10 @@ public record Policy(
         @Schema(maxItems = HealthCheck.CHECKS_MAX) List<HealthCheck> healthChecks,
         @Schema(maxItems = ORDERS_MAX) List<Order> order,
         OtherUpdates otherUpdates,
-        @Schema(maxItems = EXCLUDED_MAX) List<String> excludeOtherUpdates) {
+        @Schema(maxItems = EXCLUDED_MAX) List<String> excludeOtherUpdates,
+        @Schema(minimum = "0", maximum = "" + MINUTES_MAX) Integer deadlineMinutes,
+        @Schema(minimum = "0", maximum = "" + MINUTES_MAX) Integer exploitedDeadlineMinutes,
+        HotpatchWindow hotpatchWindow) {
 
     public static final int SLOTS_MAX = 10_000;
     public static final int RINGS_MAX = 100;
@@ -124,6 +130,14 @@ public record Policy(
         WITH_RESTART,
         @JsonProperty("install")
         INSTALL
+    }
+
+    /// Whether a hotpatch that needs no restart waits for the maintenance window.
+    public enum HotpatchWindow {
+        @JsonProperty("keep")
+        KEEP,
+        @JsonProperty("ignore")
+        IGNORE
     }
 
     public enum IfRestartNeeded {
@@ -213,6 +227,9 @@ public record Policy(
                 null,
                 null,
                 null,
+                null,
+                null,
+                null,
                 null);
     }
 
@@ -234,7 +251,10 @@ public record Policy(
                 PolicySetting.HEALTH_CHECKS.from(values),
                 PolicySetting.ORDER.from(values),
                 PolicySetting.OTHER_UPDATES.from(values),
-                PolicySetting.EXCLUDE_OTHER_UPDATES.from(values));
+                PolicySetting.EXCLUDE_OTHER_UPDATES.from(values),
+                PolicySetting.DEADLINE.from(values),
+                PolicySetting.EXPLOITED_DEADLINE.from(values),
+                PolicySetting.HOTPATCH_WINDOW.from(values));
     }
 
     /// @param value null for the default
@@ -306,6 +326,14 @@ public record Policy(
                 rings.stream().mapToLong(Ring::soakMinutes).max().orElse(0),
                 SIGNAL_WATCH_MIN.toMinutes(),
                 SIGNAL_WATCH_MAX.toMinutes()));
+    }
+
+    public boolean hasDeadline() {
+        return deadlineMinutes != null || exploitedDeadlineMinutes != null;
+    }
+
+    public boolean hotpatchesAtAnyTime() {
+        return hotpatchWindow == HotpatchWindow.IGNORE;
     }
 
     public boolean holdsOnFindings() {

@@ -38,7 +38,7 @@ public record PolicySetting<T>(
     public static final PolicySetting<Integer> CLUSTER_SOAK = define(
             "clusterSoak",
             Scope.GENERAL,
-            new Minutes(),
+            new Minutes(60),
             0,
             Policy::clusterSoakMinutes,
             DeclaredPolicy::clusterSoakMinutes);
@@ -89,6 +89,30 @@ public record PolicySetting<T>(
             List.of(),
             Policy::excludeOtherUpdates,
             DeclaredPolicy::excludeOtherUpdates);
+    public static final PolicySetting<Integer> DEADLINE = define(
+            "deadline",
+            Scope.GENERAL,
+            new Minutes(366),
+            null,
+            Policy::deadlineMinutes,
+            DeclaredPolicy::deadlineMinutes);
+
+    public static final PolicySetting<Integer> EXPLOITED_DEADLINE = define(
+            "exploitedDeadline",
+            Scope.GENERAL,
+            new Minutes(366),
+            null,
+            Policy::exploitedDeadlineMinutes,
+            DeclaredPolicy::exploitedDeadlineMinutes);
+
+    public static final PolicySetting<Policy.HotpatchWindow> HOTPATCH_WINDOW = define(
+            "hotpatchWindow",
+            Scope.GENERAL,
+            new Choice(List.of(Policy.HotpatchWindow.values())),
+            Policy.HotpatchWindow.KEEP,
+            Policy::hotpatchWindow,
+            DeclaredPolicy::hotpatchWindow);
+
     public static final PolicySetting<FailureGate> FAILURE_GATE =
             define("failureGate", Scope.GENERAL, new Gate(), null, Policy::failureGate, DeclaredPolicy::failureGate);
     public static final PolicySetting<Policy.OnFailure> ON_FAILURE = define(
@@ -155,7 +179,7 @@ public record PolicySetting<T>(
     public record Count(int max) implements Form {}
 
     /// A duration such as `2h` in a fleet file, and a number of minutes everywhere else.
-    public record Minutes() implements Form {}
+    public record Minutes(int daysMax) implements Form {}
 
     public record Rings() implements Form {}
 

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param rings their names, in the order in which they open
 /// @param machines at least one entry for each machine: first those with a time, the earliest first
 /// @param warnings the diagnostics in English
+/// @param late absent if the policy has no deadline
 @NullMarked
 public record UpdatePlan(
         String fleet,
@@ -35,7 +36,8 @@ public record UpdatePlan(
         Totals totals,
         List<Entry> machines,
         List<Diagnostic> diagnostics,
-        List<String> warnings) {
+        List<String> warnings,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<LateMachines> late) {
 
     @Schema(name = "PlannedAction")
     public enum Action {
@@ -128,6 +130,6 @@ public record UpdatePlan(
         List<Diagnostic> all =
                 Stream.concat(diagnostics.stream(), more.stream()).distinct().toList();
         return new UpdatePlan(
-                fleet, month, from, until, paused, rings, totals, machines, all, Diagnostic.messages(all));
+                fleet, month, from, until, paused, rings, totals, machines, all, Diagnostic.messages(all), late);
     }
 }

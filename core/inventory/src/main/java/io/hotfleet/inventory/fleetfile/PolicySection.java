@@ -56,7 +56,7 @@ final class PolicySection {
                 choice.constants().get(choice.words().indexOf(value.choice(choice.words())));
             case PolicySetting.Flag() -> ClusterEntry.flag(value);
             case PolicySetting.Count(int max) -> value.integer(0, max);
-            case PolicySetting.Minutes() -> Amounts.minutes(value, SOAK_DAYS_MAX);
+            case PolicySetting.Minutes(int daysMax) -> Amounts.minutes(value, daysMax);
             case PolicySetting.Rings() -> RingEntries.rings(value);
             case PolicySetting.Orders() -> RingEntries.order(value);
             case PolicySetting.Gate() -> failureGate(value);

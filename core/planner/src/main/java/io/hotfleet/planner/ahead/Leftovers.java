@@ -1,5 +1,6 @@
 package io.hotfleet.planner.ahead;
 
+import io.hotfleet.domain.fleet.LateMachines;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.RolloutReason;
@@ -83,6 +84,33 @@ final class Leftovers {
 
     boolean areSettled() {
         return all().allMatch(left -> left.why().settled());
+    }
+
+    /// What a machine that lacks a release of this minute waits for now.
+    DeadlineWatch.Delay delay(Member member, long released) {
+        UnitReader.Facts unit = unitOf(member);
+        for (Map.Entry<Rollout, Offer> rollout : current.entrySet()) {
+            Offer offer = rollout.getValue();
+            if (offer.product().equals(member.product()) && offer.appears() >= released) {
+                UnitProgress progress = new UnitProgress(reader, unit, rollout.getKey(), offer);
+                Optional<Left> left = lacks(progress, offer, member);
+                if (left.isPresent()) {
+                    return DeadlineWatch.Delay.of(left.get().why(), progress);
+                }
+            }
+        }
+        return new DeadlineWatch.Delay(LateMachines.LateCause.NOT_OFFERED, null);
+    }
+
+    boolean awaitsRestart(Member member) {
+        return of(unitOf(member), member)
+                .filter(left -> left.restart() && left.offer() != null)
+                .isPresent();
+    }
+
+    private UnitReader.Facts unitOf(Member member) {
+        return reader.read(IntStream.of(in.topology().unitNumberOf(member.number())))
+                .getFirst();
     }
 
     private Optional<Left> of(UnitReader.Facts unit, Member member) {

@@ -31,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,8 @@ public final class RunAhead {
     private final List<NodeReport> results = new ArrayList<>();
     private final Map<Integer, String> installed = new HashMap<>();
     private final NavigableSet<Long> holdEnds = new TreeSet<>();
+
+    private Consumer<NodeReport> observer = result -> {};
 
     private RunAhead(InMemoryLiveFleet fleet, boolean isNew) {
         this.quiet = isNew ? new QuietMinutes(fleet, unused -> {}) : null;
@@ -89,12 +92,16 @@ public final class RunAhead {
         long horizon = scope instanceof PlanScope.Within(Duration time)
                 ? start.minute() + time.toMinutes()
                 : patchTuesday(month.plusMonths(MONTHS_AFTER_MAX));
-        long until = run(horizon, outOfTime);
+        DeadlineWatch deadlines = DeadlineWatch.ofPlan(fleet);
+        observer = deadlines::reported;
+        long until = run(horizon, outOfTime, deadlines);
+        deadlines.passTo(until);
 
         LiveContext end = fleet.context();
         List<Entry> entries =
                 new PlanEntries(end, restraints).of(agents.done(), new Leftovers(end, nextEvent() < Minutes.NEVER));
         List<Diagnostic> diagnostics = new PlanWarnings(end, installed).of(entries);
+        diagnostics.addAll(0, deadlines.warnings());
         if (start.policy().installer() == Policy.Installer.EXTERNAL) {
             diagnostics.add(Diagnostic.of(DiagnosticCode.PLAN_EXTERNAL_INSTALLER));
         }
@@ -120,7 +127,8 @@ public final class RunAhead {
                 totals,
                 entries,
                 diagnostics,
-                Diagnostic.messages(diagnostics));
+                Diagnostic.messages(diagnostics),
+                deadlines.late());
     }
 
     /// Decides the present minute, and returns the last month of the plan.
@@ -172,11 +180,12 @@ public final class RunAhead {
     }
 
     /// Returns the minute before which everything is decided.
-    private long run(long horizon, BooleanSupplier outOfTime) {
+    private long run(long horizon, BooleanSupplier outOfTime, DeadlineWatch deadlines) {
         for (long minute = nextEvent(); minute < horizon; minute = nextEvent()) {
             if (outOfTime.getAsBoolean()) {
                 return minute;
             }
+            deadlines.passTo(minute);
             fleet.setTime(Minutes.instant(minute));
             agents.finish(minute);
             List<Command> commands = quiet == null ? fleet.settle() : quiet.settle(minute, results, () -> {});
@@ -189,6 +198,7 @@ public final class RunAhead {
     }
 
     private void report(NodeReport result) {
+        observer.accept(result);
         if (quiet == null) {
             fleet.report(result, fleet.node(result.machine()).canUninstall());
         } else {

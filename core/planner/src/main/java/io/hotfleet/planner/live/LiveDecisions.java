@@ -217,7 +217,7 @@ final class LiveDecisions {
             Command open = unit.state().open();
             if (open != null && unit.state().due() <= minute) {
                 planner.objection(unit, minute)
-                        .or(() -> expiry(unit) <= minute
+                        .or(() -> expiry(planner, unit) <= minute
                                 ? Optional.of(new Obstacle(WaitCode.WINDOW, WaitText.WINDOW_ENDED.of()))
                                 : Optional.empty())
                         .ifPresent(objection -> {
@@ -254,7 +254,7 @@ final class LiveDecisions {
             UnitSnapshot after = now.after(decision, start.cursor() + commands.size() + 1);
             if (decision instanceof Decision.Act) {
                 if (at < minute
-                        && (expiry(after) <= minute
+                        && (expiry(planner, after) <= minute
                                 || planner.objection(after, minute).isPresent())) {
                     // It was right when it came due, but is not any more.
                     now = now.due(minute);
@@ -286,15 +286,20 @@ final class LiveDecisions {
     }
 
     /// From when the unit's open command is withdrawn unless it has been started.
-    private long expiry(UnitSnapshot unit) {
+    private long expiry(UnitPlanner planner, UnitSnapshot unit) {
         MaintenanceWindow window = unit.unit().window();
         if (window == null) {
             return Minutes.NEVER;
         }
         MaintenanceWindow.Span span = windows.at(window, minute);
+        long issued = unit.state().open().at();
+        // A command from outside the window ends with its exemption, without further time to pick it up.
+        boolean exempt = span.start() > minute
+                && unit.requestedUntil() == 0
+                && windows.at(window, issued).start() > issued;
         return Math.max(
-                Math.max(span.start() <= minute ? span.end() : minute, unit.requestedUntil()),
-                unit.state().open().at() + patience.pickUp());
+                Math.max(span.start() <= minute ? span.end() : minute, planner.freeUntil(unit, minute)),
+                exempt ? minute : issued + patience.pickUp());
     }
 
     private boolean isUndecided(UnitState state) {
@@ -304,7 +309,7 @@ final class LiveDecisions {
     /// A node may be up and yet not answer its command: the unit waits for it, and says so.
     private UnitSnapshot await(UnitPlanner planner, UnitSnapshot unit) {
         long deadline = patience.deadline(unit.state().open());
-        long expiry = expiry(unit);
+        long expiry = expiry(planner, unit);
         boolean overdue = deadline <= minute;
         holds.put(unit.unit().number(), overdue ? new Obstacle(WaitCode.NODE_REPORT, unit.overdue()) : null);
         return busy.contains(unit.unit().number())

@@ -102,7 +102,7 @@ record RolloutUndo(LiveContext in) {
                 affected += unit.isAffectedByItsUpdate(member) ? 1 : 0;
             }
         }
-        boolean soaked = rollout.rings().soakEnds(in.policy()) <= in.minute();
+        boolean soaked = rollout.rings().fullSoakEnds(in.policy()) <= in.minute();
         if (harming
                 && (limits.isLast(ring)
                         ? HarmLimits.reachesThreshold(strong, ring)

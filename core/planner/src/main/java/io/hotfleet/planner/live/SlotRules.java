@@ -80,7 +80,7 @@ record SlotRules(
             return restraints.slot(who.unit()).isPresent()
                     ? calledOff(unit.get())
                     : window(who.unit(), span)
-                            .filter(unused -> !isRequested(unit.get(), holder, span.start()))
+                            .filter(unused -> !isFree(unit.get(), holder, span.start()))
                             .or(() -> planner().objection(unit.get(), span.start()));
         }
         if (!policy().coordinated()) {
@@ -105,10 +105,10 @@ record SlotRules(
                                 unit.node(who.member().number()).kb());
     }
 
-    /// A requested hotpatch does not let another holder restart the machine outside its window.
-    private static boolean isRequested(UnitSnapshot unit, String holder, long minute) {
+    /// A hotpatch does not let another holder restart the machine outside its window.
+    private boolean isFree(UnitSnapshot unit, String holder, long minute) {
         Command open = unit.state().open();
-        return minute < unit.requestedUntil() && (open.restart() || RestartSlot.staysUp(holder, open));
+        return minute < planner().freeUntil(unit, minute) && (open.restart() || RestartSlot.staysUp(holder, open));
     }
 
     /// The agent renews its slot before each step, so a plain restart can be cancelled while users are being warned.

@@ -1,5 +1,7 @@
 package io.hotfleet.planner.live;
 
+import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.planner.Expedite;
 import io.hotfleet.planner.Member;
 import io.hotfleet.planner.WaitCode;
 import io.hotfleet.planner.rollout.ActionRefused;
@@ -97,6 +99,34 @@ public record Steering(LiveContext in, Rollout before, Remark remark) {
     /// Offers the update again to machines that were skipped, had it removed, failed, or found it superseded.
     public Rollout offer(List<String> names) {
         return touchedIf(MachineDecisions.of(in, before).offer(members(names)));
+    }
+
+    /// Replaces an earlier expedite. It neither resumes nor approves the rollout.
+    ///
+    /// @param restartMinutes for how long restarts may begin outside the windows; 0 if they may not
+    public Rollout expedite(int soakMinutes, int restartMinutes) {
+        if (before.state().ended() || before.state().undoes()) {
+            throw new ActionRefused(
+                    ActionRefused.Why.ROLLOUT_ENDED,
+                    "The rollout is %s, so it cannot be expedited."
+                            .formatted(before.state().name()));
+        }
+        if (restartMinutes > 0 && in.policy().installer() == Policy.Installer.EXTERNAL) {
+            throw new ActionRefused(
+                    ActionRefused.Why.REQUEST_REFUSED,
+                    "Another tool installs this fleet's updates, and gets slots only in the maintenance windows. Change the windows instead.");
+        }
+        return saveRings(
+                before.rings().with(new Expedite(soakMinutes, restartMinutes == 0 ? 0 : in.minute() + restartMinutes)));
+    }
+
+    /// Rings that have opened stay open.
+    public Rollout cancelExpedite() {
+        return saveRings(before.rings().with(null));
+    }
+
+    private Rollout saveRings(RingState now) {
+        return now.equals(before.rings()) ? before : save(before.with(now).touched());
     }
 
     /// The finding no longer counts in this rollout, however many machines come to show it.

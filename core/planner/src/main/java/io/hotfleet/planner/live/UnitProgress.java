@@ -199,7 +199,7 @@ public record UnitProgress(
     }
 
     /// What the unit waits for, given that its ring is open and it has machines to update.
-    Waiting waiting() {
+    public Waiting waiting() {
         UnitSnapshot snapshot = facts.snapshot();
         Optional<Obstacle> held = held();
         if (held.isPresent()) {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Takes the rollout engine through a rehearsal, from one minute in which something happens to the next. Simulated
@@ -34,6 +35,8 @@ public final class VirtualTime implements RehearsedFleet {
     private final RunningTotals totals;
     private final NavigableMap<Long, List<NodeReport>> reports = new TreeMap<>();
     private final Map<String, Stall> stalls = new TreeMap<>();
+
+    private BiConsumer<Long, List<NodeReport>> observer = (minute, arrived) -> {};
 
     /// The minute before which everything is decided.
     private long clock;
@@ -101,6 +104,15 @@ public final class VirtualTime implements RehearsedFleet {
         return Summarizer.summarize(in.name(), in.model(), clock, totals);
     }
 
+    /// @param observer is called before the fleet moves to a minute, with the reports that arrive then
+    public void observe(BiConsumer<Long, List<NodeReport>> observer) {
+        this.observer = observer;
+    }
+
+    public InMemoryLiveFleet fleet() {
+        return fleet;
+    }
+
     /// In order of the rollouts' ids.
     @Override
     public List<Stall> stalls() {
@@ -129,11 +141,13 @@ public final class VirtualTime implements RehearsedFleet {
 
     /// Returns the reports whose time has come.
     private List<NodeReport> moveTo(long minute) {
-        fleet.setTime(Minutes.instant(minute));
+
         List<NodeReport> arrived = new ArrayList<>();
         while (!reports.isEmpty() && reports.firstKey() <= minute) {
             arrived.addAll(reports.pollFirstEntry().getValue());
         }
+        observer.accept(minute, arrived);
+        fleet.setTime(Minutes.instant(minute));
         return arrived;
     }
 

@@ -41,7 +41,7 @@ public record HarmLimits(Policy policy, Rollout rollout, long minute) {
         if (strong + ring.suspected() <= limit) {
             return Effect.NONE;
         }
-        return strong > limit || rollout.rings().soakEnds(policy) <= minute ? Effect.STOP : Effect.HOLD;
+        return strong > limit || rollout.rings().fullSoakEnds(policy) <= minute ? Effect.STOP : Effect.HOLD;
     }
 
     /// The failures and the strong evidence. A machine that removed the update also counts as failed, until it has a

@@ -2,6 +2,7 @@ package io.hotfleet.planner.rollout;
 
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.Expedite;
 import io.hotfleet.planner.RingGate;
 import io.hotfleet.planner.policy.Offer;
 import java.util.List;
@@ -22,11 +23,17 @@ import org.jspecify.annotations.Nullable;
 /// @param soakFrom the minute in which the last open ring was complete; NEVER while it is not
 /// @param batches how many batches of the last open ring are open
 /// @param batchSoakFrom the minute in which those were complete; NEVER while they are not, or if none follows
+/// @param expedite null unless the rollout is expedited
 @NullMarked
-public record RingState(List<Integer> opened, long soakFrom, int batches, long batchSoakFrom) {
+public record RingState(
+        List<Integer> opened,
+        long soakFrom,
+        int batches,
+        long batchSoakFrom,
+        @Nullable Expedite expedite) {
 
     private RingState(List<Integer> opened, long soakFrom) {
-        this(opened, soakFrom, 1, Minutes.NEVER);
+        this(opened, soakFrom, 1, Minutes.NEVER, null);
     }
 
     public static RingState first(long appeared) {
@@ -60,9 +67,22 @@ public record RingState(List<Integer> opened, long soakFrom, int batches, long b
 
     /// NEVER unless the last open ring soaks, or has soaked, for a further one.
     public long soakEnds(Policy policy) {
+        return soakEnds(policy, expedite);
+    }
+
+    private long soakEnds(Policy policy, @Nullable Expedite hurry) {
         return soakFrom == Minutes.NEVER || open() >= policy.rings().size()
                 ? Minutes.NEVER
-                : soakFrom + policy.rings().get(open() - 1).soakMinutes();
+                : soakFrom + Expedite.shortened(policy.rings().get(open() - 1).soakMinutes(), hurry);
+    }
+
+    /// The same as if the rollout were not expedited. Weak evidence holds it until then, but does not stop it.
+    public long fullSoakEnds(Policy policy) {
+        return soakEnds(policy, null);
+    }
+
+    public RingState with(@Nullable Expedite now) {
+        return new RingState(opened, soakFrom, batches, batchSoakFrom, now);
     }
 
     /// NEVER unless the open batches soak, or have soaked, for a further one.
@@ -70,13 +90,15 @@ public record RingState(List<Integer> opened, long soakFrom, int batches, long b
         return batchSoakFrom == Minutes.NEVER || open() > policy.rings().size()
                 ? Minutes.NEVER
                 : batchSoakFrom
-                        + Objects.requireNonNullElse(
-                                policy.rings().get(open() - 1).batchSoakMinutes(), 0);
+                        + Expedite.shortened(
+                                Objects.requireNonNullElse(
+                                        policy.rings().get(open() - 1).batchSoakMinutes(), 0),
+                                expedite);
     }
 
     /// The first end of a ring's or a batch's soak after a minute; or NEVER.
     public long nextSoakEnd(Policy policy, long minute) {
-        return LongStream.of(soakEnds(policy), batchSoakEnds(policy))
+        return LongStream.of(soakEnds(policy), fullSoakEnds(policy), batchSoakEnds(policy))
                 .filter(end -> end > minute)
                 .min()
                 .orElse(Minutes.NEVER);
@@ -87,7 +109,7 @@ public record RingState(List<Integer> opened, long soakFrom, int batches, long b
     }
 
     public RingState withBatches(int open, long completeSince) {
-        return new RingState(opened, soakFrom, open, completeSince);
+        return new RingState(opened, soakFrom, open, completeSince, expedite);
     }
 
     /// Begins or cancels the soak as the counts demand. If machines join a ring that had none to try the update on, the
@@ -109,8 +131,8 @@ public record RingState(List<Integer> opened, long soakFrom, int batches, long b
         }
 
         return last == open() - 1
-                ? new RingState(opened, from, batches, batchSoakFrom)
-                : new RingState(List.copyOf(opened.subList(0, last + 1)), from);
+                ? new RingState(opened, from, batches, batchSoakFrom, expedite)
+                : new RingState(List.copyOf(opened.subList(0, last + 1)), from).with(expedite);
     }
 
     /// Rings are known by their positions. If the policy has lost some since the last count, as many close, or a ring
@@ -120,12 +142,14 @@ public record RingState(List<Integer> opened, long soakFrom, int batches, long b
         int removed = before - policy.rings().size();
         return removed <= 0 || open() >= before
                 ? this
-                : new RingState(List.copyOf(opened.subList(0, Math.max(1, open() - removed))), Minutes.NEVER);
+                : new RingState(List.copyOf(opened.subList(0, Math.max(1, open() - removed))), Minutes.NEVER)
+                        .with(expedite);
     }
 
     public RingState opening(long minute) {
         return new RingState(
-                Stream.concat(opened.stream(), Stream.of((int) minute)).toList(), Minutes.NEVER);
+                        Stream.concat(opened.stream(), Stream.of((int) minute)).toList(), Minutes.NEVER)
+                .with(expedite);
     }
 
     private RingState soaking(long from) {

@@ -112,7 +112,7 @@ public record Rollout(
                 minute,
                 version + 1,
                 accepted,
-                rings,
+                rings.with(null),
                 null,
                 minute,
                 findings);
@@ -166,7 +166,8 @@ public record Rollout(
                 rings.soakEnds(policy),
                 state.ended() || state.undoes() ? changed : Minutes.NEVER,
                 reopened,
-                harm(policy));
+                harm(policy),
+                rings.expedite());
     }
 
     private Message harm(Policy policy) {

@@ -1,6 +1,8 @@
 package io.hotfleet.planner.model;
 
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.Command;
 import io.hotfleet.planner.RequestAction;
@@ -56,6 +58,9 @@ record Event(Kind kind, long seed) {
         UNDO_NOW(1),
         RETRY_REQUEST(1),
         CANCEL_REQUEST(2),
+        EXPEDITE(4),
+        CANCEL_EXPEDITE(1),
+        HOTPATCH_WINDOW(2),
         HOLD_MACHINE(1),
         HOLD(2),
         PAUSE_FLEET(1),
@@ -184,6 +189,12 @@ record Event(Kind kind, long seed) {
                         dice);
             case RETRY_REQUEST -> world.requests.retry(dice);
             case CANCEL_REQUEST -> world.requests.cancel(dice);
+            case EXPEDITE -> world.expedites.expedite(update(world, dice).rollout, dice);
+            case CANCEL_EXPEDITE -> world.expedites.cancel(update(world, dice).rollout);
+            case HOTPATCH_WINDOW ->
+                operator.setPolicy(world.policy.with(
+                        PolicySetting.HOTPATCH_WINDOW,
+                        dice.oneIn(4) ? Policy.HotpatchWindow.KEEP : Policy.HotpatchWindow.IGNORE));
             case HOLD_MACHINE -> operator.holdMachine(dice.pick(world.machines));
             case PAUSE_FLEET -> operator.setPaused(true);
             case LIFT -> operator.liftHolds();

@@ -8,6 +8,7 @@ import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.Command;
+import io.hotfleet.planner.Expedite;
 import io.hotfleet.planner.FleetHold;
 import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.NodeReport.Outcome;
@@ -24,6 +25,7 @@ import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.memory.StateCopy;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.rollout.Incident;
+import io.hotfleet.planner.rollout.RingState;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.rollout.Waiting;
@@ -296,6 +298,7 @@ public abstract class LiveStateContract {
         Rollout written = fleet.with(in -> in.state().rollouts().all().get().getFirst())
                 .with(new RolloutState.Stopped(WaitText.RETRY_DUE.of(Instant.EPOCH)), now + 1)
                 .accepting(new int[] {2, 1})
+                .with(RingState.first(now).with(new Expedite(0, now + 30)))
                 .waitingFor(Waiting.until(WaitCode.SOAK, WaitText.RETRY_DUE.of(Instant.EPOCH), now + 9));
         List<Incident> incidents = IntStream.rangeClosed(1, 22)
                 .mapToObj(seq -> new Incident(3, seq, now, Incident.Kind.FAILED, baseline.kb, null))

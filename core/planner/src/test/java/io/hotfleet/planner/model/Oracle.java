@@ -101,6 +101,7 @@ final class Oracle {
         world.noteApart(rollout);
         if (state.name() == RolloutState.Name.FINISHED) {
             world.everFinished.add(id);
+            world.expedites.ended(id);
             world.halted.remove(id);
         }
     }
@@ -113,7 +114,7 @@ final class Oracle {
         if (machine.cluster != null) {
             for (Machine node : world.unit(machine)) {
                 check(
-                        node.lastSuccess + world.policy.clusterSoakMinutes() <= world.now,
+                        node.lastSuccess + world.expedites.clusterSoak(command) <= world.now,
                         "a cluster soaks between its nodes",
                         node,
                         machine);
@@ -223,10 +224,12 @@ final class Oracle {
                 check(
                         !pilot.has.equals(update)
                                 || pilot.installedAt
-                                                + world.policy
-                                                        .rings()
-                                                        .getFirst()
-                                                        .soakMinutes()
+                                                + world.expedites.soak(
+                                                        update.rollout,
+                                                        world.policy
+                                                                .rings()
+                                                                .getFirst()
+                                                                .soakMinutes())
                                         <= world.now,
                         "pilots soak",
                         pilot,
@@ -310,6 +313,7 @@ final class Oracle {
         check(
                 machine.window == null
                         || machine.window.at(world.now).start() <= world.now
+                        || world.expedites.frees(command)
                         || world.requests.covers(command, RequestAction.values()),
                 "work begins only in the window",
                 machine);

@@ -107,7 +107,9 @@ class PlanModelTest {
 
         private void disturb() {
             Machine machine = dice.pick(world.machines);
-            if (dice.oneIn(3)) {
+            if (dice.oneIn(4)) {
+                world.expedites.expedite(world.vendor.newest().rollout, dice);
+            } else if (dice.oneIn(3)) {
                 world.fleet.steer(
                         world.vendor.newest().rollout,
                         dice.pick(List.of(FleetUnderTest.Action.values())),

@@ -107,6 +107,9 @@ final class RandomFleet {
                 null,
                 null,
                 null,
+                null,
+                null,
+                null,
                 null);
         return dice.oneIn(2) ? plain : ChosenRings.addTo(plain, dice);
     }

@@ -109,7 +109,7 @@ final class Requests {
                 if (part.state() == RequestState.WAITING) {
                     Machine machine = named(part);
                     check(world.now < request.expires(), "a request expires", request.id(), machine);
-                    boolean takesTurns = !world.partners(machine).isEmpty() && !feed.isEmpty();
+                    boolean takesTurns = world.needs(machine).findAny().isPresent() && !feed.isEmpty();
                     check(
                             part.obstacle() != null || takesTurns,
                             "a request waits only for a reason",

@@ -119,7 +119,8 @@ final class RingOracle {
         if (reshaped || batch == 0 || machine.irregular) {
             return;
         }
-        int soak = world.policy.rings().get(machine.ring).batchSoakMinutes();
+        int soak = world.expedites.soak(
+                update.rollout, world.policy.rings().get(machine.ring).batchSoakMinutes());
         List<Machine> before = batch(machine.ring, batch - 1);
         Predicate<Machine> soaked =
                 other -> !update.awaits(other) && (!other.has.equals(update) || other.installedAt + soak <= world.now);

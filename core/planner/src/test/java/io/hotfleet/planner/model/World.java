@@ -28,6 +28,7 @@ final class World {
     final Monitoring monitoring = new Monitoring(this);
     final Requests requests = new Requests(this);
     final OtherUpdates others = new OtherUpdates(this);
+    final Expedites expedites = new Expedites(this);
     final List<Machine> machines = new ArrayList<>();
     final List<ClusterSpec> clusters = new ArrayList<>();
     final List<MachineGroup> groups = new ArrayList<>();

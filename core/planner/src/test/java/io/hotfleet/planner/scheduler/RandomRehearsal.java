@@ -355,6 +355,9 @@ public final class RandomRehearsal {
                 null,
                 null,
                 null,
+                null,
+                null,
+                null,
                 null);
     }
 

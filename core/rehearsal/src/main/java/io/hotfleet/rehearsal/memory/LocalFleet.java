@@ -7,18 +7,21 @@ import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.OtherOffer;
+import io.hotfleet.planner.ahead.DeadlineWatch;
 import io.hotfleet.planner.memory.RehearsedFleet;
 import io.hotfleet.planner.memory.Stall;
 import io.hotfleet.planner.memory.VirtualTime;
 import io.hotfleet.planner.policy.Strategy;
 import io.hotfleet.planner.scheduler.StepResult;
 import io.hotfleet.planner.summary.FleetSummary;
+import io.hotfleet.rehearsal.simulation.DotNetCalendar;
 import io.hotfleet.rehearsal.simulation.ManagedFleet;
 import io.hotfleet.rehearsal.simulation.RunSpec;
 import io.hotfleet.rehearsal.simulation.SimulationInput;
 import io.hotfleet.report.Report;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// The fleet of one run, in this process's memory.
@@ -28,6 +31,7 @@ public final class LocalFleet implements ManagedFleet {
     private final String pricePlan;
     private final RehearsedFleet planner;
     private final Licences licences;
+    private final Optional<DeadlineWatch> deadlines;
 
     public LocalFleet(SimulationInput input, RunSpec spec, VendorData vendor) {
         Strategy strategy = spec.progress().strategy();
@@ -35,6 +39,11 @@ public final class LocalFleet implements ManagedFleet {
         this.pricePlans = vendor.pricePlans();
         this.pricePlan = spec.plan();
         this.planner = PlannerInput.fleet(input, spec, vendor.catalogue());
+        this.deadlines = strategy == Strategy.HOTPATCH && planner instanceof VirtualTime time
+                ? Optional.of(DeadlineWatch.of(time, product -> input.dotNet().updates(product).stream()
+                        .collect(Collectors.toMap(
+                                DotNetCalendar.Update::kb, update -> Minutes.instant(update.appears())))))
+                : Optional.empty();
         this.licences =
                 new Licences(input.fleet().machines(), input.period(), strategy == Strategy.HOTPATCH_AFTER_FIXES);
         if (strategy.hotpatches()) {
@@ -109,5 +118,10 @@ public final class LocalFleet implements ManagedFleet {
     @Override
     public List<Stall> stalls() {
         return planner.stalls();
+    }
+
+    @Override
+    public Optional<DeadlineWatch> deadlines() {
+        return deadlines;
     }
 }

@@ -43,6 +43,7 @@ public final class PlannerInput {
                 && Scheduler.supports(fleet.policy())
                 && fleet.policy().failureGate() == null
                 && !input.installsDotNet()
+                && !fleet.policy().hasDeadline()
                 && fleet.groups().isEmpty()
                 && fleet.clusters().stream().allMatch(cluster -> cluster.witnessHost() == null)
                 && input.events().stream().noneMatch(FleetEvent.Away.class::isInstance);

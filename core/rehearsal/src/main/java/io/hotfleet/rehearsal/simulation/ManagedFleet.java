@@ -6,6 +6,7 @@ import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.planner.Command;
 import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.OtherOffer;
+import io.hotfleet.planner.ahead.DeadlineWatch;
 import io.hotfleet.planner.memory.Stall;
 import io.hotfleet.planner.summary.FleetSummary;
 import io.hotfleet.report.Report;
@@ -55,6 +56,9 @@ public interface ManagedFleet {
 
     /// The rollouts that kept healthy machines waiting.
     List<Stall> stalls();
+
+    /// Only the strategy HOTPATCH is held to deadlines.
+    Optional<DeadlineWatch> deadlines();
 
     /// Only for strategies that take licences.
     Report.Cost cost();

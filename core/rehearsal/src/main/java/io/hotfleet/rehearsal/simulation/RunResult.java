@@ -1,6 +1,7 @@
 package io.hotfleet.rehearsal.simulation;
 
 import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.fleet.LateMachines;
 import io.hotfleet.planner.summary.FleetSummary;
 import io.hotfleet.report.DotNetReport;
 import io.hotfleet.report.Report;
@@ -19,4 +20,5 @@ public record RunResult(
         RestartWeekends weekends,
         int[] restarts,
         List<Diagnostic> refusals,
+        List<LateMachines> late,
         InstallLog installs) {}

@@ -96,6 +96,7 @@ final class StrategyRun {
                             LocalDate.ofInstant(stall.since(), ZoneOffset.UTC),
                             stall.reason())));
         }
+        fleet.deadlines().ifPresent(deadlines -> refusals.addAll(deadlines.warnings()));
         progress.done();
         return history.close();
     }

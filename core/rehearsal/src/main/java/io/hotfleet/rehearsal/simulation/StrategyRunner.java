@@ -1,5 +1,6 @@
 package io.hotfleet.rehearsal.simulation;
 
+import io.hotfleet.planner.ahead.DeadlineWatch;
 import io.hotfleet.report.Report;
 import java.math.BigDecimal;
 import java.time.YearMonth;
@@ -30,6 +31,7 @@ public final class StrategyRunner {
                 run.weekends(),
                 spec.detail() ? fleet.restarts() : null,
                 run.refusals(),
+                fleet.deadlines().map(DeadlineWatch::late).orElse(null),
                 run.installs());
     }
 

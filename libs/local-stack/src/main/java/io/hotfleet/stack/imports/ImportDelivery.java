@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -30,7 +31,7 @@ public final class ImportDelivery {
 
     /// The route that lists and imports a section.
     public static String route(Section<?> section) {
-        return "/api/v1/" + section.noun().replace(' ', '-');
+        return "/api/v1/" + section.noun().replace(' ', '-').toLowerCase(Locale.ROOT);
     }
 
     /// Whether a service refused the data itself, so that a retry cannot succeed.

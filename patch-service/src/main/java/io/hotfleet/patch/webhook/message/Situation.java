@@ -5,6 +5,7 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.rollout.PostgresLiveState;
 import io.hotfleet.patch.webhook.message.Topic.Kind;
+import io.hotfleet.planner.Expedite;
 import io.hotfleet.planner.RolloutGates;
 import io.hotfleet.planner.WaitCode;
 import io.hotfleet.planner.live.LiveContext;
@@ -66,6 +67,18 @@ record Situation(
             RolloutProgress.Ring total =
                     store.kept(id).map(RolloutProgress::total).orElse(RolloutProgress.Ring.empty(0));
             found.addState(rollout, total, in.minute());
+            Expedite expedite = rollout.rings().expedite();
+            if (expedite != null
+                    && expedite.restartsUntil() > in.minute()
+                    && !rollout.state().ended()) {
+                found.lasting.add(new Topic(
+                        Kind.EXPEDITED,
+                        rollout.key(),
+                        Long.toString(expedite.restartsUntil()),
+                        words -> List.of(
+                                words.text("expeditedMeans", words.time(Minutes.instant(expedite.restartsUntil())))),
+                        Map.of()));
+            }
             if (!rollout.state().ended()
                     && !rollout.state().halted()
                     && context.policy().needsApproval()

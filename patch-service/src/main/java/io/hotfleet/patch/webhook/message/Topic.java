@@ -35,6 +35,11 @@ record Topic(
         STALLED("hold"),
         PAUSED("hold"),
         APPROVAL("approval"),
+        OVERDUE("deadline"),
+        DEADLINE_PASSED("deadline"),
+        LATE("deadline"),
+        DEADLINE_NEAR("deadline"),
+        EXPEDITED("restarts"),
         TARGET_FAILING("failure"),
         UNDONE("end"),
         ABORTED("end"),
@@ -51,14 +56,18 @@ record Topic(
 
         /// How long it has to last before it is reported.
         Duration patience() {
-            return this == STALLED || this == TARGET_FAILING || this == RESTARTS_UNKNOWN
+            return this == STALLED || this == TARGET_FAILING || this == DEADLINE_NEAR || this == RESTARTS_UNKNOWN
                     ? Duration.ofMinutes(30)
                     : Duration.ZERO;
         }
 
         /// Whether it comes and goes by itself, so that its return within a day is no news.
         boolean recurs() {
-            return this == STALLED || this == RESTARTS || this == DISK_LOW || this == RESTARTS_UNKNOWN;
+            return this == STALLED
+                    || this == RESTARTS
+                    || this == DISK_LOW
+                    || event.equals("deadline")
+                    || this == RESTARTS_UNKNOWN;
         }
     }
 
@@ -84,7 +93,7 @@ record Topic(
             case FAILED -> "/machines?failed=true";
             case NOT_BACK -> "/machines?contact=OFFLINE";
             case TARGET_FAILING -> "/messages";
-            case RESTARTS, RESTARTS_UNKNOWN -> "/plan";
+            case RESTARTS, RESTARTS_UNKNOWN, OVERDUE, LATE -> "/plan";
             default -> own;
         };
     }

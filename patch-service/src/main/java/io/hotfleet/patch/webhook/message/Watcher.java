@@ -42,6 +42,7 @@ public final class Watcher {
     private final LiveFleets fleets;
     private final Composer composer;
     private final Restarts restarts;
+    private final DeadlineTopics deadlines;
     private final DataDisk disk;
     private final MessageConfig config;
     private final ObjectMapper json;
@@ -51,12 +52,14 @@ public final class Watcher {
             LiveFleets fleets,
             Composer composer,
             Restarts restarts,
+            DeadlineTopics deadlines,
             DataDisk disk,
             MessageConfig config,
             ObjectMapper json) {
         this.fleets = fleets;
         this.composer = composer;
         this.restarts = restarts;
+        this.deadlines = deadlines;
         this.disk = disk;
         this.config = config;
         this.json = json;
@@ -64,7 +67,12 @@ public final class Watcher {
 
     /// A fleet as of one moment.
     private record Reading(
-            int fleet, Instant real, Instant fleetTime, Situation situation, Map<StoredTarget, Memory> targets) {}
+            int fleet,
+            Instant real,
+            Instant fleetTime,
+            Situation situation,
+            DeadlineTopics.Basis deadlines,
+            Map<StoredTarget, Memory> targets) {}
 
     void start(@Observes StartupEvent event, Leadership leadership) {
         loop.start(() -> {
@@ -115,6 +123,9 @@ public final class Watcher {
             }
             restarts.topic(fleet, reading.situation().running(), view.settings(), reading.real(), reading.fleetTime())
                     .ifPresent(topics::add);
+            if (view.settings().events().contains(Topic.Kind.LATE.event)) {
+                topics.addAll(deadlines.of(fleet, reading.deadlines(), reading.real(), reading.fleetTime()));
+            }
             Memory.Step step = memory.next(topics, reading.real(), config.gather(), config.followUp());
             // Unwanted news is remembered too, so that choosing more events later does not replay the past.
             List<Memory.News> wanted = step.news().stream()
@@ -139,6 +150,7 @@ public final class Watcher {
                 in.real(),
                 Minutes.instant(in.minute()),
                 Situation.of(in),
+                DeadlineTopics.Basis.of(in),
                 tables.all().stream().collect(Collectors.toMap(target -> target, tables::memory)));
     }
 

@@ -29,6 +29,7 @@ import picocli.CommandLine.Parameters;
                     + " rate and memory. Verifies the restarts and the digest",
             "apply      hotfleet apply of generated fleets (10k machines), and a repeat without changes. Verifies the fleet",
             "inventory  check of Resource Graph exports with 4 KiB per machine: time, rate and memory. Verifies the verdicts",
+            "import     hotfleet import of generated 8 MB documents of MSRC and CISA in each form: time and memory. Verifies the stored CVEs",
             "kernel     the engine of rehearse on stand-alone machines, with one thread and with several, which must give the"
                     + " same digest; then two rehearsals through all services (not with --json or --alone)",
             "health     false stops and detected faults of the verdict on the real metrics of --data, beside a plain Mann-Whitney test; then the time and memory of a verdict on 10,000 machines",
@@ -56,7 +57,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "WHAT",
             defaultValue = "commands",
             description =
-                    "commands (default), rehearsal, apply, inventory, kernel, jmh, start, failover, floods, health, reports, slots or crashes")
+                    "commands (default), rehearsal, apply, inventory, import, kernel, jmh, start, failover, floods, health, reports, slots or crashes")
     private String what;
 
     @Option(
@@ -161,6 +162,7 @@ public final class BenchCommand implements Callable<Integer> {
             case "rehearsal" -> rehearsal(Sizes.REHEARSAL.read(sizes == null ? REHEARSAL_SIZES : sizes));
             case "apply" -> apply(Sizes.REHEARSAL.read(sizes == null ? List.of("10k") : sizes));
             case "inventory" -> inventory(Sizes.INVENTORY.read(sizes == null ? INVENTORY_SIZES : sizes));
+            case "import" -> ImportBench.run(name -> checkout(Home.current().checkout(), name)) ? 0 : 1;
             case "kernel" -> kernel(Sizes.KERNEL.read(sizes == null ? KERNEL_SIZES : sizes));
             case "jmh" -> new BenchmarkProcess(Home.current()).jmh();
             case "health" -> new BenchmarkProcess(Home.current()).health(data, trials, seed);
@@ -172,7 +174,7 @@ public final class BenchCommand implements Callable<Integer> {
             case "floods" -> new BenchmarkProcess(Home.current()).floods();
             default ->
                 throw Failure.badInput(
-                        ("'%s' is not a benchmark; choose from: commands, rehearsal, apply, inventory, kernel, jmh,"
+                        ("'%s' is not a benchmark; choose from: commands, rehearsal, apply, inventory, import, kernel, jmh,"
                                         + " start, reports, crashes, failover, floods, slots, health")
                                 .formatted(what));
         };

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// A checkout of Hotfleet whose commands are measured. They run through its launcher, on a home folder of their own, so
@@ -47,13 +48,27 @@ final class Checkout implements AutoCloseable {
     /// @param javaOptions added to `HOTFLEET_JAVA_OPTIONS`
     /// @throws Failure if the command fails
     Run run(List<String> arguments, String... javaOptions) {
-        Path output = scratch.resolve("output.json");
+        ProcessUsage usage = measure(
+                Stream.concat(arguments.stream(), Stream.of("--json", "-")).toList(), javaOptions);
+        try {
+            return new Run(usage, summary(output()));
+        } catch (IOException e) {
+            throw Failure.of("cannot read the output of " + launcher, e);
+        }
+    }
+
+    /// What the last command has printed.
+    Path output() {
+        return scratch.resolve("output");
+    }
+
+    ProcessUsage measure(List<String> arguments, String... javaOptions) {
         Path log = scratch.resolve("errors.log");
         ProcessBuilder command = new ProcessBuilder(launcher.toString())
-                .redirectOutput(output.toFile())
+                .redirectOutput(output().toFile())
                 .redirectError(log.toFile());
         command.command().addAll(arguments);
-        command.command().addAll(List.of("--json", "-"));
+
         Map<String, String> environment = command.environment();
         environment.put(Setting.HOTFLEET_HOME.name(), scratch.resolve("home").toString());
         environment.remove(Setting.HOTFLEET_DATABASE_URL.name());
@@ -67,7 +82,7 @@ final class Checkout implements AutoCloseable {
                 throw Failure.of("%s exited with code %d: %s"
                         .formatted(String.join(" ", command.command()), usage.exitCode(), Program.lastLine(log)));
             }
-            return new Run(usage, summary(output));
+            return usage;
         } catch (IOException e) {
             throw Failure.of("cannot measure " + launcher, e);
         }

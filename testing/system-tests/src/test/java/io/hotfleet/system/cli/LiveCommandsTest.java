@@ -74,6 +74,10 @@ class LiveCommandsTest {
         assertThat(out("rollout", "skip", FLEET, "--machine=web-01,web-02")).contains("2 skipped");
         out("rollout", "offer", FLEET, "--machine=web-01", "--machine=web-02");
 
+        out("rollout", "expedite", FLEET, "--soak=2h", "--allow-restarts", "--yes");
+        assertThat(out("rollout", "status", FLEET)).contains("soaks of at most 2h; restarts at any time until");
+        assertThat(out("rollout", "expedite", FLEET, "--cancel")).contains("is not expedited");
+
         out("rollout", "pause", FLEET, "--reason=one more look");
         assertThat(out("rollout", "status", FLEET))
                 .contains("paused (by " + System.getProperty("user.name") + "): one more look")

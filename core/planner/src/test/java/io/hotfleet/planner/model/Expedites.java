@@ -1,0 +1,92 @@
+package io.hotfleet.planner.model;
+
+import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.planner.Command;
+import io.hotfleet.planner.Reason;
+import io.hotfleet.planner.live.Steering;
+import io.hotfleet.planner.rollout.ActionRefused;
+import io.hotfleet.planner.rollout.Remark;
+import io.hotfleet.planner.rollout.Rollout;
+import io.hotfleet.planner.rollout.RolloutId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Which rollouts operators have expedited, and the rules that follow from that and from `hotpatchWindow`.
+final class Expedites {
+    private final World world;
+
+    // By the ids of rollouts. A ring that a short soak has opened stays open, so the soak is not forgotten.
+    private final Map<String, Long> restartsUntil = new HashMap<>();
+    private final Map<String, Integer> shortestSoak = new HashMap<>();
+
+    Expedites(World world) {
+        this.world = world;
+    }
+
+    void expedite(String rollout, Dice dice) {
+        int soak = dice.of(0, 10, 60);
+        int restarts = dice.of(0, 0, 30, 3 * World.DAY);
+        if (steer(rollout, steering -> steering.expedite(soak, restarts))) {
+            world.log("expedite", rollout, "with a soak of", soak, "and restarts for", restarts, "minutes");
+            restartsUntil.put(rollout, world.now + restarts);
+            shortestSoak.merge(rollout, soak, Math::min);
+        }
+    }
+
+    void cancel(String rollout) {
+        if (steer(rollout, Steering::cancelExpedite)) {
+            world.log("stop expediting", rollout);
+            ended(rollout);
+        }
+    }
+
+    void ended(String rollout) {
+        restartsUntil.remove(rollout);
+    }
+
+    /// Whether the command may begin outside its window.
+    boolean frees(Command command) {
+        if (command == null || command.action() != Command.Action.INSTALL) {
+            return false;
+        }
+        boolean hotpatch = !command.restart() && command.contents() == Command.Contents.HOTPATCH;
+        return (hotpatch && world.policy.hotpatchWindow() == Policy.HotpatchWindow.IGNORE)
+                || rollouts(command)
+                        .map(restartsUntil::get)
+                        .anyMatch(until -> until != null && (hotpatch || world.now < until));
+    }
+
+    int soak(String rollout, int usual) {
+        return Math.min(usual, shortestSoak.getOrDefault(rollout, usual));
+    }
+
+    int clusterSoak(Command command) {
+        int usual = world.policy.clusterSoakMinutes();
+        return rollouts(command)
+                .filter(restartsUntil::containsKey)
+                .mapToInt(id -> soak(id, usual))
+                .min()
+                .orElse(usual);
+    }
+
+    /// A baseline that is caught up belongs to a later month.
+    private Stream<String> rollouts(Command command) {
+        return world.vendor.updates.stream()
+                .filter(update -> command.action() == Command.Action.INSTALL
+                        && (command.reason() == Reason.Due.CATCH_UP
+                                ? update.isCumulative() && update.baseline.kb.equals(command.kb())
+                                : update.kb.equals(command.kb())))
+                .map(update -> update.rollout);
+    }
+
+    private boolean steer(String rollout, Function<Steering, Rollout> action) {
+        try {
+            world.fleet.with(in -> action.apply(Steering.of(in, new RolloutId(rollout), new Remark("operator", null))));
+            return true;
+        } catch (ActionRefused e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package io.hotfleet.publication;
+
+import static io.hotfleet.publication.Publications.HOTPATCH;
+import static io.hotfleet.publication.Publications.json;
+import static io.hotfleet.publication.Publications.read;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.hotfleet.domain.InvalidInput;
+import io.hotfleet.domain.catalog.ExploitedCve;
+import io.hotfleet.domain.catalog.FixedCves;
+import io.hotfleet.domain.catalog.Vulnerabilities;
+import io.hotfleet.inventory.vendor.VendorDocument;
+import io.hotfleet.inventory.vendor.VendorFiles;
+import io.hotfleet.publication.Publications.Fix;
+import java.net.http.HttpClient;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// The catalogues follow CISA's `known_exploited_vulnerabilities_schema.json`, with invented entries.
+class PublishedCvesTest {
+    private static final String SERVER = "windows-server-2025";
+    private static final String KEV_JSON = """
+            {"title": "CISA Catalog of Known Exploited Vulnerabilities", "catalogVersion": "2026.11.12",
+             "dateReleased": "2026-11-12T18:01:02.1234Z", "count": 1, "vulnerabilities": [
+              {"cveID": "CVE-2099-0001", "vendorProject": "Microsoft", "product": "Windows", "vulnerabilityName": "A",
+               "dateAdded": "2026-11-12", "shortDescription": "B", "requiredAction": "C", "dueDate": "2026-11-15",
+               "knownRansomwareCampaignUse": "Unknown", "notes": "", "cwes": ["CWE-416"]}]}""";
+    private static final String KEV_CSV = """
+            cveID,vendorProject,product,vulnerabilityName,dateAdded,shortDescription,requiredAction,dueDate,knownRansomwareCampaignUse,notes,cwes
+            CVE-2099-0001,Microsoft,Windows,"A, or ""B"" too",2026-11-12,"two
+            lines",C,2026-11-15,Unknown,,"CWE-416, CWE-787"
+
+            """;
+
+    private VendorDocument known = VendorFiles.shippedDocument();
+
+    @Test
+    void eachFormOfTheCatalogueIsImportedOnce() {
+        for (byte[] saved : List.of(KEV_JSON.getBytes(UTF_8), KEV_CSV.getBytes(UTF_8), KEV_CSV.getBytes(UTF_16))) {
+            assertThat(read(saved).cves().exploited())
+                    .containsExactly(
+                            new ExploitedCve("CVE-2099-0001", LocalDate.of(2026, 11, 12), LocalDate.of(2026, 11, 15)));
+            assertThat(add(read(saved)).exploited()).hasSize(1);
+            assertThat(PublishedCves.changes(known, List.of(read(saved))).isEmpty())
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void aBrokenCatalogueIsRefused() {
+        for (String broken : List.of(
+                KEV_JSON.replace("}]}", "}"),
+                KEV_JSON.replace("}]}", "}, 7]}"),
+                KEV_JSON.replace("CVE-2099", "2099"),
+                "{\"catalogVersion\": \"1\"}",
+                KEV_CSV.replace("2026-11-12", "11/12/2026"),
+                KEV_CSV.substring(0, KEV_CSV.indexOf("lines")))) {
+            assertThatThrownBy(() -> read(broken), broken)
+                    .isInstanceOf(InvalidInput.class)
+                    .hasMessageStartingWith("file");
+        }
+    }
+
+    @Test
+    void documentsAddUpAndARevisionMovesOnlyItsOwnCve() {
+        add(read(PublicationServer.sample("cvrf-2026-nov.xml")));
+        add(document("ADV990001", 5131077));
+        assertThat(add(document("CVE-2099-0002", 5131077)).listed(SERVER, "KB5131077"))
+                .contains(List.of("CVE-2026-0001", "CVE-2099-0002"));
+
+        Vulnerabilities revised = add(document("CVE-2099-0002", 5134633));
+
+        assertThat(revised.listed(SERVER, "KB5131077")).contains(List.of("CVE-2026-0001"));
+        assertThat(revised.fixesOf("CVE-2099-0002")).extracting(FixedCves::kb).containsExactly("KB5134633");
+    }
+
+    @Test
+    void anUnavailableCatalogueIsOnlyAWarning() {
+        try (PublicationServer server = new PublicationServer()) {
+            OnlineSources mirror = OnlineSources.mirror(server.address());
+            List<String> warnings = new ArrayList<>();
+            for (int status : List.of(404, 403, 200)) {
+                server.serve("known_exploited_vulnerabilities.json", status, KEV_JSON.getBytes(UTF_8));
+                assertThat(mirror.downloadExploited(HttpClient.newBuilder(), warnings::add))
+                        .hasSize(status == 200 ? 1 : 0);
+            }
+            assertThat(warnings).singleElement().asString().contains("HTTP 403");
+        }
+    }
+
+    private static Publication document(String cve, int kb) {
+        return read(json("2026-Oct", List.of(new Fix(kb, HOTPATCH, 33730)))
+                .replace("{\"Remediations\"", "{\"CVE\": \"" + cve + "\", \"Remediations\""));
+    }
+
+    private Vulnerabilities add(Publication publication) {
+        known = VendorDocument.of(Publications.imported(known, List.of(publication), OnConflict.KEEP)
+                .json());
+        return known.data().catalogue().vulnerabilities();
+    }
+}
