@@ -1,12 +1,12 @@
 // Keeps a page up to date by asking for it again, for as long as it says that it moves.
 import { refresh } from './page.js';
 
-const PAUSE_MS = 750;
 // A page that takes the services long is asked for less often.
 const PAUSE_FACTOR = 4;
 const PAUSE_MS_MAX = 30_000;
 
 const follow = document.getElementById('follow');
+const PAUSE_MS = Number(follow.dataset.pause);
 
 async function look() {
   const start = performance.now();

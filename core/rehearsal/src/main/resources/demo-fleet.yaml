@@ -14,10 +14,10 @@ clusters:
     witness: disk
     window: {day: saturday, start: "22:00", hours: 6, zone: Europe/Berlin}
 servers:
-  - name: web-[01-02]           # the test servers
+  - name: canary                # the test server
     roles: [web-server]
     window: {day: wednesday, start: "09:00", hours: 6, zone: Europe/Berlin}
-  - name: web-[03-12]
+  - name: web-[01-11]
     roles: [web-server]
   - name: legacy-[1-2]
     vbs: configured
@@ -25,7 +25,7 @@ servers:
 policy:
   clusterSoak: 30m
   rings:
-    - {name: test, machines: ["web-[01-02]"], soak: 8h}
+    - {name: test, machines: [canary], soak: 8h}
     - {name: pilot, share: 10%, perRole: 1, soak: 1d}
     - {name: broad, share: 100%, batch: 50%, batchSoak: 1h}
   failureGate: {number: 0}

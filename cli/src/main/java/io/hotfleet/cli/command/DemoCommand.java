@@ -3,6 +3,7 @@ package io.hotfleet.cli.command;
 import io.hotfleet.access.Role;
 import io.hotfleet.cli.connection.Connection;
 import io.hotfleet.cli.live.Demo;
+import io.hotfleet.rehearsal.DemoFleet;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Service;
 import io.hotfleet.stack.access.SignInLink;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "The fleet has two clusters and 14 servers. October's baseline restarts them all. November's hotpatch crashes"
-                    + " the pilot ring, so it is stopped and undone, and its fix follows. December's hotpatch needs no"
+                    + " the test server, so it is stopped and undone, and its fix follows. December's hotpatch needs no"
                     + " restart.",
             "",
             "The stack keeps running afterwards, also after Ctrl-C; 'hotfleet down' stops it. Each run starts the"
@@ -59,12 +60,12 @@ final class DemoCommand implements Callable<Integer> {
             demo.start();
             SignInLink links = new SignInLink(home);
             String console = status.publicUrl(Service.CONSOLE);
+            Supplier<String> link = () -> links.make(console, Role.OPERATOR) + "?fleet=" + DemoFleet.NAME;
             if (!noBrowser) {
                 // A link works once, so the browser gets one of its own.
-                openBrowser(() -> links.make(console, Role.OPERATOR));
+                openBrowser(link);
             }
-            System.out.println("The simulated fleet 'demo' is running. Sign in to the console: "
-                    + links.make(console, Role.OPERATOR));
+            System.out.println("The simulated fleet 'demo' is running. Sign in to the console: " + link.get());
             if (!detach) {
                 demo.watch();
                 System.out.printf("%nThe demo has ended. Explore it with 'hotfleet fleet show demo' or in the console;"

@@ -1,9 +1,12 @@
 package io.hotfleet.cli.live;
 
+import io.hotfleet.api.DemoStory;
+import io.hotfleet.api.FleetMap;
 import io.hotfleet.api.FleetView;
 import io.hotfleet.api.RolloutView;
 import io.hotfleet.cli.connection.Connection;
 import io.hotfleet.cli.connection.JsonApi;
+import io.hotfleet.cli.connection.Responses;
 import io.hotfleet.rehearsal.DemoFleet;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Service;
@@ -86,6 +89,8 @@ public record Demo(Connection connection) {
             }
             if (rollouts.stream()
                     .anyMatch(one -> one.id().equals(DemoFleet.LAST_ROLLOUT) && !RolloutText.isActive(one))) {
+                DemoStory.of(rollouts, Responses.read(patch.get(FLEET + "/map?brief=true"), FleetMap.class))
+                        .ifPresent(Demo::printResult);
                 return;
             }
             RolloutWatch.pause(POLL);
@@ -93,6 +98,13 @@ public record Demo(Connection connection) {
         throw Failure.of(
                 "the demo has not ended after %d minutes; 'hotfleet rollout status demo' shows what it waits for"
                         .formatted(WATCH_MAX.toMinutes()));
+    }
+
+    private static void printResult(DemoStory story) {
+        Terminal.line("");
+        Terminal.line(
+                "Restarts saved: %d. There were %d, including the crash and the undo, instead of %d without hotpatching."
+                        .formatted(story.saved(), story.restarts(), story.usualRestarts()));
     }
 
     private static String updates(RolloutView rollout) {

@@ -11,7 +11,7 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// The table of live fleets, for the overview and the list of fleets.
+/// The table of live fleets. It reads every machine, so no polled page shows it.
 @NullMarked
 @Singleton
 public class FleetLines {
@@ -37,7 +37,7 @@ public class FleetLines {
                 page.next());
     }
 
-    FleetLine line(FleetView fleet) {
+    private FleetLine line(FleetView fleet) {
         List<RolloutView> all = rollouts.rollouts(fleet.fleet()).items();
         return new FleetLine(
                 fleet,

@@ -20,7 +20,7 @@ import org.jboss.resteasy.reactive.RestForm;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// One fleet at a glance, and pausing and resuming it.
+/// The counts of one fleet, and pausing and resuming it.
 @NullMarked
 @Path("/fleets/{fleet}")
 @Produces(MediaType.TEXT_HTML)
@@ -28,16 +28,15 @@ import org.jspecify.annotations.Nullable;
 class FleetResource {
     private static final String PAGE = "/fleets/{fleet}";
 
-    private final FleetLines lines;
+    private final Inventory inventory;
     private final Rollouts rollouts;
 
-    FleetResource(FleetLines lines, @RestClient Rollouts rollouts) {
-        this.lines = lines;
+    FleetResource(@RestClient Inventory inventory, @RestClient Rollouts rollouts) {
+        this.inventory = inventory;
         this.rollouts = rollouts;
     }
 
-    record FleetSummary(String fleet, FleetView view, FleetOverview counts, List<RolloutView> rollouts)
-            implements TemplateInstance {}
+    record FleetSummary(String fleet, FleetOverview counts) implements TemplateInstance {}
 
     record Pausing(String fleet) implements TemplateInstance {}
 
@@ -45,9 +44,9 @@ class FleetResource {
     record Resuming(String fleet, FleetView view, List<RolloutView> rollouts) implements TemplateInstance {}
 
     @GET
+    @Path("summary")
     public TemplateInstance show(@PathParam("fleet") String fleet) {
-        FleetLines.FleetLine line = lines.line(rollouts.fleet(fleet));
-        return new FleetSummary(fleet, line.fleet(), line.counts(), line.rollouts());
+        return new FleetSummary(fleet, inventory.counts(fleet));
     }
 
     @GET

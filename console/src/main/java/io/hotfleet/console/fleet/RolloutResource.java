@@ -55,6 +55,9 @@ class RolloutResource {
             "UNDOING",
             List.of("abort"));
 
+    /// Finding the concerns reads every machine, and this page is polled. A larger rollout links to them.
+    private static final int CONCERNS_MACHINES_MAX = 5_000;
+
     private final Rollouts rollouts;
     private final Restraints restraints;
 
@@ -100,7 +103,9 @@ class RolloutResource {
                 rollouts.units(fleet, rollout, after),
                 actions(now, blocked),
                 rollouts.failures(fleet, rollout),
-                now.hasConcerns() ? rollouts.concerns(fleet, rollout) : new Page<>(List.of(), null),
+                now.hasConcerns() && now.machines() <= CONCERNS_MACHINES_MAX
+                        ? rollouts.concerns(fleet, rollout)
+                        : new Page<>(List.of(), null),
                 blocked,
                 rollouts.decisions(fleet, rollout).decisions(),
                 schedule,

@@ -2,8 +2,7 @@ package io.hotfleet.console.overview;
 
 import io.hotfleet.api.ProductSpan;
 import io.hotfleet.console.calendar.Catalogue;
-import io.hotfleet.console.fleet.FleetLines;
-import io.hotfleet.console.fleet.FleetLines.FleetLine;
+import io.hotfleet.console.map.Glances;
 import io.hotfleet.console.overview.Services.Standing;
 import io.hotfleet.domain.calendar.CalendarMonth;
 import io.hotfleet.domain.calendar.Slots;
@@ -21,7 +20,6 @@ import java.time.Clock;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,11 +33,11 @@ import org.jboss.resteasy.reactive.RestQuery;
 @RunOnVirtualThread
 class OverviewResource {
     private final Catalogue catalogue;
-    private final FleetLines fleets;
+    private final Glances fleets;
     private final Services services;
     private final Clock clock;
 
-    OverviewResource(@RestClient Catalogue catalogue, FleetLines fleets, Services services, Clock clock) {
+    OverviewResource(@RestClient Catalogue catalogue, Glances fleets, Services services, Clock clock) {
         this.catalogue = catalogue;
         this.fleets = fleets;
         this.services = services;
@@ -47,9 +45,12 @@ class OverviewResource {
     }
 
     /// @param coming null, as `fleets`, while patch-service is unavailable
-    /// @param catalogueEnd the last month that it has of every product; null where no month is missing
+    /// @param catalogueEnds the last month of each product for which a month is missing
     record Overview(
-            List<Standing> services, Map<Coming, List<String>> coming, YearMonth catalogueEnd, Page<FleetLine> fleets)
+            List<Standing> services,
+            Map<Coming, List<String>> coming,
+            Map<String, YearMonth> catalogueEnds,
+            Page<Glances.Glance> fleets)
             implements TemplateInstance {}
 
     /// The next Patch Tuesday of one or more products.
@@ -99,12 +100,10 @@ class OverviewResource {
                 forecast && next.kind() == Kind.HOTPATCH ? Odds.of(catalogue.slots(product)) : null);
     }
 
-    private YearMonth end(List<ProductSpan> products) {
+    private Map<String, YearMonth> end(List<ProductSpan> products) {
         Map<String, YearMonth> newest = products.stream()
                 .filter(product -> product.newestMonth() != null)
                 .collect(Collectors.toMap(ProductSpan::product, ProductSpan::newestMonth));
-        return CatalogueAge.behind(newest, clock.instant()).values().stream()
-                .min(Comparator.naturalOrder())
-                .orElse(null);
+        return CatalogueAge.behind(newest, clock.instant());
     }
 }

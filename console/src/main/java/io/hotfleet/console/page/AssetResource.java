@@ -21,6 +21,7 @@ import java.util.Map;
 class AssetResource {
     private static final Map<String, String> TYPES = Map.ofEntries(
             Map.entry("console.css", "text/css"),
+            Map.entry("map.css", "text/css"),
             Map.entry("node.css", "text/css"),
             Map.entry("favicon.svg", "image/svg+xml"),
             Map.entry("page.js", "text/javascript"),

@@ -44,6 +44,11 @@ final class Texts {
         return TEXTS.get(locale).getProperty(kind + "." + value, String.valueOf(value));
     }
 
+    @TemplateExtension(namespace = "word", matchName = TemplateExtension.ANY)
+    static String word(String kind, Object value, Object argument, @TemplateAttribute("locale") Object locale) {
+        return filled(kind + "." + value, locale, argument);
+    }
+
     /// `{#if known:kind(value)}`: whether `{word:kind(value)}` has a text.
     @TemplateExtension(namespace = "known", matchName = TemplateExtension.ANY)
     static boolean known(String kind, Object value) {

@@ -9,6 +9,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriBuilder;
 import jakarta.ws.rs.core.UriInfo;
 import java.net.URI;
 import java.util.regex.Pattern;
@@ -43,18 +44,26 @@ class SignInResource {
         return Response.noContent().build();
     }
 
+    /// @param fleet whose map is shown first; null for the overview
     @GET
     @Path("{code}")
-    public Response follow(@PathParam("code") String code) {
-        return links.redeem(code).map(this::enter).orElseGet(Trouble.LINK_USED::answer);
+    public Response follow(@PathParam("code") String code, @RestQuery String fleet) {
+        URI first = fleet == null
+                ? FIRST_PAGE
+                : UriBuilder.fromPath("/fleets/{fleet}").build(fleet);
+        return links.redeem(code).map(token -> enter(token, first)).orElseGet(Trouble.LINK_USED::answer);
     }
 
     /// For a console that is deployed, where no launcher prints links.
     @POST
     public Response enter(@RestForm String token) {
+        return enter(token, FIRST_PAGE);
+    }
+
+    private Response enter(String token, URI first) {
         String told = token == null ? "" : token.strip();
         return TOKEN.matcher(told).matches()
-                ? Response.seeOther(FIRST_PAGE)
+                ? Response.seeOther(first)
                         .cookie(Session.begin(told, isSecure()))
                         .build()
                 : Trouble.SIGNED_OUT.answer();

@@ -19,7 +19,7 @@ class FleetTableTest {
     void unknownComplianceIsShownBesideTheMissingUpdates(String language, long unknown, String expected)
             throws IOException {
         String cell = Files.readAllLines(Path.of("src/main/resources/templates/fleetTable.html")).stream()
-                .filter(line -> line.contains("compliance=MISSING"))
+                .filter(line -> line.contains("security=MISSING"))
                 .findFirst()
                 .orElseThrow();
         Engine engine = Engine.builder()
@@ -32,7 +32,7 @@ class FleetTableTest {
                         .resolveSync(context -> context.getBase())
                         .build())
                 .build();
-        Map<String, ?> counts = Map.of("compliance", Map.of("missing", 0L, "unknown", unknown));
+        Map<String, ?> counts = Map.of("security", Map.of("missing", 0L, "unknown", unknown));
 
         String html = engine.parse(cell)
                 .data("line", Map.of("fleet", Map.of("fleet", "f"), "counts", counts))

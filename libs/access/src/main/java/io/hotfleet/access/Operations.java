@@ -110,6 +110,7 @@ public record Operations(List<Operation> rows) {
             GET    /api/v1/fleets/{fleet}/inventory/{machine} viewer
             PUT    /api/v1/fleets/{fleet}/machines/{machine}/agent node
             PUT    /api/v1/fleets/{fleet}/machines/{machine}/offered-updates node
+            GET    /api/v1/fleets/{fleet}/map viewer
             GET    /api/v1/fleets/{fleet}/overview viewer
             GET    /api/v1/fleets/{fleet}/plan viewer
             GET    /api/v1/fleets/{fleet}/policy viewer

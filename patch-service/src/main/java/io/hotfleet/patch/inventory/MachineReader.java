@@ -56,10 +56,6 @@ final class MachineReader {
             left join cluster c on c.fleet = m.fleet and c.unit = m.unit
             where m.fleet = $1""";
 
-    private static final String FAILING_TARGETS = """
-            select from message_target t where fleet = $1 and (error is not null
-                or exists (select from delivery where fleet = $1 and webhook = t.webhook and state = 'DEAD'))""";
-
     private final LiveTransaction in;
     private final FleetFacts facts;
     private final Concerns concerns;
@@ -108,7 +104,7 @@ final class MachineReader {
     }
 
     int failingMessageTargets() {
-        return in.sql().rows(FAILING_TARGETS, in.fleet()).size();
+        return FailingTargets.count(in);
     }
 
     Instant at() {

@@ -5,7 +5,7 @@ import java.util.Map;
 
 /// Tells large fleets whose machines are being entered just now. Each batch would make the leader read all machines
 /// anew while the next batch waits: so such a fleet misses some turns, the more the larger it is.
-final class BulkEntry {
+public final class BulkEntry {
     /// A turn may be missed for so many machines.
     private static final int MACHINES_A_TURN = 2_500;
 
@@ -21,7 +21,7 @@ final class BulkEntry {
     private record Look(int machines, int missed) {}
 
     /// Whether the fleet misses this turn.
-    boolean goesOn(int fleet, int machines) {
+    public boolean goesOn(int fleet, int machines) {
         if (machines < MACHINES_MIN) {
             return false;
         }

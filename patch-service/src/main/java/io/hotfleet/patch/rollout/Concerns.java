@@ -60,8 +60,16 @@ public record Concerns(Map<String, List<Concern>> byMachine, List<String> unknow
     ///
     /// @param machine the only one that matters; null for all
     public static Concerns recent(LiveTransaction in, @Nullable String machine) {
-        return read(
-                in, machine, rollout -> !rollout.state().ended() || rollout.changed() + RECENT_MINUTES >= in.minute());
+        return read(in, machine, rollout -> isRecent(rollout, in.minute()));
+    }
+
+    public static boolean isRecent(Rollout rollout, long minute) {
+        return !rollout.state().ended() || rollout.changed() + RECENT_MINUTES >= minute;
+    }
+
+    public static boolean isUnknownOffer(Mark mark, String product, Catalogue catalogue) {
+        return mark.kind() == Mark.Kind.UNKNOWN_OFFER
+                && catalogue.find(product, mark.subject()).isEmpty();
     }
 
     static Page<Concern> page(LiveTransaction in, RolloutId id, PageRequest request) {
@@ -91,10 +99,7 @@ public record Concerns(Map<String, List<Concern>> byMachine, List<String> unknow
                             for (Mark mark : Marks.parse(0, row.getString(2)).entries()) {
                                 if (!ROUTINE.contains(mark.kind())) {
                                     units.add(row.getInteger(0));
-                                } else if (mark.kind() == Mark.Kind.UNKNOWN_OFFER
-                                        && catalogue
-                                                .find(row.getString(1), mark.subject())
-                                                .isEmpty()) {
+                                } else if (isUnknownOffer(mark, row.getString(1), catalogue)) {
                                     unknown.add(mark.subject());
                                 }
                             }

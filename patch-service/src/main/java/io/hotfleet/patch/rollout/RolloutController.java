@@ -60,6 +60,7 @@ public final class RolloutController {
     private final int fleetsMax;
     private final Timer duration;
     private final RoundWatch watch;
+    private final ChangedUnits changedUnits;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final Map<FleetId, FleetMemory> memories = new HashMap<>();
     private final BulkEntry entering = new BulkEntry();
@@ -78,6 +79,7 @@ public final class RolloutController {
             ChangeFeeds changes,
             RolloutEvents publisher,
             RoundWatch watch,
+            ChangedUnits changedUnits,
             Clock clock) {}
 
     RolloutController(Tools tools, Terms terms, Leadership leadership, ControllerConfig config, MeterRegistry metrics) {
@@ -88,6 +90,7 @@ public final class RolloutController {
         this.changes = tools.changes();
         this.publisher = tools.publisher();
         this.watch = tools.watch();
+        this.changedUnits = tools.changedUnits();
         this.clock = tools.clock();
         this.terms = terms;
         this.leadership = leadership;
@@ -174,6 +177,7 @@ public final class RolloutController {
                 return new FleetReconciler(in, memory).reconcile(tick);
             });
             memories.put(id, turn.memory());
+            changedUnits.add(id, turn.memory().counts().uncounted());
             sync.decided(id, turn.result());
             behind |= turn.result().more();
             if (!turn.result().commands().isEmpty()) {

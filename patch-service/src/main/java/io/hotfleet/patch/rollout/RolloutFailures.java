@@ -22,9 +22,11 @@ final class RolloutFailures {
     private static final String ALL = """
             select m.name, c.name, u.ring, i.at, i.kind, i.kb, i.detail,
               n.failed_kb is null and coalesce(n.others, '') !~ (i.kb || ' (FAILED|MISSING|RETURNED)'), i.seq
-            from incident i join machine m using (fleet, machine) join node n using (fleet, machine)
-            join unit u on u.fleet = i.fleet and u.unit = m.unit
-            left join cluster c on c.fleet = i.fleet and c.unit = m.unit
+            from incident i
+            cross join lateral (select * from machine where fleet = $1 and machine = i.machine offset 0) m
+            cross join lateral (select * from node where fleet = $1 and machine = i.machine offset 0) n
+            cross join lateral (select ring from unit where fleet = $1 and unit = m.unit offset 0) u
+            left join lateral (select name from cluster where fleet = $1 and unit = m.unit offset 0) c on true
             where i.fleet = $1 and m.product = $2 and i.kind in ('FAILED', 'RESTARTED', 'ROLLED_BACK')
               and (i.kb = any($3) or i.kb = $4 and n.failed_kb = $4 or exists (
                 select from other_result

@@ -110,7 +110,7 @@ class RolloutService {
 
     Page<RolloutFailure> failures(FleetId fleet, RolloutId id, PageRequest page) {
         Rollout rollout = read(fleet, in -> in.require(id));
-        return new LiveFleets(database, fleets, clock).scan(fleet, in -> RolloutFailures.page(in, rollout, page));
+        return new LiveFleets(database, fleets, clock).read(fleet, in -> RolloutFailures.page(in, rollout, page));
     }
 
     Page<Concern> concerns(FleetId fleet, RolloutId id, PageRequest page) {

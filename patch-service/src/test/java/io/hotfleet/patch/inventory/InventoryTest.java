@@ -121,6 +121,7 @@ class InventoryTest extends LiveTest {
                 .ok();
         List.of("cu", "late", "app-1").forEach(machine -> fleet.says(machine, 1));
 
+        assertThat(get("/map?brief=true").get("selfTestFailed").asBoolean()).isTrue();
         assertThat(get("/overview").get("agents")).isEqualTo(Api.tree("""
                 {"versions": [{"version": "0.3.0", "machines": 2}, {"version": "unknown", "machines": 1}], "reportOnly": 1, "selfTestFailed": 1}"""));
         assertThat(get("/inventory?agent=self-test-failed").findValuesAsText("machine"))

@@ -45,6 +45,11 @@ public final class RolloutCounts {
         changed.set(unit);
     }
 
+    /// A copy of the units that have changed since the last count. After a round, those that it has looked at.
+    public BitSet uncounted() {
+        return (BitSet) changed.clone();
+    }
+
     /// Forgets all counts if machines, rings or releases have changed.
     ///
     /// @param aborted the fleet's aborted rollouts: without their baseline a machine is not offered its hotpatches

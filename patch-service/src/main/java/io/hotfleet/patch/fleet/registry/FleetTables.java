@@ -24,6 +24,7 @@ final class FleetTables {
             "pending_report",
             "report_tally",
             "node_tally",
+            "census",
             "unit",
             "unit_due",
             "machine",

@@ -107,7 +107,7 @@ class KeycloakTest {
             page.fill("#password", keycloak.password());
             page.click("#kc-login");
             page.waitForURL(console.url() + "/fleets/contoso/installed?track=on");
-            assertThat(page.innerText("body")).contains("operator", "Act now");
+            assertThat(page.innerText("body")).contains("operator", "All machines");
             assertThat(page.reload().headerValue("set-cookie")).contains("q_session");
             assertThat(page.request().get("/administration").status()).isEqualTo(403);
 

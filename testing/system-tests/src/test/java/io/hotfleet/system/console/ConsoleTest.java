@@ -36,12 +36,11 @@ class ConsoleTest {
     @CsvSource({
         "calendar, /calendar?year=2025",
         "release, /releases/windows-server-2025/KB5070881",
-        "overview, /",
         "machines, /fleets/looked-at/machines",
         "machine, /fleets/looked-at/machines/web-018",
         "rollouts, /fleets/looked-at/rollouts",
         "work, /fleets/looked-at/work",
-        "fleet, /fleets/looked-at",
+        "fleet, /fleets/looked-at/summary",
         "fleets, /fleets",
         "all-rollouts, /rollouts?all=true",
         "example, /rehearsals/new?example=true",
@@ -76,15 +75,12 @@ class ConsoleTest {
 
     /// As somebody would who has just been told that a server is not patched.
     @Test
-    void whyAMachineIsNotPatchedIsThreeClicksAway() {
+    void whyAMachineIsNotPatchedIsTwoClicksAway() {
         page.navigate("/");
 
         click(SampleFleet.NAME);
-        page.click("#eligibility .BLOCKED a");
-        String listed = page.locator("tbody").innerText();
         click("web-018");
 
-        assertThat(listed).contains("web-018", "Virtualization-based security");
         assertThat(page.locator("main").innerText())
                 .contains("Blocked", "Next step: Enable VBS", "EnableVirtualizationBasedSecurity", "No agent yet");
     }
@@ -271,7 +267,7 @@ class ConsoleTest {
                 "/costs",
                 "/rehearsals/new?example=true",
                 "/releases/windows-server-2025/KB5070881",
-                "/fleets/looked-at",
+                "/fleets/looked-at/summary",
                 "/fleets/looked-at/machines",
                 "/fleets/looked-at/machines/web-018",
                 "/fleets/looked-at/machines/web-019",

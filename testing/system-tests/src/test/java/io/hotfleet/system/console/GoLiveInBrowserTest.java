@@ -142,12 +142,10 @@ class GoLiveInBrowserTest {
         everyCountMatchesItsList(rehearsal, "#eligibility a, .work a");
 
         AppliedFleet.apply("fabrikam", FABRIKAM, "--from=2026-12");
-        for (String address : new String[] {"/", "/fleets"}) {
-            page.navigate(address);
-            assertThat(machinesBehind("tr:has-text('fabrikam') [href$='status=ELIGIBLE']"))
-                    .isEqualTo(106);
-        }
-        for (String address : new String[] {"/fleets/fabrikam", "/fleets/fabrikam/work"}) {
+        page.navigate("/fleets");
+        assertThat(machinesBehind("tr:has-text('fabrikam') [href$='status=ELIGIBLE']"))
+                .isEqualTo(106);
+        for (String address : new String[] {"/fleets/fabrikam/summary", "/fleets/fabrikam/work"}) {
             page.navigate(address);
             assertThat(machinesBehind("#eligibility .ELIGIBLE a")).isEqualTo(106);
             everyCountMatchesItsList(address, ".facts a, .work a, td.figure a");

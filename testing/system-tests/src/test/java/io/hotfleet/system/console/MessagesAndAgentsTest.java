@@ -73,7 +73,7 @@ class MessagesAndAgentsTest {
         Cli.Result result = CLI.run("agent", "package", "equipped", "-o", written.toString());
         Page page = visitor.signedIn("admin", new NewContextOptions());
         page.navigate("/fleets/equipped");
-        follow(page, "Download agent package");
+        follow(page, "no agent yet");
         Path downloaded = page.waitForDownload(
                         () -> page.getByText("Download agent package").click())
                 .path();

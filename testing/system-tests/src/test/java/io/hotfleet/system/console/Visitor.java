@@ -27,6 +27,7 @@ public final class Visitor implements AutoCloseable {
     private static final String AXE = script("/axe.min.js");
     private static final boolean TAKES_PICTURES = Boolean.getBoolean("hotfleet.pictures");
     private static final int NARROW = 360;
+    private static final int PHONE = 390;
     private static final int WIDE = 1280;
     private static final int HEIGHT = 800;
     private static final int PICTURE_HEIGHT_MAX = 1_500;
@@ -122,6 +123,18 @@ public final class Visitor implements AutoCloseable {
             """);
         ((List<?>) cutOff).forEach(table -> found.add("the key columns of '" + table + "' do not fit a phone"));
         page.setViewportSize(WIDE, HEIGHT);
+        return found;
+    }
+
+    /// [#barriers] of an English page, and those of its German version on a phone, where its longer words matter.
+    List<String> barriersInBothLanguages(Page english, String name) {
+        List<String> found = barriers(english, name);
+        try (Page german = beside(english, new Browser.NewContextOptions().setLocale("de-DE"))) {
+            german.setViewportSize(PHONE, HEIGHT);
+            german.navigate(english.url());
+            found.addAll(englishOn(german));
+            found.addAll(barriers(german, name + "-de"));
+        }
         return found;
     }
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `hotfleet apply` and `hotfleet demo`, as a user runs them on the local stack.
+/// `hotfleet apply`, as a user runs it on the local stack.
 class ApplyTest {
 
     @RegisterExtension
@@ -126,33 +126,6 @@ class ApplyTest {
                 .isZero();
         assertThat(fleet.get(PATCH, "/machines/web-1").path("hooks").asInt()).isPositive();
         assertThat(fleet.get(PATCH, "/machines/no-vbs").path("vbs").asText()).isEqualTo("configured");
-    }
-
-    @Test
-    void theDemoShowsABaselineAFaultyHotpatchThatIsUndoneAndAHotpatchMonth() {
-        String output = succeed(arguments(CommandBlock.DEMO.lines(2).getFirst() + " --no-browser"));
-
-        LiveFleet fleet = new LiveFleet(STACK, "demo");
-        assertThat(fleet.get(PATCH, "/rollouts").path("items"))
-                .extracting(rollout -> rollout.path("id").asText().replace(PRODUCT, "") + " "
-                        + rollout.path("state").asText())
-                .containsExactly(
-                        "2026-10 FINISHED",
-                        "2026-11 UNDONE",
-                        "2026-11-KB5131080 FINISHED",
-                        "2026-11-KB5138318 FINISHED",
-                        "2026-12 FINISHED");
-        assertThat(fleet.get(PATCH, "/rollouts/2026-11" + PRODUCT)
-                        .at("/rings/2/removed")
-                        .asInt(-1))
-                .isZero();
-        assertThat(output).contains("/sign-in/", "ring test failed its health check");
-        assertThat(succeed("rollout", "status", "demo", "2026-12" + PRODUCT)).contains("DONE");
-        assertThat(STACK.cli()
-                        .run("rollout", "status", "demo", "2026-11" + PRODUCT)
-                        .out())
-                .contains("REMOVED FROM", "unexpected restart")
-                .doesNotContain("UNHEALTHY");
     }
 
     @Test

@@ -1,0 +1,65 @@
+package io.hotfleet.console.fleet;
+
+import io.hotfleet.api.FleetView;
+import io.hotfleet.api.MachinePage;
+import io.hotfleet.console.page.Address;
+import io.hotfleet.console.page.Trouble;
+import io.hotfleet.rest.Page;
+import io.quarkus.qute.TemplateInstance;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Map;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.jboss.resteasy.reactive.RestQuery;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Finds machines in all live fleets. With only one fleet, that is its machine list.
+@NullMarked
+@Path("/machines")
+@Produces(MediaType.TEXT_HTML)
+@RunOnVirtualThread
+class MachineSearchResource {
+    private static final String MATCHES_PER_FLEET = "10";
+
+    private final Rollouts rollouts;
+    private final Inventory inventory;
+
+    MachineSearchResource(@RestClient Rollouts rollouts, @RestClient Inventory inventory) {
+        this.rollouts = rollouts;
+        this.inventory = inventory;
+    }
+
+    public record Matches(String fleet, MachinePage page) {}
+
+    record MachineSearch(@Nullable String search, Page<FleetView> fleets, List<Matches> found)
+            implements TemplateInstance {}
+
+    @GET
+    public Response show(@RestQuery @Nullable String search, @RestQuery @Nullable String after) {
+        Page<FleetView> page = rollouts.fleets(after);
+        List<FleetView> live = page.items().stream().filter(FleetView::live).toList();
+        String wanted = Address.orNull(search);
+        if (wanted == null && after == null && page.next() == null && live.size() == 1) {
+            return Address.seeOther("/fleets/{fleet}/machines", live.getFirst().fleet());
+        }
+        return Response.ok(new MachineSearch(
+                        wanted, new Page<>(live, page.next()), wanted == null ? List.of() : find(live, wanted)))
+                .build();
+    }
+
+    private List<Matches> find(List<FleetView> fleets, String search) {
+        Map<String, String> query = Map.of("search", search, "limit", MATCHES_PER_FLEET);
+        return fleets.stream()
+                .map(FleetView::fleet)
+                .flatMap(fleet ->
+                        Trouble.unlessMissing(() -> new Matches(fleet, inventory.machines(fleet, query))).stream())
+                .filter(matches -> matches.page().total() > 0)
+                .toList();
+    }
+}

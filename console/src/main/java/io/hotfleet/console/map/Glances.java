@@ -1,0 +1,37 @@
+package io.hotfleet.console.map;
+
+import io.hotfleet.api.FleetMap;
+import io.hotfleet.api.FleetView;
+import io.hotfleet.console.fleet.Rollouts;
+import io.hotfleet.console.page.Trouble;
+import io.hotfleet.rest.Page;
+import jakarta.inject.Singleton;
+import java.util.List;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.jspecify.annotations.Nullable;
+
+/// The live fleets on the overview.
+@Singleton
+public class Glances {
+    private final Rollouts rollouts;
+    private final Maps maps;
+
+    Glances(@RestClient Rollouts rollouts, @RestClient Maps maps) {
+        this.rollouts = rollouts;
+        this.maps = maps;
+    }
+
+    public record Glance(FleetMap map, List<Need> needs) {}
+
+    public Page<Glance> page(@Nullable String after) {
+        Page<FleetView> page = rollouts.fleets(after);
+        return new Page<>(
+                page.items().stream()
+                        .filter(FleetView::live)
+                        // a fleet may be deleted between the calls
+                        .flatMap(fleet -> Trouble.unlessMissing(() -> maps.map(fleet.fleet(), true)).stream())
+                        .map(map -> new Glance(map, Need.of(map)))
+                        .toList(),
+                page.next());
+    }
+}

@@ -1,0 +1,83 @@
+package io.hotfleet.console.map;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hotfleet.api.DemoStory;
+import io.hotfleet.api.FleetMap;
+import io.hotfleet.api.MachineState;
+import io.hotfleet.api.SharedTexts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MapPartsTest {
+    private static final ObjectMapper JSON = new ObjectMapper().findAndRegisterModules();
+
+    @ParameterizedTest
+    @CsvSource({
+        "RUNNING, WINDOW, 01:00, []",
+        "HELD, FLEET_PAUSED, 01:00, []",
+        "HELD, SLOT, 11:30, []",
+        "HELD, SLOT, 10:30, [HELD]",
+        "HELD, UNHEALTHY, 12:00, [HELD]",
+        "UNDOING, REMOVAL_FAILED, 12:00, [HELD]",
+        "STOPPED, UNHEALTHY, 12:00, [STOPPED]"
+    })
+    void aRolloutNeedsAPersonUnlessItsWaitEndsByItself(String state, String code, String since, String expected)
+            throws IOException {
+        FleetMap map = atNoon(
+                "{'id': 'r', 'state': '%s', 'heldUnits': 1, 'waitingFor': {'code': '%s'}, 'changed': '2026-12-12T%s:00Z'}"
+                        .formatted(state, code, since));
+
+        assertThat(Need.of(map).stream().map(Need::matter).toList()).hasToString(expected);
+    }
+
+    @Test
+    void oneMachineAmongManyIsVisibleInTheBar() {
+        assertThat(Shapes.asBar(List.of(new FleetMap.Count("DONE", 99_999), new FleetMap.Count("UNHEALTHY", 1))))
+                .containsExactly(new Shapes.Segment("DONE", 0, 991), new Shapes.Segment("UNHEALTHY", 991, 9));
+    }
+
+    @Test
+    void theStoryIsToldOnlyWhileItIsTrue() throws IOException {
+        assertThat(story("'state': 'UNDONE', 'undo': {'removed': 1}"))
+                .contains(new DemoStory(DemoStory.Chapter.RESULT, 4, 60));
+        assertThat(story("'state': 'UNDONE', 'undo': {'removed': 7}")).isEmpty();
+        assertThat(story("'state': 'FINISHED'")).isEmpty();
+    }
+
+    @Test
+    void everyStateNeedAndChapterCanBeShown() throws IOException {
+        Set<String> texts = SharedTexts.with(Need.class, "texts", Locale.GERMAN).stringPropertyNames();
+        String symbols = Files.readString(Path.of("src/main/resources/templates/mapSymbols.html"));
+
+        assertThat(MachineState.values())
+                .allMatch(state -> symbols.contains("is-" + state)
+                        && texts.containsAll(List.of("tile." + state, "tileMeans." + state)));
+        assertThat(Need.Matter.values()).allMatch(matter -> texts.contains("need." + matter));
+        assertThat(DemoStory.Chapter.values()).allMatch(chapter -> texts.contains("chapterText." + chapter));
+    }
+
+    private static Optional<DemoStory> story(String november) throws IOException {
+        FleetMap map = atNoon(
+                "{'id': '2026-11-windows-server-2025', %s}, {'id': '2026-12-windows-server-2025', 'state': 'FINISHED'}"
+                        .formatted(november));
+        return DemoStory.of(map.rollouts(), map);
+    }
+
+    private static FleetMap atNoon(String rollouts) throws IOException {
+        return JSON.readValue(
+                "{'at': '2026-12-12T12:00:00Z', 'unapproved': [], 'machines': 20, 'restarts': 4, 'rollouts': [%s]}"
+                        .formatted(rollouts)
+                        .replace('\'', '"'),
+                FleetMap.class);
+    }
+}

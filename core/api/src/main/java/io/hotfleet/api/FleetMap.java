@@ -1,0 +1,94 @@
+package io.hotfleet.api;
+
+import io.hotfleet.domain.apply.FleetPause;
+import io.hotfleet.domain.fleet.UpdatePlan;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/// A live fleet at a glance, for pages that poll.
+///
+/// @param at the fleet's time
+/// @param census null until the leader has counted the fleet for the first time
+/// @param rollouts those of the latest month, and those that are active or have open findings; the newest first
+/// @param unapproved the ids of the rollouts that need an approval
+/// @param tonight null in a brief map, and if the fleet is too large or could not be planned
+/// @param restarts of all present machines since they were registered
+public record FleetMap(
+        @Schema(ref = "FleetId") String fleet,
+        Instant at,
+        boolean simulated,
+        @Nullable FleetPause paused,
+        long machines,
+        @Nullable Census census,
+        List<RolloutView> rollouts,
+        List<String> unapproved,
+        @Nullable Tonight tonight,
+        long restarts,
+        boolean selfTestFailed,
+        int failingMessageTargets) {
+
+    public FleetMap with(Tonight planned) {
+        return new FleetMap(
+                fleet,
+                at,
+                simulated,
+                paused,
+                machines,
+                census,
+                rollouts,
+                unapproved,
+                planned,
+                restarts,
+                selfTestFailed,
+                failingMessageTargets);
+    }
+
+    /// @param complete whether every machine has a tile; otherwise only the first ones that are in trouble have
+    /// @param rings those that have machines, in the order in which they open
+    /// @param unknownOffers up to 20 KBs that machines are offered and that the catalogue lacks
+    /// @param unattended machines that lack a security update which Hotfleet will not install
+    @Schema(name = "MapCensus")
+    public record Census(boolean complete, List<Ring> rings, List<String> unknownOffers, int unattended) {
+
+        public int count(MachineState state) {
+            return rings.stream()
+                    .flatMap(ring -> ring.counts().stream())
+                    .filter(count -> count.state().equals(state.name()))
+                    .mapToInt(Count::machines)
+                    .sum();
+        }
+
+        /// The counts of the whole fleet.
+        public List<Count> total() {
+            return Stream.of(MachineState.values())
+                    .map(state -> new Count(state.name(), count(state)))
+                    .filter(count -> count.machines() > 0)
+                    .toList();
+        }
+    }
+
+    /// @param name null if the fleet has only one ring
+    /// @param counts of the states that occur
+    @Schema(name = "MapRing")
+    public record Ring(@Nullable String name, int machines, List<Count> counts, List<Tile> tiles) {}
+
+    @Schema(name = "MapCount")
+    public record Count(
+            @Schema(implementation = MachineState.class) String state, int machines) {}
+
+    @Schema(name = "MapTile")
+    public record Tile(
+            String machine,
+            @Nullable String cluster,
+            @Schema(implementation = MachineState.class) String state) {}
+
+    /// The plan of the next 24 hours, in machines.
+    ///
+    /// @param conditional whether some of it depends on an approval, or on a release that is only expected
+    /// @param first the earliest few entries, those with a restart before the others
+    @Schema(name = "MapTonight")
+    public record Tonight(int restarting, int withoutRestart, boolean conditional, List<UpdatePlan.Entry> first) {}
+}

@@ -1,0 +1,44 @@
+package io.hotfleet.patch.inventory;
+
+import io.hotfleet.api.AgentStatus;
+import io.hotfleet.domain.fleet.UpdateHandling;
+import io.hotfleet.patch.fleet.LiveTransaction;
+import io.hotfleet.patch.offered.OfferTables;
+import io.hotfleet.patch.offered.OfferTables.StoredOffer;
+import io.hotfleet.planner.live.LiveContext;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Finds the machines that lack a security update which Hotfleet will not install.
+public final class UnattendedUpdates {
+    private static final String AGENTS =
+            "select machine, status from agent_status where fleet = $1 and machine = any($2)";
+
+    private UnattendedUpdates() {}
+
+    public static List<Integer> among(LiveTransaction in, LiveContext context, List<Integer> machines) {
+        Map<Integer, List<StoredOffer>> offers =
+                machines.isEmpty() ? Map.of() : new OfferTables(in.sql(), in.fleet()).security(machines);
+        if (offers.isEmpty()) {
+            return List.of();
+        }
+        Map<Integer, AgentStatus> agents = new HashMap<>();
+        in.sql()
+                .rows(AGENTS, in.fleet(), offers.keySet().toArray(Integer[]::new))
+                .forEach(row -> agents.put(row.getInteger(0), AgentStatuses.parse(row.getString(1))));
+        SecurityReader reader = new SecurityReader(in, context.plan());
+        return offers.entrySet().stream()
+                .filter(
+                        own -> reader
+                                .offered(
+                                        own.getValue(),
+                                        context.topology().product(own.getKey()),
+                                        agents.get(own.getKey()))
+                                .stream()
+                                .anyMatch(update -> UpdateHandling.valueOf(update.handling())
+                                        .isUnattended()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}

@@ -1,0 +1,224 @@
+package io.hotfleet.patch.map;
+
+import io.hotfleet.api.FleetMap;
+import io.hotfleet.api.MachineState;
+import io.hotfleet.domain.NaturalOrder;
+import io.hotfleet.patch.fleet.LiveTransaction;
+import io.hotfleet.patch.inventory.UnattendedUpdates;
+import io.hotfleet.patch.rollout.Concerns;
+import io.hotfleet.planner.Mark;
+import io.hotfleet.planner.Member;
+import io.hotfleet.planner.Node;
+import io.hotfleet.planner.Unit;
+import io.hotfleet.planner.live.LiveContext;
+import io.hotfleet.planner.live.UnitReader;
+import io.hotfleet.planner.rollout.Rollout;
+import io.hotfleet.planner.topology.Topology;
+import io.hotfleet.postgres.Sql;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The state of each machine of one fleet, kept up to date by reading a limited number of units at a time.
+///
+/// Units that have reported, decided, or taken or released a slot are read first. The rest of the allowance goes to
+/// those that may have changed without that: all after a change of the rollouts or the fleet, and a few in each sweep.
+final class MachineCensus {
+    private static final int SWEPT_UNITS = 500;
+    private static final int TROUBLED_TILES_MAX = 24;
+    private static final int OFFERS_MAX = 20;
+    private static final String SLOTS = "select unit, until < $2 from slot where fleet = $1 and unit > 0";
+
+    private final Backlog changed = new Backlog();
+    private final Backlog doubtful = new Backlog();
+    private final Backlog unswept = new Backlog();
+    private final Backlog commanded = new Backlog();
+    private final Set<Integer> unattended = new HashSet<>();
+    private final Map<Integer, List<String>> unknownOffers = new HashMap<>();
+
+    /// By the number of the machine; null until it has been read.
+    private @Nullable MachineState[] states = new MachineState[0];
+
+    /// Whether each unit's slot has expired.
+    private Map<Integer, Boolean> slots = Map.of();
+
+    private List<Object> basis = List.of();
+    private int fleet;
+
+    /// Units that are taken in rotation, so that busy ones with low numbers cannot starve the others.
+    private static final class Backlog {
+        final BitSet units = new BitSet();
+        private int next;
+
+        void moveTo(BitSet target, int limit) {
+            for (int moved = 0; moved < limit && !units.isEmpty(); moved++) {
+                int ahead = units.nextSetBit(next);
+                int unit = ahead < 0 ? units.nextSetBit(0) : ahead;
+                units.clear(unit);
+                target.set(unit);
+                next = unit + 1;
+            }
+        }
+    }
+
+    /// Reads all machines of a small fleet, and gives each a tile.
+    static FleetMap.Census complete(LiveTransaction in, LiveContext context, List<Rollout> rollouts) {
+        MachineCensus census = new MachineCensus();
+        census.read(in, context, rollouts, Integer.MAX_VALUE);
+        return census.sum(context, true).orElseThrow();
+    }
+
+    void changed(BitSet units) {
+        changed.units.or(units);
+    }
+
+    /// Catches what no round notices, such as a command that becomes overdue or a first heartbeat.
+    void sweep(Topology topology) {
+        if (unswept.units.isEmpty()) {
+            unswept.units.set(0, topology.lastUnit() + 1);
+        }
+        unswept.moveTo(doubtful.units, SWEPT_UNITS);
+        commanded.moveTo(doubtful.units, SWEPT_UNITS);
+    }
+
+    /// Returns whether anything may have changed.
+    boolean read(LiveTransaction in, LiveContext context, List<Rollout> rollouts, int unitsMax) {
+        UnitReader reader = new UnitReader(context, context.gates(rollouts));
+        MachineStates judge = new MachineStates(reader, rollouts);
+        notice(in, context, judge);
+
+        BitSet due = new BitSet();
+        changed.moveTo(due, doubtful.units.isEmpty() ? unitsMax : unitsMax / 2);
+        doubtful.moveTo(due, unitsMax - due.cardinality());
+        doubtful.units.andNot(due);
+        List<UnitReader.Facts> units = reader.read(due.stream());
+        Set<Integer> unseen = neverSeen(context, units);
+        for (UnitReader.Facts unit : units) {
+            commanded.units.set(
+                    unit.snapshot().unit().number(), unit.snapshot().state().open() != null);
+            for (Member member : unit.snapshot().unit().members()) {
+                states[member.number()] = judge.of(unit, member, !unseen.contains(member.number()));
+                List<String> offers = unit.snapshot().node(member.number()).marks().entries().stream()
+                        .filter(mark -> Concerns.isUnknownOffer(
+                                mark, member.product(), context.plan().catalogue()))
+                        .map(Mark::subject)
+                        .toList();
+                unknownOffers.compute(member.number(), (_, _) -> offers.isEmpty() ? null : offers);
+            }
+        }
+        List<Integer> machines = units.stream()
+                .flatMap(unit -> unit.snapshot().nodes().stream())
+                .map(Node::machine)
+                .toList();
+        machines.forEach(unattended::remove);
+        unattended.addAll(UnattendedUpdates.among(in, context, machines));
+        return !due.isEmpty();
+    }
+
+    private void notice(LiveTransaction in, LiveContext context, MachineStates judge) {
+        List<Object> now = List.of(
+                in.fleet(),
+                context.topology().revision(),
+                context.plan().definition(),
+                context.plan().published(),
+                context.plan().blocks(),
+                judge.versions());
+        if (!now.equals(basis)) {
+            int size = in.row().machines() + 1;
+            // A fleet may have been deleted, and another one created under its name.
+            states = fleet == in.fleet() ? Arrays.copyOf(states, size) : new MachineState[size];
+            fleet = in.fleet();
+            basis = now;
+            unknownOffers.keySet().removeIf(machine -> context.topology().unitNumberOf(machine) == 0);
+            unattended.removeIf(machine -> context.topology().unitNumberOf(machine) == 0);
+            doubtful.units.set(0, context.topology().lastUnit() + 1);
+        }
+        Map<Integer, Boolean> held = new HashMap<>();
+        in.sql()
+                .rows(SLOTS, in.fleet(), Sql.time(in.real()))
+                .forEach(row -> held.put(row.getInteger(0), row.getBoolean(1)));
+        Stream.concat(held.keySet().stream(), slots.keySet().stream())
+                .filter(unit -> context.topology().hasUnit(unit) && !Objects.equals(held.get(unit), slots.get(unit)))
+                .forEach(changed.units::set);
+        slots = held;
+    }
+
+    private static Set<Integer> neverSeen(LiveContext context, List<UnitReader.Facts> units) {
+        List<Integer> unreported = units.stream()
+                .flatMap(unit -> unit.snapshot().nodes().stream())
+                .filter(node -> node.seq() == 0)
+                .map(Node::machine)
+                .toList();
+        return new HashSet<>(
+                context.live().heartbeatSeconds() == null
+                        ? unreported
+                        : context.state().liveness().neverSeen(unreported).get());
+    }
+
+    /// Empty until every machine has been read once.
+    ///
+    /// @param complete whether every machine gets a tile
+    Optional<FleetMap.Census> sum(LiveContext context, boolean complete) {
+        Topology topology = context.topology();
+        Map<Integer, RingSum> rings = new TreeMap<>();
+        for (int machine = 1; machine < states.length; machine++) {
+            int unit = topology.unitNumberOf(machine);
+            if (unit == 0) {
+                continue;
+            }
+            MachineState state = states[machine];
+            if (state == null) {
+                return Optional.empty();
+            }
+            RingSum ring = rings.computeIfAbsent(topology.ring(unit), _ -> new RingSum());
+            int sofar = ring.counts.merge(state, 1, Integer::sum);
+            if (complete || (state.isTrouble() && sofar <= TROUBLED_TILES_MAX)) {
+                Unit own = topology.unit(unit);
+                ring.tiles.add(
+                        new FleetMap.Tile(own.member(machine).name(), own.cluster() ? own.name() : null, state.name()));
+            }
+        }
+        boolean named = context.policy().rings().size() > 1;
+        return Optional.of(new FleetMap.Census(
+                complete,
+                rings.entrySet().stream()
+                        .map(ring ->
+                                ring.getValue().named(named ? context.policy().ringName(ring.getKey()) : null))
+                        .toList(),
+                unknownOffers.values().stream()
+                        .flatMap(List::stream)
+                        .distinct()
+                        .sorted()
+                        .limit(OFFERS_MAX)
+                        .toList(),
+                unattended.size()));
+    }
+
+    private static final class RingSum {
+        final Map<MachineState, Integer> counts = new EnumMap<>(MachineState.class);
+        final List<FleetMap.Tile> tiles = new ArrayList<>();
+
+        FleetMap.Ring named(@Nullable String name) {
+            tiles.sort(Comparator.comparing(FleetMap.Tile::machine, NaturalOrder::compare));
+            return new FleetMap.Ring(
+                    name,
+                    counts.values().stream().mapToInt(Integer::intValue).sum(),
+                    counts.entrySet().stream()
+                            .map(count -> new FleetMap.Count(count.getKey().name(), count.getValue()))
+                            .toList(),
+                    tiles);
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package io.hotfleet.patch.map;
+
+import io.hotfleet.api.MachineState;
+import io.hotfleet.patch.rollout.Concerns;
+import io.hotfleet.planner.Command;
+import io.hotfleet.planner.Evidence;
+import io.hotfleet.planner.Mark;
+import io.hotfleet.planner.Member;
+import io.hotfleet.planner.Node;
+import io.hotfleet.planner.OtherLedger;
+import io.hotfleet.planner.RestartSlot;
+import io.hotfleet.planner.live.UnitProgress;
+import io.hotfleet.planner.live.UnitProgress.Stage;
+import io.hotfleet.planner.live.UnitReader;
+import io.hotfleet.planner.policy.Offer;
+import io.hotfleet.planner.rollout.Rollout;
+import io.hotfleet.planner.rollout.RolloutState;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Reduces what the engine knows about a machine, in all rollouts, to the one state of its tile.
+final class MachineStates {
+    private final UnitReader reader;
+    private final List<Shown> shown;
+
+    /// @param current whether it is active, or no later month has replaced it
+    private record Shown(Rollout rollout, @Nullable Offer offer, boolean current) {}
+
+    MachineStates(UnitReader reader, List<Rollout> all) {
+        this.reader = reader;
+        this.shown = all.stream()
+                .filter(rollout -> Concerns.isRecent(rollout, reader.minute())
+                        || rollout.isCurrent(reader.plan(), reader.minute()))
+                .map(rollout -> new Shown(
+                        rollout,
+                        rollout.offer(reader.plan()).orElse(null),
+                        !rollout.state().ended() || rollout.isCurrent(reader.plan(), reader.minute())))
+                .toList();
+    }
+
+    /// Changes whenever a rollout may have changed the states of machines that have not reported.
+    List<String> versions() {
+        return shown.stream()
+                .map(one -> one.rollout().key().id() + " " + one.rollout().version())
+                .toList();
+    }
+
+    /// @param seen whether the machine has ever sent a report or a heartbeat
+    MachineState of(UnitReader.Facts unit, Member member, boolean seen) {
+        Node node = unit.snapshot().node(member.number());
+        Command open = unit.snapshot().state().open();
+        Command command = open != null && open.machine() == member.number() ? open : null;
+        MachineState work = work(unit, member, command);
+        boolean removing =
+                work == MachineState.RESTARTING && command != null && command.action() == Command.Action.UNINSTALL;
+        if (!removing && !node.marks().isEmpty() && isUnhealthy(unit, member)) {
+            return MachineState.UNHEALTHY;
+        }
+        if (work != null) {
+            return work;
+        }
+        if (!seen) {
+            return MachineState.NO_AGENT;
+        }
+        if (!node.online()) {
+            return MachineState.OFFLINE;
+        }
+        // An update that was removed by hand counts as given up, but no attempt has failed.
+        if (node.failure() != null
+                && !node.marks().has(Mark.Kind.REMOVED, node.failure().kb())) {
+            return MachineState.FAILED;
+        }
+        if (hasFailedOtherUpdate(node, member)) {
+            return MachineState.FAILED;
+        }
+        return command != null ? MachineState.WAITING : progress(unit, member, node);
+    }
+
+    private boolean hasFailedOtherUpdate(Node node, Member member) {
+        return reader.others().wanted(node, member).stream().anyMatch(OtherLedger.Entry::hasFailed);
+    }
+
+    /// Null unless the machine has begun something. A command alone is only an offer.
+    private @Nullable MachineState work(UnitReader.Facts unit, Member member, @Nullable Command command) {
+        Node node = unit.snapshot().node(member.number());
+        RestartSlot slot = unit.restraints()
+                .slot(unit.snapshot().unit())
+                .filter(held -> held.machine().equals(member.name()))
+                .orElse(null);
+        boolean late;
+        boolean restarts;
+        if (slot != null) {
+            late = slot.until().isBefore(reader.in().real());
+            restarts = !RestartSlot.staysUp(slot.holder(), command);
+        } else if (command != null
+                && node.marks().of(Mark.Kind.STARTED).findAny().isPresent()) {
+            late = reader.deadline(command) < reader.minute();
+            restarts = command.restart();
+        } else {
+            return null;
+        }
+        if (late || node.marks().of(Mark.Kind.SILENT).findAny().isPresent()) {
+            return MachineState.OVERDUE;
+        }
+        return restarts ? MachineState.RESTARTING : MachineState.INSTALLING;
+    }
+
+    /// The evidence of an undone rollout is history once the machine has a later release.
+    private boolean isUnhealthy(UnitReader.Facts unit, Member member) {
+        return shown.stream()
+                .filter(one -> Concerns.isRecent(one.rollout(), reader.minute()))
+                .map(one -> new UnitProgress(reader, unit, one.rollout(), one.offer()))
+                .anyMatch(progress -> !progress.evidence(member).stream().allMatch(Evidence::accepted)
+                        && !(progress.rollout().state() instanceof RolloutState.Undone
+                                && progress.stage(member) == Stage.DONE));
+    }
+
+    private MachineState progress(UnitReader.Facts unit, Member member, Node node) {
+        if (node.kb() != null && reader.plan().removes(member.product(), node.kb())) {
+            return MachineState.WAITING;
+        }
+        boolean done = false;
+        boolean left = false;
+        for (Shown one : shown) {
+            Rollout rollout = one.rollout();
+            if (!one.current() || !rollout.key().product().equals(member.product())) {
+                continue;
+            }
+            UnitProgress progress = new UnitProgress(reader, unit, rollout, one.offer());
+            Stage stage = progress.stage(member);
+            boolean calledOff = rollout.state().undoes() || rollout.state() instanceof RolloutState.Aborted;
+            if (!calledOff
+                    && (stage == Stage.PENDING
+                            || (stage == Stage.DONE
+                                    && !progress.owedOthers(member).isEmpty()))) {
+                return MachineState.WAITING;
+            }
+            done |= stage == Stage.DONE;
+            // An out-of-band release is only for some machines, as is each half of an undone month.
+            left |= stage != Stage.DONE
+                    && (stage != Stage.NOT_OFFERED || (rollout.key().kb() == null && progress.covers(member)));
+        }
+        if (left) {
+            return MachineState.NOT_UPDATED;
+        }
+        return done ? MachineState.DONE : MachineState.WAITING;
+    }
+}

@@ -1,0 +1,101 @@
+package io.hotfleet.patch.map;
+
+import io.hotfleet.api.FleetMap;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.patch.fleet.LiveFleetTables;
+import io.hotfleet.patch.fleet.LiveFleets;
+import io.hotfleet.patch.fleet.LiveTransaction;
+import io.hotfleet.patch.inventory.FailingTargets;
+import io.hotfleet.patch.planner.store.HoldTables;
+import io.hotfleet.patch.planner.store.NodeTallies;
+import io.hotfleet.patch.planner.store.PauseTables;
+import io.hotfleet.patch.rollout.KeptRollouts;
+import io.hotfleet.patch.rollout.PostgresLiveState;
+import io.hotfleet.planner.Restraints;
+import io.hotfleet.planner.policy.FleetPlan;
+import io.hotfleet.planner.rollout.Rollout;
+import io.hotfleet.rest.FleetId;
+import jakarta.inject.Singleton;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+
+/// Assembles a fleet's map. Whatever grows with the fleet comes from stored counts, or is left out above a limit.
+@Singleton
+record MapService(LiveFleets fleets, CensusTable censuses, Tonights tonights) {
+    static final int TILES_MAX = 500;
+    static final int PLANNED_MACHINES_MAX = 5_000;
+
+    /// The condition is that of the index `agent_status_failing`.
+    private static final String SELF_TEST_FAILED =
+            "select from agent_status where fleet = $1 and status ~ '\"failed\":[1-9]' limit 1";
+
+    /// @param planInputs what makes tonight's plan out of date when it changes
+    private record Reading(FleetMap map, List<Object> planInputs) {}
+
+    FleetMap map(FleetId fleet, boolean brief) {
+        Reading reading = fleets.read(fleet, in -> read(in, brief));
+        FleetMap map = reading.map();
+        return brief || map.machines() > PLANNED_MACHINES_MAX
+                ? map
+                : tonights.of(fleet, reading.planInputs()).map(map::with).orElse(map);
+    }
+
+    private Reading read(LiveTransaction in, boolean brief) {
+        FleetPlan plan = in.fleets().plan(in.sql(), in.row());
+        List<Rollout> rollouts = PostgresLiveState.rolloutsOf(in);
+        // No unit has the number 0, so these are the pause, the holds and the approvals.
+        Restraints restraints =
+                new HoldTables(in.sql(), in.fleet()).restraints(List.of(0)).get();
+        NodeTallies.Sums sums = NodeTallies.read(in.sql(), in.fleet()).values().stream()
+                .reduce(NodeTallies.Sums.NONE, NodeTallies.Sums::plus);
+        boolean tiled = !brief && sums.machines() <= TILES_MAX;
+        FleetMap map = new FleetMap(
+                in.row().id().value(),
+                Minutes.instant(in.minute()),
+                LiveFleetTables.isSimulated(in.sql(), in.fleet()),
+                new PauseTables(in.sql(), in.fleet()).find().orElse(null),
+                sums.machines(),
+                tiled
+                        ? MachineCensus.complete(in, PostgresLiveState.context(in, in.known()), rollouts)
+                        : censuses.read(in).orElse(null),
+                KeptRollouts.views(in, plan, listed(rollouts, plan, in.minute())),
+                rollouts.stream()
+                        .filter(rollout ->
+                                !rollout.state().ended() && !rollout.state().halted())
+                        .filter(rollout -> rollout.offer(plan)
+                                .flatMap(offer -> restraints.missingApproval(
+                                        offer, plan.definition().policy()))
+                                .isPresent())
+                        .map(rollout -> rollout.key().id().value())
+                        .toList(),
+                null,
+                sums.restarts(),
+                in.sql().rows(SELF_TEST_FAILED, in.fleet()).size() > 0,
+                FailingTargets.count(in));
+        return new Reading(
+                map,
+                List.of(
+                        in.fleet(),
+                        in.minute(),
+                        in.row().topology(),
+                        plan.definition(),
+                        plan.blocks(),
+                        restraints,
+                        rollouts.stream()
+                                .map(rollout -> Arrays.asList(
+                                        rollout.state().name(), rollout.rings().expedite()))
+                                .toList(),
+                        // Only a small fleet is planned again after each command and result.
+                        tiled ? List.of(in.row().cursor(), sums) : List.of()));
+    }
+
+    private static List<Rollout> listed(List<Rollout> all, FleetPlan plan, long minute) {
+        return all.stream()
+                .filter(rollout -> !rollout.state().ended()
+                        || !rollout.findings().open().isEmpty()
+                        || rollout.isCurrent(plan, minute))
+                .sorted(Comparator.comparingLong(Rollout::appeared).reversed())
+                .toList();
+    }
+}

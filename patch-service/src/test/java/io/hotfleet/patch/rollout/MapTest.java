@@ -1,0 +1,148 @@
+package io.hotfleet.patch.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hotfleet.patch.map.CensusJob;
+import io.hotfleet.patch.testing.Api;
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// The tiles of the map. After every step, the leader's counts have to agree with them.
+@QuarkusTest
+class MapTest extends OwnCatalogueTest {
+    private static final List<String> ALL = List.of("a", "b", "c");
+
+    @Inject
+    CensusJob census;
+
+    @BeforeEach
+    void importReleases() {
+        releases.january().february();
+    }
+
+    @Test
+    void tilesFollowABadHotpatchFromItsOfferToItsSuccessor() {
+        inFebruary("").canUninstall(true).machines(null, ALL).entitled(ALL);
+        assertThat(tiles()).containsOnly("NO_AGENT");
+        ALL.forEach(machine -> fleet.report(machine, Map.of("outcome", "ONLINE")));
+        assertThat(tiles()).as("an offered command has not begun").containsOnly("WAITING");
+
+        JsonNode command = fleet.commands().getFirst();
+        Api.put(fleet.path("/slots/a"), Map.of("holder", "agent")).ok();
+        assertThat(tiles()).containsExactly("INSTALLING", "WAITING", "WAITING");
+        fleet.done(command);
+        fleet.delete("/slots/a");
+        assertThat(tiles()).containsExactly("DONE", "WAITING", "WAITING");
+        fleet.report("a", Map.of("outcome", "RESTARTED", "cause", "STOP_ERROR"));
+        assertThat(tiles()).containsExactly("UNHEALTHY", "WAITING", "WAITING");
+
+        fleet.steer(FEBRUARY, "undo");
+        settle(MINUTES);
+        Api.put(fleet.path("/slots/a"), Map.of("holder", "agent")).ok();
+        assertThat(tiles()).containsExactly("RESTARTING", "NOT_UPDATED", "NOT_UPDATED");
+        fleet.commands().forEach(fleet::done);
+        fleet.delete("/slots/a");
+        assertThat(tiles()).containsExactly("UNHEALTHY", "NOT_UPDATED", "NOT_UPDATED");
+
+        releases.month("2025-03-11", "KB9000301", "KB9000302");
+        settle(Duration.ofDays(28));
+        fleet.commands().forEach(fleet::done);
+        assertThat(tiles()).containsOnly("DONE");
+    }
+
+    @Test
+    void machinesThatFailVanishOrKeepTheirSlotAreInTrouble() {
+        inFebruary("").machines(null, ALL).entitled(ALL);
+        settle(MINUTES);
+        fleet.failed(fleet.commands().getFirst());
+        fleet.gone("b");
+        Api.put(fleet.path("/slots/c"), Map.of("holder", "agent", "seconds", 600))
+                .ok();
+        assertThat(tiles()).containsExactly("FAILED", "OFFLINE", "INSTALLING");
+
+        clock.move(Duration.ofMinutes(10));
+        assertThat(tiles()).containsExactly("FAILED", "OFFLINE", "OVERDUE");
+        fleet.leave("b");
+        assertThat(tiles()).containsExactly("FAILED", "OVERDUE");
+    }
+
+    @Test
+    void tonightFollowsThePauseAtOnce() {
+        inFebruary("")
+                .machines(null, ALL)
+                .entitled(List.of("a", "b"))
+                .entitled(List.of("c"), "2020-01-01T00:00:00Z", "2030-01-01T00:00:00Z", NOT_ELIGIBLE);
+        settle(MINUTES);
+
+        JsonNode tonight = map().get("tonight");
+        assertThat(tonight.get("restarting").asInt()).isOne();
+        assertThat(tonight.get("withoutRestart").asInt()).isEqualTo(2);
+        assertThat(tonight.at("/first/0/name").asText()).isEqualTo("c");
+
+        Api.post(fleet.path("/pause"), "{}").ok();
+        assertThat(map().at("/tonight/restarting").asInt(-1)).isZero();
+    }
+
+    @Test
+    void aRolloutIsListedUntilItIsApproved() {
+        inFebruary("'policy': {'approvalRequired': true}").machines(null, ALL).entitled(ALL);
+        settle(MINUTES);
+        assertThat(map().get("unapproved")).map(JsonNode::asText).containsExactly(FEBRUARY);
+
+        Api.put(fleet.path("/approvals/" + FEBRUARY), Map.of("reference", "CHG1"))
+                .ok();
+
+        assertThat(map().get("unapproved")).isEmpty();
+    }
+
+    @Test
+    void aSecurityUpdateThatNobodyInstallsIsCounted() {
+        inFebruary("").machines(null, ALL);
+
+        Api.put(fleet.path("/machines/a/offered-updates"), """
+                {"restartPending": false, "updates": [
+                  {"kb": "KB5000001", "title": ".NET", "classification": "SECURITY", "product": "DOTNET", "mayRestart": true}]}""").ok();
+
+        assertThat(map().at("/census/unattended").asInt()).isOne();
+    }
+
+    @Test
+    void aLargeFleetIsCountedInPortionsAndNamesOnlyMachinesInTrouble() {
+        inFebruary("")
+                .machines(
+                        null,
+                        IntStream.rangeClosed(1, 501).mapToObj(i -> "m" + i).toList());
+        fleet.gone("m501");
+
+        census.count(term, 300);
+        assertThat(map().hasNonNull("census"))
+                .as("a part is not shown as the whole")
+                .isFalse();
+        census.count(term, 300);
+
+        JsonNode ring = map().at("/census/rings/0");
+        assertThat(ring.get("counts")).isEqualTo(Api.tree("""
+                [{"state": "OFFLINE", "machines": 1}, {"state": "NO_AGENT", "machines": 500}]"""));
+        assertThat(ring.findValuesAsText("machine")).containsExactly("m501");
+    }
+
+    private JsonNode map() {
+        return Api.get(fleet.path("/map"));
+    }
+
+    private List<String> tiles() {
+        settle(MINUTES);
+        census.count(term, 100);
+        JsonNode ring = map().at("/census/rings/0");
+        assertThat(Api.get(fleet.path("/map?brief=true")).at("/census/rings/0/counts"))
+                .isEqualTo(ring.get("counts"));
+        return ring.get("tiles").findValuesAsText("state");
+    }
+}

@@ -1,0 +1,71 @@
+package io.hotfleet.system.console;
+
+import static io.hotfleet.system.console.Visitor.follow;
+import static io.hotfleet.system.stack.SharedStack.CLI;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser.NewContextOptions;
+import com.microsoft.playwright.Page;
+import io.hotfleet.system.stack.Cli;
+import io.hotfleet.system.stack.CommandBlock;
+import io.hotfleet.system.stack.SharedStack;
+import java.time.Duration;
+import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// `hotfleet demo`, watched on a page that is never reloaded.
+@ExtendWith({SharedStack.class, Visit.class})
+class DemoInBrowserTest {
+    private static final String MAP = "/fleets/demo";
+
+    @AfterAll
+    static void remove(Visitor visitor) {
+        visitor.closeWindows();
+        AppliedFleet.delete("demo");
+    }
+
+    @Test
+    void theMapTellsTheStoryUpToTheRestartsSaved(Visitor visitor) {
+        Page page = visitor.signedIn("viewer", new NewContextOptions());
+        String command = CommandBlock.DEMO.lines(2).getFirst().split(" ", 3)[1];
+        Cli.Running demo = CLI.start(command, "--no-browser");
+        Awaitility.await().atMost(Duration.ofMinutes(3)).pollInSameThread().until(() -> page.request()
+                .get(MAP)
+                .ok());
+        page.navigate(MAP);
+
+        page.locator("main:has([aria-current]:text('baseline')) .tile.is-RESTARTING")
+                .first()
+                .waitFor();
+        assertThat(page.innerText("main:has([aria-current]:text('undone')) .tile.is-UNHEALTHY"))
+                .contains("canary");
+        page.locator("#story [aria-current]:text('hotpatch month')").waitFor();
+        // 18 servers take two hotpatches each; the crash and the undo cost one restart each.
+        assertThat(page.innerText("#story b")).isEqualTo("34 restarts saved.");
+        assertThat(page.locator(".tile.is-DONE").count()).isEqualTo(20);
+        assertThat(page.innerText("#needs")).contains("Nothing needs you");
+
+        Cli.Result result = demo.await();
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.out()).contains("ring test failed its health check", "Restarts saved: 34.");
+        assertThat(CLI.run("rollout", "status", "demo", "2026-11-windows-server-2025")
+                        .out())
+                .contains("REMOVED FROM", "unexpected restart")
+                .doesNotContain("UNHEALTHY");
+
+        Page linked = visitor.signedOut(new NewContextOptions());
+        linked.navigate(Pattern.compile("http\\S+/sign-in/\\S+")
+                .matcher(result.out())
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group());
+        assertThat(linked.url()).endsWith(MAP);
+        assertThat(visitor.barriersInBothLanguages(linked, "demo")).isEmpty();
+        follow(linked, "sql-1");
+        assertThat(linked.innerText("main")).contains("sql-1", "KB5134633", "VBS");
+    }
+}
