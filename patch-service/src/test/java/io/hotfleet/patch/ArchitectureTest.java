@@ -35,7 +35,7 @@ class ArchitectureTest {
             Set.of("offered"),
             Set.of("health", "plan"),
             Set.of("inventory", "outcome"),
-            Set.of("hold", "map", "slot"),
+            Set.of("hold", "map", "monthly", "slot"),
             Set.of("webhook"));
 
     @Test

@@ -52,7 +52,17 @@ class DistributionTest {
 
     /// All that know of fleets: with reports, signs of life, commands and the leader's round also what people ask for.
     private static final List<String> FEATURES = List.of(
-            "agent", "entitlement", "fleet", "leadership", "outcome", "planner", "rollout", "hold", "slot", "track");
+            "agent",
+            "entitlement",
+            "fleet",
+            "leadership",
+            "outcome",
+            "planner",
+            "rollout",
+            "hold",
+            "slot",
+            "track",
+            "monthly");
 
     /// Some of those that are asked all the time.
     private static final String[] HOT = {

@@ -51,6 +51,7 @@ record CommandGroup(String heading, List<Class<?>> commands) {
                             HoldCommand.class,
                             RequestCommand.class,
                             ReleaseCommand.class,
+                            ReportCommand.class,
                             NotifyCommand.class,
                             LoginCommand.class,
                             LogoutCommand.class,

@@ -33,6 +33,11 @@ public final class ReportOutputs {
         return checked(new Form("application/json", json), new Form("text/csv", csv), new Form("text/html", html));
     }
 
+    public Map<String, OutputFile> checkedWith(Form further) {
+        return checked(
+                new Form("application/json", json), new Form("text/csv", csv), new Form("text/html", html), further);
+    }
+
     /// @param file null where the form is not wanted
     public record Form(String mediaType, String file) {}
 

@@ -13,7 +13,7 @@ public record FleetTab(String key, List<String> pages) {
             new FleetTab("machines", List.of("machines", "summary", "work", "clusters", "agents")),
             new FleetTab("rollouts", List.of("rollouts", "plan", "requests", "slots")),
             new FleetTab("holds", List.of("holds", "blocks")),
-            new FleetTab("reports", List.of("costs")),
+            new FleetTab("reports", List.of("report", "costs")),
             new FleetTab("settings", List.of("policy", "windows", "messages", "webhooks")));
 
     @TemplateExtension(namespace = "tabs")

@@ -40,6 +40,10 @@ public final class JsonReport {
         return bytes(explanations);
     }
 
+    static byte[] render(MonthlyReport report) {
+        return bytes(report);
+    }
+
     static byte[] render(CveReport report) {
         return bytes(report);
     }

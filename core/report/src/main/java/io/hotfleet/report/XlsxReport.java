@@ -9,6 +9,7 @@ import io.hotfleet.report.CheckReport.MachineLine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.jspecify.annotations.NullMarked;
 
-/// Results as Excel workbooks. Every cell is a string, so Excel runs no formula and drops no digit of a build.
+/// Results as Excel workbooks. Text stays text, so Excel runs no formula and drops no digit of a build.
 @NullMarked
 final class XlsxReport {
     /// Excel's limit is 1,048,576 rows; a longer table continues on another sheet.
@@ -32,7 +33,7 @@ final class XlsxReport {
     private static final Pattern CHARACTER_ESCAPE = Pattern.compile("_(?=x\\p{XDigit}{4}_)");
 
     /// @param widths of the columns, in characters
-    record Sheet(String name, List<String> titles, List<Integer> widths, Stream<List<String>> rows) {}
+    record Sheet(String name, List<String> titles, List<Integer> widths, Stream<? extends List<?>> rows) {}
 
     private XlsxReport() {}
 
@@ -115,7 +116,7 @@ final class XlsxReport {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (Workbook workbook = new Workbook(bytes, "Hotfleet", null)) {
             for (Sheet sheet : sheets) {
-                Iterator<List<String>> rows = sheet.rows().iterator();
+                Iterator<? extends List<?>> rows = sheet.rows().iterator();
                 int part = 1;
                 do {
                     String name = part == 1 ? sheet.name() : sheet.name() + " " + part;
@@ -129,7 +130,7 @@ final class XlsxReport {
         return bytes.toByteArray();
     }
 
-    private static void fill(Worksheet worksheet, Sheet sheet, Iterator<List<String>> rows, int rowsMax)
+    private static void fill(Worksheet worksheet, Sheet sheet, Iterator<? extends List<?>> rows, int rowsMax)
             throws IOException {
         int lastColumn = sheet.titles().size() - 1;
         for (int column = 0; column <= lastColumn; column++) {
@@ -140,11 +141,17 @@ final class XlsxReport {
         worksheet.freezePane(0, 1);
         int row = 0;
         while (row < rowsMax && rows.hasNext()) {
-            List<String> cells = rows.next();
+            List<?> cells = rows.next();
             row++;
             for (int column = 0; column < cells.size(); column++) {
-                if (!cells.get(column).isEmpty()) {
-                    worksheet.inlineString(row, column, cell(cells.get(column)));
+                Object value = cells.get(column);
+                if (value instanceof Number number) {
+                    worksheet.value(row, column, number);
+                } else if (value instanceof LocalDateTime time) {
+                    worksheet.value(row, column, time);
+                    worksheet.style(row, column).format("yyyy-mm-dd hh:mm").set();
+                } else if (!value.toString().isEmpty()) {
+                    worksheet.inlineString(row, column, cell(value.toString()));
                 }
             }
             if (row % ROWS_IN_MEMORY_MAX == 0) {

@@ -112,6 +112,8 @@ public record Operations(List<Operation> rows) {
             PUT    /api/v1/fleets/{fleet}/machines/{machine}/offered-updates node
             GET    /api/v1/fleets/{fleet}/map viewer
             GET    /api/v1/fleets/{fleet}/overview viewer
+            GET    /api/v1/fleets/{fleet}/monthly-reports viewer
+            GET    /api/v1/fleets/{fleet}/monthly-reports/{month} viewer
             GET    /api/v1/fleets/{fleet}/plan viewer
             GET    /api/v1/fleets/{fleet}/policy viewer
             PUT    /api/v1/fleets/{fleet}/policy operator

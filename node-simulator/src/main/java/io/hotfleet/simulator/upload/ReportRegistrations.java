@@ -6,6 +6,7 @@ import io.hotfleet.report.Chart;
 import io.hotfleet.report.CheckReport;
 import io.hotfleet.report.ComplianceReport;
 import io.hotfleet.report.HtmlReport;
+import io.hotfleet.report.MonthlyReport;
 import io.hotfleet.report.Report;
 import io.hotfleet.report.Section;
 import io.hotfleet.report.Sentence;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.NullMarked;
             Report.class,
             Section.class,
             Sentence.class,
+            MonthlyReport.class,
             UpdatePlan.class
         },
         registerFullHierarchy = true)

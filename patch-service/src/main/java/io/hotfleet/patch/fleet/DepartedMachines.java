@@ -12,8 +12,9 @@ public final class DepartedMachines {
             "select distinct name from departed_machine where fleet = $1 and name = any($2)";
     private static final String KEEP = """
             insert into departed_machine (fleet, machine, name, unit, clustered, product, departed, restarts, down_seconds,
-              fixed, interruption_seconds)
-            select m.fleet, m.machine, m.name, m.unit, $3, m.product, $4, n.restarts, n.down_seconds, n.fix = $5, $6
+              fixed, interruption_seconds, registered, kb)
+            select m.fleet, m.machine, m.name, m.unit, $3, m.product, $4, n.restarts, n.down_seconds, n.fix = $5, $6,
+              m.registered, n.kb
             from machine m join node n using (fleet, machine) where m.fleet = $1 and m.machine = $2""";
 
     private DepartedMachines() {}

@@ -6,6 +6,7 @@ import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.planner.store.HoldTables;
 import io.hotfleet.postgres.Sql;
 import io.hotfleet.postgres.audit.Audited;
+import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.JsonBody;
 import io.hotfleet.rest.Page;
@@ -39,13 +40,15 @@ class ApprovalResource {
     private static final String PAGE =
             "select rollout, reference, approved from approval where fleet = $1 and rollout > $2 order by rollout limit $3";
     private static final String APPROVE = """
-            insert into approval (fleet, rollout, reference, approved) values ($1, $2, $3, $4)
-            on conflict (fleet, rollout) do update set reference = $3 returning rollout, reference, approved""";
+            insert into approval (fleet, rollout, reference, approved, approved_by) values ($1, $2, $3, $4, $5)
+            on conflict (fleet, rollout) do update set reference = $3, approved_by = $5 returning rollout, reference, approved""";
     private static final String WITHDRAW = "delete from approval where fleet = $1 and rollout = $2";
 
     private final LiveFleets fleets;
+    private final CurrentCaller caller;
 
-    ApprovalResource(LiveFleets fleets) {
+    ApprovalResource(LiveFleets fleets, CurrentCaller caller) {
+        this.caller = caller;
         this.fleets = fleets;
     }
 
@@ -88,7 +91,8 @@ class ApprovalResource {
                             in.fleet(),
                             rollout,
                             body.reference(),
-                            Sql.time(in.real()))
+                            Sql.time(in.real()),
+                            caller.get().subject())
                     .getFirst();
         });
     }

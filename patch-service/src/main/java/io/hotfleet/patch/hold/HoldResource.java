@@ -5,6 +5,7 @@ import io.hotfleet.patch.planner.store.AlertHeartbeatTables;
 import io.hotfleet.patch.planner.store.HoldTables;
 import io.hotfleet.planner.FleetHold;
 import io.hotfleet.postgres.audit.Audited;
+import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.JsonBody;
 import io.hotfleet.rest.Page;
@@ -37,8 +38,10 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 class HoldResource {
 
     private final LiveFleets fleets;
+    private final CurrentCaller caller;
 
-    HoldResource(LiveFleets fleets) {
+    HoldResource(LiveFleets fleets, CurrentCaller caller) {
+        this.caller = caller;
         this.fleets = fleets;
     }
 
@@ -102,7 +105,7 @@ class HoldResource {
                         ProblemType.LIMIT_REACHED,
                         "A fleet can have at most %,d holds. Remove one first.".formatted(Holds.HOLDS_MAX));
             }
-            holds.place(hold);
+            holds.place(hold, caller.get().subject());
             return hold;
         });
     }

@@ -68,9 +68,13 @@ final class Holds {
     }
 
     void place(FleetHold hold) {
+        place(hold, null);
+    }
+
+    void place(FleetHold hold, String by) {
         FleetHold before = standing.put(hold.hold(), hold);
         if (!hold.equals(before)) {
-            tables.put(hold);
+            tables.put(hold, by);
             wake();
         }
     }

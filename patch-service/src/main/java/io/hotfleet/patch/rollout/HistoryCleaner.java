@@ -40,7 +40,7 @@ final class HistoryCleaner {
     private static final String CLEAN = """
             with looked as materialized (
               select h.ctid place, h.machine, h.seq,
-                h.at < $4 and h.outcome > 2 and not h.track_moved and not exists (
+                h.at < $4 and h.outcome > 2 and not h.track_moved and h.kb_after is null and not exists (
                   select from pending_report p where p.fleet = $1 and p.machine = h.machine and p.seq = h.seq offset 0) past
               from history h where h.fleet = $1 and (h.machine, h.seq) > ($2, $3) order by h.machine, h.seq limit $5),
             removed as (delete from history where ctid = any (array(select place from looked where past)))

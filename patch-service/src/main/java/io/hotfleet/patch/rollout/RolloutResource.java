@@ -7,6 +7,8 @@ import io.hotfleet.api.RolloutFailure;
 import io.hotfleet.api.RolloutView;
 import io.hotfleet.api.UnitView;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.patch.fleet.LiveTransaction;
+import io.hotfleet.patch.planner.store.FleetRecords;
 import io.hotfleet.patch.rollout.RolloutTables.Filter;
 import io.hotfleet.planner.Expedite;
 import io.hotfleet.planner.live.Steering;
@@ -41,6 +43,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import java.time.YearMonth;
 import java.util.List;
+import java.util.function.Consumer;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -68,6 +71,17 @@ class RolloutResource {
     private Remark remark(String action, List<String> machines, String reason) {
         return remark(action + " " + (machines.isEmpty() ? "all" : String.join(", ", machines))
                 + (reason == null ? "" : ": " + reason));
+    }
+
+    private Consumer<LiveTransaction> recordSkips(RolloutId rollout, List<String> names, String reason) {
+        return in -> new FleetRecords(in.sql(), in.fleet())
+                .skips(
+                        rollout,
+                        names.stream()
+                                .map(in.known().topology()::find)
+                                .map(found -> found.orElseThrow().number())
+                                .toList(),
+                        remark(reason));
     }
 
     private Remark remark(String reason) {
@@ -248,7 +262,12 @@ class RolloutResource {
             @RestQuery @NotEmpty @Size(max = MACHINES_MAX) List<String> machine,
             @RestQuery @Size(max = Remark.NOTE_CHARACTERS_MAX) @Pattern(regexp = Remark.NOTE_SYNTAX) String reason) {
         return rollouts.steer(
-                        fleet, rollout, ifMatch, remark("skip", machine, reason), steering -> steering.skip(machine))
+                        fleet,
+                        rollout,
+                        ifMatch,
+                        remark("skip", machine, reason),
+                        steering -> steering.skip(machine),
+                        recordSkips(rollout, machine, reason))
                 .answer();
     }
 
@@ -265,7 +284,12 @@ class RolloutResource {
             @RestQuery @NotEmpty @Size(max = MACHINES_MAX) List<String> machine,
             @RestQuery @Size(max = Remark.NOTE_CHARACTERS_MAX) @Pattern(regexp = Remark.NOTE_SYNTAX) String reason) {
         return rollouts.steer(
-                        fleet, rollout, ifMatch, remark("offer", machine, reason), steering -> steering.offer(machine))
+                        fleet,
+                        rollout,
+                        ifMatch,
+                        remark("offer", machine, reason),
+                        steering -> steering.offer(machine),
+                        recordSkips(rollout, machine, reason))
                 .answer();
     }
 

@@ -11,6 +11,7 @@ import io.hotfleet.patch.fleet.Fleets;
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.fleet.LiveFleets;
+import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.planner.store.WithdrawnCommands;
 import io.hotfleet.patch.rollout.RolloutTables.Filter;
 import io.hotfleet.planner.live.LiveContext;
@@ -42,6 +43,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Rollouts as people see and steer them; any instance may, under the fleet's lock.
@@ -171,12 +173,24 @@ class RolloutService {
     /// @param ifMatch the version that somebody wants to change; null for any
     Versioned<RolloutView> steer(
             FleetId fleet, RolloutId id, String ifMatch, Remark remark, Function<Steering, Rollout> action) {
+        return steer(fleet, id, ifMatch, remark, action, _ -> {});
+    }
+
+    /// @param afterwards runs in the same transaction
+    Versioned<RolloutView> steer(
+            FleetId fleet,
+            RolloutId id,
+            String ifMatch,
+            Remark remark,
+            Function<Steering, Rollout> action,
+            Consumer<LiveTransaction> afterwards) {
         Moved moved = new LiveFleets(database, fleets, clock).change(fleet, in -> {
             try {
                 LiveContext context = PostgresLiveState.context(in, in.known());
                 Steering steering = Steering.of(context, id, remark);
                 Versioned.require(ifMatch, steering.before().version());
                 Rollout now = action.apply(steering);
+                afterwards.accept(in);
                 Reading after = new Reading(
                         in.sql(),
                         in.row(),

@@ -57,8 +57,8 @@ final class RolloutTables implements RolloutStore {
             from rollout where fleet = $1 and rollout = $2
             on conflict (fleet, rollout, version) do update set actor = excluded.actor, note = excluded.note""";
     private static final String COPY_APPROVAL = """
-            insert into approval (fleet, rollout, reference, approved)
-            select fleet, $3, reference, approved from approval where fleet = $1 and rollout = $2 on conflict do nothing""";
+            insert into approval (fleet, rollout, reference, approved, approved_by)
+            select fleet, $3, reference, approved, approved_by from approval where fleet = $1 and rollout = $2 on conflict do nothing""";
 
     private final Transaction transaction;
     private final int fleet;

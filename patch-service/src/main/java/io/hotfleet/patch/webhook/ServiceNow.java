@@ -58,7 +58,7 @@ record ServiceNow(Endpoint endpoint) implements Tickets {
         fields.put(CORRELATION, notice.correlation()).put("correlation_display", notice.subject());
         JsonNode change = change(endpoint.call("POST", CHANGES, fields));
         String id = Endpoint.id(value(change, "sys_id"));
-        context.recordTicket(id);
+        context.recordNumber(id, value(change, "number").asText());
         warnOfIgnoredFields(change, fields, context);
         // A reference field stores any text, but has a display value only if the text identifies a record.
         if (fields.has(GROUP)

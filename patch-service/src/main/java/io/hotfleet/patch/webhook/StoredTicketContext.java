@@ -3,11 +3,13 @@ package io.hotfleet.patch.webhook;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.outcome.PlannedPeriod;
 import io.hotfleet.patch.plan.LivePlans;
+import io.hotfleet.patch.planner.store.FleetRecords;
 import io.hotfleet.rest.FleetId;
 import io.quarkus.logging.Log;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// The context of one row of the outbox.
 @NullMarked
@@ -36,7 +38,19 @@ record StoredTicketContext(LiveFleets fleets, LivePlans plans, int fleet, long d
 
     @Override
     public void recordTicket(String id) {
-        fleets.database().byKeys(sql -> sql.rows(REFER, fleet, delivery, id));
+        store(id, null);
+    }
+
+    @Override
+    public void recordNumber(String id, String number) {
+        store(id, number.isEmpty() ? null : number);
+    }
+
+    private void store(String id, @Nullable String number) {
+        fleets.database().byKeys(sql -> {
+            new FleetRecords(sql, fleet).ticket(notice.subject(), id, number);
+            return sql.rows(REFER, fleet, delivery, id);
+        });
     }
 
     @Override

@@ -20,6 +20,9 @@ interface TicketContext {
 
     void recordTicket(String id);
 
+    /// The same for a ticket whose id is internal, with the number by which people know it.
+    void recordNumber(String id, String number);
+
     /// Something that an administrator should correct although the receiver accepted it.
     void recordWarning(String text);
 }

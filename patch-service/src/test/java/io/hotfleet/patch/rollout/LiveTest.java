@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hotfleet.patch.leadership.Terms;
 import io.hotfleet.patch.testing.MovableClock;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.quarkus.arc.Arc;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -55,6 +56,13 @@ public abstract class LiveTest {
         clock.move(time);
         controller.reconcile(term);
         controller.reconcile(term);
+    }
+
+    protected void pruneHistory() {
+        HistoryCleaner cleaner = Arc.container().instance(HistoryCleaner.class).get();
+        for (boolean through = false; !through; ) {
+            through = cleaner.clean(term, Duration.ZERO);
+        }
     }
 
     /// A new fleet, an hour after the baseline of January 2025 has appeared.

@@ -135,6 +135,11 @@ abstract class ReceiverCase implements TicketContext {
     }
 
     @Override
+    public void recordNumber(String id, String number) {
+        recordTicket(id);
+    }
+
+    @Override
     public void recordTicket(String id) {
         ticket = id;
     }

@@ -35,6 +35,7 @@ final class ServiceNowDouble implements Function<Call, Object> {
     private static final String CHANGES = "/api/sn_chg_rest/change/normal";
     private static final List<String> COLUMNS = List.of(
             "sys_id",
+            "number",
             "state",
             "approval",
             "short_description",
@@ -87,7 +88,15 @@ final class ServiceNowDouble implements Function<Call, Object> {
     synchronized Map<String, String> add() {
         Map<String, String> change = new HashMap<>();
         COLUMNS.forEach(column -> change.put(column, ""));
-        change.putAll(Map.of("sys_id", "c" + changes.size(), "state", "-5", "approval", "not requested"));
+        change.putAll(Map.of(
+                "sys_id",
+                "c" + changes.size(),
+                "number",
+                "CHG003000" + changes.size(),
+                "state",
+                "-5",
+                "approval",
+                "not requested"));
         changes.add(change);
         return change;
     }

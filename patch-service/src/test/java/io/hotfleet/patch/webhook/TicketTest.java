@@ -174,6 +174,10 @@ class TicketTest extends DeliveryTest {
         JsonNode deliveries = Api.get(fleet.path("/deliveries"));
         assertThat(deliveries.findValuesAsText("state")).containsOnly("DELIVERED");
         assertThat(deliveries.findValuesAsText("type")).containsOnlyOnce("rollout.implementing");
+        assertThat(Api.get(fleet.path("/monthly-reports/2025-01"))
+                        .path("approvals")
+                        .findValuesAsText("text"))
+                .containsExactly(instance.change().get("number"), "CHG1");
         assertThat(deliveries.findValuesAsText("warning"))
                 .containsOnlyOnce("ServiceNow ignored unknown or read-only fields: riks");
     }

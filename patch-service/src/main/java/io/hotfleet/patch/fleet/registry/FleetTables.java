@@ -61,6 +61,8 @@ final class FleetTables {
             "requested_machine",
             "slot",
             "approval",
+            "fleet_record",
+            "monthly_report",
             "maintenance_run",
             "fleet");
 

@@ -29,8 +29,9 @@ final class MachineImport {
             "select name, unit, nodes, window_text from cluster where fleet = $1 and name = any($2)";
     private static final String ADD_MACHINES = """
             insert into machine (fleet, machine, unit, name, product, roles, window_text, baseline, on_track, fingerprint,
-              update_source, unknown_since)
-            select $1, n.* from unnest($2::int[], $3::int[], $4::text[], $5::text[], $6::text[], $7::text[], $8::text[],
+              update_source, unknown_since, registered)
+            select $1, n.*, (select coalesce(fleet_minute($1), 0))
+            from unnest($2::int[], $3::int[], $4::text[], $5::text[], $6::text[], $7::text[], $8::text[],
               $9::bool[], $10::text[], $11::text[], $12::int[]) n""";
     private static final String ADD_NODES = """
             insert into node (fleet, machine, seq, kb, baseline, on_track, online, fix, failures, retry_at, restarts,

@@ -27,10 +27,10 @@ public record HoldTables(Transaction transaction, int fleet) implements Restrain
     private static final String ALL =
             "select name, ring, cluster, role, reason, since, until, machine, message from hold where fleet = $1 order by name";
     private static final String PUT = """
-            insert into hold (fleet, name, ring, cluster, role, reason, since, until, machine, message)
-            values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)
+            insert into hold (fleet, name, ring, cluster, role, reason, since, until, machine, message, placed_by)
+            values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)
             on conflict (fleet, name) do update set ring = $3, cluster = $4, role = $5, reason = $6, since = $7, until = $8,
-              machine = $9, message = $10""";
+              machine = $9, message = $10, placed_by = $11""";
     private static final String REMOVE = "delete from hold where fleet = $1 and name = $2";
     private static final String APPROVED = "select rollout from approval where fleet = $1";
     private static final String EXPIRE = """
@@ -70,6 +70,11 @@ public record HoldTables(Transaction transaction, int fleet) implements Restrain
     }
 
     public void put(FleetHold hold) {
+        put(hold, null);
+    }
+
+    /// @param by null for an automatic hold
+    public void put(FleetHold hold, String by) {
         transaction.write(
                 PUT,
                 fleet,
@@ -81,7 +86,8 @@ public record HoldTables(Transaction transaction, int fleet) implements Restrain
                 Sql.time(hold.since()),
                 Sql.time(hold.until()),
                 hold.machine(),
-                MessageColumn.write(hold.message()));
+                MessageColumn.write(hold.message()),
+                by);
     }
 
     public void remove(String name) {

@@ -39,6 +39,7 @@ import picocli.CommandLine.Parameters;
                     + " report is lost",
             "reports    reports, heartbeats and polls over 1 to 128 connections: rate, latency at half that rate and cost,"
                     + " relative to PostgreSQL alone. Verifies the stored rows and counters",
+            "monthly    hotfleet report for 10k machines with a year of history. Verifies each machine's row",
             "slots      latency of a slot request, relative to one PostgreSQL commit. Verifies each response",
             "crashes    kills patch-service and its database at random while nodes report. Verifies that each acknowledged"
                     + " report is stored and counted once",
@@ -57,7 +58,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "WHAT",
             defaultValue = "commands",
             description =
-                    "commands (default), rehearsal, apply, inventory, import, kernel, jmh, start, failover, floods, health, reports, slots or crashes")
+                    "commands (default), rehearsal, apply, inventory, import, kernel, jmh, start, failover, floods, health, monthly, reports, slots or crashes")
     private String what;
 
     @Option(
@@ -169,13 +170,16 @@ public final class BenchCommand implements Callable<Integer> {
             case "start" -> start();
             case "failover" -> new BenchmarkProcess(Home.current()).failover();
             case "reports" -> reports(new BenchmarkProcess(Home.current()));
+            case "monthly" ->
+                new BenchmarkProcess(Home.current())
+                        .monthlyReport(Sizes.REPORTS.read(sizes == null ? REPORT_SIZES : sizes));
             case "crashes" -> new BenchmarkProcess(Home.current()).crashes(seed, kills);
             case "slots" -> new BenchmarkProcess(Home.current()).slots(seconds);
             case "floods" -> new BenchmarkProcess(Home.current()).floods();
             default ->
                 throw Failure.badInput(
                         ("'%s' is not a benchmark; choose from: commands, rehearsal, apply, inventory, import, kernel, jmh,"
-                                        + " start, reports, crashes, failover, floods, slots, health")
+                                        + " start, reports, crashes, failover, floods, slots, health, monthly")
                                 .formatted(what));
         };
     }

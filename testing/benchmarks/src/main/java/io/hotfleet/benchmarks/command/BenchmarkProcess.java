@@ -58,6 +58,14 @@ final class BenchmarkProcess {
                 List.of(Integer.toString(seconds), Integer.toString(machines)));
     }
 
+    int monthlyReport(List<Integer> sizes) {
+        return sizes.stream()
+                .mapToInt(
+                        size -> onOwnStack("io.hotfleet.benchmarks.live.MonthlyReportBench", List.of(size.toString())))
+                .max()
+                .orElse(0);
+    }
+
     /// Reports at the replicas of a deployment.
     int replicas(List<URI> replicas, int seconds) {
         List<String> arguments = new ArrayList<>(List.of(Integer.toString(seconds)));

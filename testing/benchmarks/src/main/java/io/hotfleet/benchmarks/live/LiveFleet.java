@@ -145,7 +145,7 @@ record LiveFleet(ServiceClient patch, String id, int machines, String kb) {
         return ask("reports").path("reports").asLong();
     }
 
-    private static void put(ServiceClient patch, String path, String body) {
+    static void put(ServiceClient patch, String path, String body) {
         patch.send(patch.request(path)
                 .header("Content-Type", "application/json")
                 .PUT(BodyPublishers.ofString(body))

@@ -47,6 +47,7 @@ class ConsoleTest {
         "plans, /fleets/looked-at/costs/plans?year=2025",
         "costs, /fleets/looked-at/costs?year=2025",
         "plan, /fleets/looked-at/plan",
+        "report, /fleets/looked-at/report",
         "clusters, /fleets/steered/clusters",
         "functions, /releases/windows-server-2025/KB5064010/functions",
         "fleet-costs, /costs?year=2025",

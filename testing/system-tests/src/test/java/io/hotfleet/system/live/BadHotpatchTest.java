@@ -5,6 +5,7 @@ import static io.hotfleet.system.live.LiveStack.PATCH;
 import static io.hotfleet.system.live.LiveStack.SIMULATOR;
 import static io.hotfleet.system.live.LiveStack.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.system.stack.BesideSharedStack;
@@ -76,6 +77,7 @@ class BadHotpatchTest {
         runUntil(() -> has(fleet.get(PATCH, "/status"), "{'installed': [{'kb': '%s', 'machines': 7}]}".formatted(FIX)));
 
         assertThatTheServiceAgreesWithTheNodes(FIX, 2 + 7);
+        assertThatTheMonthlyReportAgreesWithTheNodes();
         assertThatOneNodeWasDownAtATime(SQL);
         assertThatOneNodeWasDownAtATime(HV);
         assertThat(fleet.get(SIMULATOR, "/nodes/" + ALONE + "/updates").findValuesAsText("kb"))
@@ -132,6 +134,18 @@ class BadHotpatchTest {
                 fleet.get(PATCH, "/status"),
                 "{'restarts': 4, 'hotpatches': %d, 'failed': 0, 'installed': [{'kb': '%s', 'machines': 7}]}"
                         .formatted(hotpatches, kb));
+    }
+
+    private void assertThatTheMonthlyReportAgreesWithTheNodes() {
+        NodeLogs.assertThatTheReportsAgree(fleet, ALL);
+        JsonNode report = fleet.get(PATCH, "/monthly-reports/2026-11");
+        assertThat(report.path("exceptions").findValuesAsText("kind")).contains("BLOCK", "ROLLOUT_UNDONE", "HOLD");
+        assertThat(report.path("machines")).hasSameSizeAs(ALL).allSatisfy(line -> assertThat(
+                        line.at("/exposure/days").asDouble())
+                .isCloseTo(
+                        NodeLogs.daysWithoutHotpatch(
+                                fleet, line.path("name").asText(), Instant.parse("2026-11-10T18:00:00Z")),
+                        within(0.06)));
     }
 
     private void assertThatOneNodeWasDownAtATime(List<String> cluster) {

@@ -1,0 +1,100 @@
+package io.hotfleet.console.fleet;
+
+import io.hotfleet.console.page.CsvDownload;
+import io.hotfleet.report.Format;
+import io.hotfleet.report.Language;
+import io.hotfleet.report.MonthlyDocument;
+import io.hotfleet.report.MonthlyReport;
+import io.hotfleet.report.MonthlyReport.ReportedMonth;
+import io.quarkus.qute.TemplateExtension;
+import io.quarkus.qute.TemplateInstance;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.jboss.resteasy.reactive.RestQuery;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// A fleet's monthly report, and its downloads.
+@NullMarked
+@Path("/fleets/{fleet}/report")
+@Produces(MediaType.TEXT_HTML)
+@RunOnVirtualThread
+class MonthlyReportResource {
+    /// The console's heap is small. The command writes larger reports.
+    private static final int MACHINES_MAX = 12_000;
+    private static final int PAGE_ROWS_MAX = 2_000;
+
+    private final MonthlyReports service;
+
+    MonthlyReportResource(@RestClient MonthlyReports service) {
+        this.service = service;
+    }
+
+    /// @param report null if it is too large
+    record MonthPage(
+            String fleet,
+            String month,
+            List<ReportedMonth> months,
+            String search,
+            @Nullable MonthlyReport report) implements TemplateInstance {}
+
+    @TemplateExtension
+    static MonthlyDocument.View view(
+            MonthlyReport report, String search, @TemplateExtension.TemplateAttribute("locale") Object locale) {
+        String wanted = search.strip().toLowerCase(Locale.ROOT);
+        return MonthlyDocument.view(
+                report,
+                report.machines().stream()
+                        .filter(one -> one.name().toLowerCase(Locale.ROOT).contains(wanted)
+                                || wanted.equalsIgnoreCase(one.cluster()))
+                        .toList(),
+                locale.equals(Locale.GERMAN) ? Language.DE : Language.EN);
+    }
+
+    @GET
+    public TemplateInstance show(
+            @PathParam("fleet") String fleet,
+            @RestQuery @DefaultValue("") String month,
+            @RestQuery @DefaultValue("") String search) {
+        return page(fleet, month, search);
+    }
+
+    @GET
+    @Path("{extension:html|xlsx|csv}")
+    @Produces(MediaType.WILDCARD)
+    public Response download(
+            @PathParam("fleet") String fleet,
+            @PathParam("extension") String extension,
+            @RestQuery @DefaultValue("") String month,
+            @RestQuery @DefaultValue("en") String lang) {
+        MonthlyReport report = page(fleet, month, "").report();
+        if (report == null) {
+            throw new NotFoundException();
+        }
+        Format format = Format.valueOf(extension.toUpperCase(Locale.ROOT));
+        return CsvDownload.attachment(
+                "%s-%s.%s".formatted(fleet, report.month(), extension),
+                format.mediaType() + (format == Format.XLSX ? "" : ";charset=UTF-8"),
+                MonthlyDocument.of(report, Language.ofCode(lang).orElse(Language.EN), ZoneOffset.UTC, PAGE_ROWS_MAX)
+                        .render(format));
+    }
+
+    private MonthPage page(String fleet, String month, String search) {
+        List<ReportedMonth> months = List.copyOf(service.months(fleet).items().reversed());
+        String chosen = month.isEmpty() ? months.getFirst().month().toString() : month;
+        boolean tooLarge =
+                months.stream().anyMatch(one -> one.month().toString().equals(chosen) && one.machines() > MACHINES_MAX);
+        return new MonthPage(fleet, chosen, months, search, tooLarge ? null : service.report(fleet, chosen));
+    }
+}

@@ -1,0 +1,58 @@
+package io.hotfleet.assessment.monthly;
+
+import io.hotfleet.report.MonthlyReport.MonthlyEvent;
+import io.hotfleet.report.MonthlyReport.MonthlyRecord;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// What is on record about one machine.
+///
+/// @param kb its Windows update now, or when it left
+/// @param events those of the month
+/// @param changes of its Windows update, from the start of the month until now, in the order of their reports
+/// @param searched whether `othersMissing` comes from a search since the month began
+/// @param held whether a hold covers it
+public record MachineLog(
+        String name,
+        @Nullable String cluster,
+        @Nullable String ring,
+        String product,
+        @Nullable String kb,
+        boolean confirmed,
+        @Nullable Instant joined,
+        @Nullable Instant left,
+        List<MonthlyEvent> events,
+        List<Change> changes,
+        List<String> othersMissing,
+        boolean searched,
+        Predicate<MonthlyRecord> held) {
+
+    /// A null KB is unknown.
+    ///
+    /// @param observed false if the change was only noticed at that time
+    public record Change(
+            Instant at, @Nullable String before, @Nullable String after, boolean observed) {}
+
+    /// The changes before a time, ending with the update that the machine then had.
+    List<Change> changesBefore(Instant end, Instant now) {
+        List<Change> within = new ArrayList<>(
+                changes.stream().takeWhile(change -> change.at().isBefore(end)).toList());
+        String last =
+                within.size() < changes.size() ? changes.get(within.size()).before() : kb;
+        if (!within.isEmpty() && !Objects.equals(within.getLast().after(), last)) {
+            // An import has identified an unknown build, or a report had a time before the month.
+            Change previous = within.getLast();
+            within.add(new Change(previous.after() == null ? previous.at() : now, previous.after(), last, false));
+        }
+        return within;
+    }
+
+    @Nullable
+    String firstKb() {
+        return changes.isEmpty() ? kb : changes.getFirst().before();
+    }
+}

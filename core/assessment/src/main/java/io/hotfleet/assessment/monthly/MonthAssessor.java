@@ -1,0 +1,125 @@
+package io.hotfleet.assessment.monthly;
+
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.report.MonthlyReport.MonthlyCve;
+import io.hotfleet.report.MonthlyReport.MonthlyEvent;
+import io.hotfleet.report.MonthlyReport.MonthlyEventKind;
+import io.hotfleet.report.MonthlyReport.MonthlyExposure;
+import io.hotfleet.report.MonthlyReport.MonthlyMachine;
+import io.hotfleet.report.MonthlyReport.MonthlyMissing;
+import io.hotfleet.report.MonthlyReport.MonthlyRecord;
+import io.hotfleet.report.MonthlyReport.MonthlyState;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Turns the log of each machine into its line of a monthly report.
+public final class MonthAssessor {
+    private static final int EXCEPTIONS_PER_MACHINE_MAX = 20;
+
+    private final PatchMonth period;
+    private final Instant to;
+    private final List<MonthlyRecord> exceptions;
+    private final Function<String, ProductMonth> requirements;
+    private final Map<String, ProductMonth> products = new HashMap<>();
+    private final Set<String> windowsUpdates;
+    private final CveTally cves;
+
+    /// @param to the end of the period, or the present if that is earlier
+    /// @param offered whether the fleet installs an out-of-band release
+    public MonthAssessor(
+            PatchMonth period,
+            Instant to,
+            Catalogue catalogue,
+            Policy policy,
+            Predicate<Release> offered,
+            List<MonthlyRecord> exceptions) {
+        this.period = period;
+        this.to = to;
+        this.exceptions = exceptions;
+        this.requirements = product -> new ProductMonth(product, period, to, catalogue, policy, offered);
+        this.windowsUpdates = catalogue.rows().stream().map(Release::kb).collect(Collectors.toSet());
+        this.cves = new CveTally(catalogue);
+    }
+
+    public MonthlyMachine add(MachineLog log) {
+        ProductMonth month = products.computeIfAbsent(log.product(), requirements);
+        Instant end = Objects.requireNonNullElse(log.left(), to);
+        List<MachineLog.Change> changes = log.changesBefore(period.end(), end);
+        ExposureTimeline timeline = new ExposureTimeline(month, log.firstKb());
+        changes.forEach(timeline::follow);
+        MonthlyExposure exposure = timeline.end(end);
+        MonthlyMissing missing = month.missing(timeline.state(), timeline.kb(), log);
+        List<String> lacking = Stream.concat(missing.windows().stream(), missing.others().stream())
+                .toList();
+        String before = changes.stream()
+                .map(MachineLog.Change::before)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(timeline.state() == MonthlyState.PATCHED ? null : timeline.kb());
+        Integer closed = cves.add(new CveTally.Updates(
+                log.product(), before, timeline.kb(), othersInstalled(log), log.left() == null ? lacking : List.of()));
+        Instant done = lacking.isEmpty() && missing.outOfBand().isEmpty()
+                ? Objects.requireNonNullElse(exposure.patchedAt(), end)
+                : end;
+        return new MonthlyMachine(
+                log.name(),
+                log.cluster(),
+                log.ring(),
+                log.product(),
+                timeline.state(),
+                timeline.kb(),
+                log.confirmed(),
+                exposure,
+                (int) log.events().stream().filter(MonthlyEvent::restart).count(),
+                log.events(),
+                missing,
+                closed,
+                IntStream.range(0, exceptions.size())
+                        .filter(index -> !exceptions.get(index).since().isAfter(done)
+                                && covers(exceptions.get(index), log, month, lacking))
+                        .limit(EXCEPTIONS_PER_MACHINE_MAX)
+                        .mapToObj(index -> index + 1)
+                        .toList(),
+                log.joined(),
+                log.left());
+    }
+
+    /// Of the machines that have been added.
+    public List<MonthlyCve> cves() {
+        return cves.cves();
+    }
+
+    private List<String> othersInstalled(MachineLog log) {
+        return log.events().stream()
+                .filter(event -> event.kind() == MonthlyEventKind.INSTALLED)
+                .map(MonthlyEvent::kb)
+                .filter(kb -> kb != null && !windowsUpdates.contains(kb))
+                .toList();
+    }
+
+    private static boolean covers(MonthlyRecord exception, MachineLog log, ProductMonth month, List<String> lacking) {
+        if (exception.machine() != null) {
+            return exception.machine().equalsIgnoreCase(log.name());
+        }
+        return switch (exception.kind()) {
+            case FLEET_PAUSED -> true;
+            case HOLD -> log.held().test(exception);
+            case BLOCK, GLOBAL_BLOCK, EXCLUSION ->
+                month.has(exception.subject()) || lacking.contains(exception.subject());
+            case SKIP, ROLLOUT_PAUSED, ROLLOUT_STOPPED, ROLLOUT_ABORTED, ROLLOUT_UNDONE ->
+                exception.concerns(log.product());
+            case APPROVAL, TICKET -> false;
+        };
+    }
+}

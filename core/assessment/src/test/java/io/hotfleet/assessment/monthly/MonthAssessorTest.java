@@ -1,0 +1,135 @@
+package io.hotfleet.assessment.monthly;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.ExploitedCve;
+import io.hotfleet.domain.catalog.FixedCves;
+import io.hotfleet.domain.catalog.Vulnerabilities;
+import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicySetting;
+import io.hotfleet.inventory.vendor.VendorFiles;
+import io.hotfleet.report.MonthlyReport.MonthlyCve;
+import io.hotfleet.report.MonthlyReport.MonthlyMachine;
+import io.hotfleet.report.MonthlyReport.MonthlyMissing;
+import io.hotfleet.report.MonthlyReport.MonthlyState;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// November 2026 lasts 28 days, and the deadline is 14.
+class MonthAssessorTest {
+    private static final String PRODUCT = "windows-server-2025";
+    private static final PatchMonth NOVEMBER = new PatchMonth(YearMonth.of(2026, 11));
+    private static final Map<String, String> KBS = Map.of(
+            "sep",
+            "KB5122871",
+            "oct",
+            "KB5126646",
+            "hot",
+            "KB5131077",
+            "lcu",
+            "KB5131080",
+            "fix",
+            "KB5138318",
+            "dec",
+            "KB5134633");
+    private static final Catalogue CATALOGUE = VendorFiles.shipped()
+            .catalogue()
+            .with(new Vulnerabilities(
+                    List.of(
+                            new FixedCves(PRODUCT, KBS.get("oct"), List.of("CVE-2026-1001")),
+                            new FixedCves(PRODUCT, KBS.get("hot"), List.of("CVE-2026-1101")),
+                            new FixedCves(PRODUCT, KBS.get("lcu"), List.of("CVE-2026-1101", "CVE-2026-1102"))),
+                    List.of(new ExploitedCve("CVE-2026-1101", LocalDate.of(2026, 11, 10), null))));
+
+    private final MonthAssessor assessor = assessor(CATALOGUE);
+
+    /// A story is the first update, followed by `day=update` for a reported change and `day~update` for a noticed one.
+    @ParameterizedTest
+    @CsvSource({
+        "oct 2=hot,              PATCHED, 2,  false, false, 1",
+        "sep 15=lcu,             PATCHED, 15, false, true,  3",
+        "oct,                    MISSING, 28, false, true,  0",
+        "oct 29=dec,             MISSING, 28, false, true,  0",
+        "oct 2=hot 29=dec,       PATCHED, 2,  false, false, 1",
+        "oct 1=hot 16=fix,       PATCHED, 1,  false, false, 1",
+        "oct 1=hot 3=oct 16=fix, PATCHED, 14, false, true,  1",
+        "oct 1=hot 20~oct,       MISSING, 9,  false, true,  0",
+        "oct 20~lcu,             PATCHED, 20, true,  ,      2",
+        "? 1~oct 2=hot,          PATCHED, 2,  false, false, 1",
+        "? 5~hot,                PATCHED, 5,  true,  false, 1",
+        "hot,                    PATCHED, ,   false, ,      1",
+        "oct 2=hot 5~?,          UNKNOWN, ,   false, ,       ",
+        "?,                      UNKNOWN, ,   false, ,       "
+    })
+    void exposureIsTheTimeWithoutTheUpdate(
+            String story, MonthlyState state, Double days, boolean atMost, Boolean late, Integer cves) {
+        MonthlyMachine line = assessor.add(log(story));
+
+        assertThat(Arrays.<Object>asList(
+                        line.state(),
+                        line.exposure().days(),
+                        line.exposure().atMost(),
+                        line.exposure().late(),
+                        line.cvesClosed()))
+                .containsExactly(state, days, atMost, late, cves);
+    }
+
+    @Test
+    void onlyUpdatesThatFitTheMachineAreMissing() {
+        assertThat(assessor.add(log("oct")).missing().windows())
+                .containsExactlyInAnyOrder(KBS.get("hot"), KBS.get("lcu"));
+        assertThat(assessor.add(log("sep")).missing())
+                .isEqualTo(new MonthlyMissing(
+                        List.of(KBS.get("lcu")), YearMonth.of(2026, 10), List.of(), List.of(), true));
+        assertThat(assessor.add(log("oct 1=hot")).missing().outOfBand()).containsExactly(KBS.get("fix"));
+        assertThat(assessor.add(log("oct 1=lcu")).missing().outOfBand()).isEmpty();
+        assertThat(assessor.cves())
+                .containsExactly(
+                        new MonthlyCve("CVE-2026-1101", true, List.of(KBS.get("hot"), KBS.get("lcu")), 2, 2),
+                        new MonthlyCve("CVE-2026-1102", false, List.of(KBS.get("lcu")), 1, 2));
+    }
+
+    @Test
+    void cvesThatWereNotImportedAreUnknown() {
+        assertThat(assessor(CATALOGUE.with(Vulnerabilities.NONE))
+                        .add(log("oct 1=hot"))
+                        .cvesClosed())
+                .isNull();
+    }
+
+    private static MonthAssessor assessor(Catalogue catalogue) {
+        return new MonthAssessor(
+                NOVEMBER,
+                NOVEMBER.end(),
+                catalogue,
+                Policy.DEFAULT.with(PolicySetting.DEADLINE, 14 * 1_440),
+                row -> row.patchesInMemory(),
+                List.of());
+    }
+
+    private static MachineLog log(String story) {
+        List<String> steps = List.of(story.split(" ", -1));
+        String kb = KBS.get(steps.getFirst());
+        List<MachineLog.Change> changes = new ArrayList<>();
+        for (String step : steps.subList(1, steps.size())) {
+            String[] parts = step.split("[=~]", 2);
+            changes.add(new MachineLog.Change(
+                    NOVEMBER.start().plus(Duration.ofDays(Long.parseLong(parts[0]))),
+                    kb,
+                    KBS.get(parts[1]),
+                    step.contains("=")));
+            kb = KBS.get(parts[1]);
+        }
+        return new MachineLog(
+                "a", null, null, PRODUCT, kb, true, null, null, List.of(), changes, List.of(), true, hold -> true);
+    }
+}

@@ -1,0 +1,176 @@
+package io.hotfleet.patch.monthly;
+
+import io.hotfleet.assessment.monthly.MachineLog;
+import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.SourceUpdate;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.patch.fleet.KnownFleet;
+import io.hotfleet.patch.fleet.LiveTransaction;
+import io.hotfleet.patch.offered.OfferTables;
+import io.hotfleet.patch.offered.OfferTables.StoredOffer;
+import io.hotfleet.planner.FleetHold;
+import io.hotfleet.planner.NodeReport.Outcome;
+import io.hotfleet.planner.Unit;
+import io.hotfleet.report.MonthlyReport.MonthlyEvent;
+import io.hotfleet.report.MonthlyReport.MonthlyEventKind;
+import io.vertx.sqlclient.Row;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Reads what is on record about the machines that belonged to a fleet during a month.
+@SuppressWarnings("EnumOrdinal") // the history stores the position of each outcome
+final class MachineLogs {
+    /// Only rows that history pruning keeps: outcomes up to FAILED, and changes of the update.
+    private static final String HISTORY = """
+            select machine, at, outcome, command is not null as commanded, kb, removed, down_seconds, kb_before, kb_after
+            from history where fleet = $1 and at >= $2 and (kb_after is not null or outcome <= $4 and at < $3)
+            order by machine, seq""";
+    private static final String OTHERS =
+            "select machine, at, kb, installed from other_result where fleet = $1 and at >= $2 and at < $3 order by machine, seq, kb";
+    private static final String MACHINES = """
+            select m.machine, m.name, m.product, n.kb, n.seq > 0 as confirmed, m.registered, null::int as departed,
+              coalesce(s.searched >= $2 and s.first_searched < $3, false) as searched
+            from machine m join node n using (fleet, machine) left join update_search s using (fleet, machine)
+            where m.fleet = $1 and m.registered < $3
+            union all
+            select machine, name, product, kb, exists (select from history h where h.fleet = $1 and h.machine = d.machine),
+              registered, departed, false
+            from departed_machine d where d.fleet = $1 and registered < $3 and departed >= $2
+            order by 1""";
+
+    private final LiveTransaction in;
+    private final KnownFleet known;
+    private final int from;
+    private final int to;
+    private final Map<Integer, List<MonthlyEvent>> events = new HashMap<>();
+    private final Map<Integer, List<MachineLog.Change>> changes = new HashMap<>();
+
+    /// @param from the month's first minute, and `to` the first after it
+    MachineLogs(LiveTransaction in, KnownFleet known, int from, int to) {
+        this.in = in;
+        this.known = known;
+        this.from = from;
+        this.to = to;
+    }
+
+    void forEach(Consumer<MachineLog> reader) {
+        in.sql().read(HISTORY, this::report, in.fleet(), from, to, Outcome.FAILED.ordinal());
+        in.sql().read(OTHERS, this::otherUpdate, in.fleet(), from, to);
+        Map<Integer, List<StoredOffer>> offered = new OfferTables(in.sql(), in.fleet()).securityAt(to - 1);
+        in.sql()
+                .read(
+                        MACHINES,
+                        row -> reader.accept(log(row, offered.getOrDefault(row.getInteger("machine"), List.of()))),
+                        in.fleet(),
+                        from,
+                        to);
+    }
+
+    private void report(Row row) {
+        Instant at = Minutes.instant(row.getInteger("at"));
+        Outcome outcome = Outcome.values()[row.getInteger("outcome")];
+        boolean changed = row.getString("kb_after") != null;
+        if (changed) {
+            of(changes, row)
+                    .add(new MachineLog.Change(at, text(row, "kb_before"), text(row, "kb_after"), outcome.installs()));
+        }
+        if (row.getInteger("at") >= to) {
+            return;
+        }
+        boolean commanded = row.getBoolean("commanded");
+        boolean restart =
+                outcome == Outcome.RESTARTED || (outcome == Outcome.FAILED && row.getInteger("down_seconds") > 0);
+        String kb = text(row, "kb");
+        MonthlyEventKind kind = MonthlyEventKind.INSTALLED;
+        if (outcome == Outcome.FAILED) {
+            kind = MonthlyEventKind.FAILED;
+        } else if (!outcome.installs()) {
+            kind = MonthlyEventKind.FOUND;
+            kb = text(row, "kb_after");
+        } else if (row.getString("removed") != null) {
+            kind = MonthlyEventKind.REMOVED;
+            kb = text(row, "removed");
+        } else if (kb == null || !(changed || commanded)) {
+            if (!restart) {
+                return;
+            }
+            kind = MonthlyEventKind.RESTARTED;
+            kb = null;
+        }
+        of(events, row).add(new MonthlyEvent(at, kind, kb, restart, commanded));
+    }
+
+    /// One that had a command of its own is in the history too, with its restart.
+    private void otherUpdate(Row row) {
+        MonthlyEvent event = new MonthlyEvent(
+                Minutes.instant(row.getInteger("at")),
+                row.getBoolean("installed") ? MonthlyEventKind.INSTALLED : MonthlyEventKind.FAILED,
+                text(row, "kb"),
+                false,
+                true);
+        if (of(events, row).stream()
+                .noneMatch(one -> one.at().equals(event.at()) && Objects.equals(one.kb(), event.kb()))) {
+            of(events, row).add(event);
+        }
+    }
+
+    private MachineLog log(Row row, List<StoredOffer> offered) {
+        int machine = row.getInteger("machine");
+        int registered = row.getInteger("registered");
+        Integer departed = row.getInteger("departed");
+        String product = row.getString("product").intern();
+        Unit unit = departed == null ? known.topology().unitOf(machine) : null;
+        Policy policy = known.plan().definition().policy();
+        return new MachineLog(
+                row.getString("name"),
+                unit != null && unit.cluster() ? unit.name() : null,
+                unit == null ? null : policy.ringName(unit.ring()),
+                product,
+                text(row, "kb"),
+                row.getBoolean("confirmed"),
+                registered > from ? Minutes.instant(registered) : null,
+                departed != null && departed < to ? Minutes.instant(departed) : null,
+                take(events, machine).stream()
+                        .sorted(Comparator.comparing(MonthlyEvent::at))
+                        .toList(),
+                take(changes, machine),
+                offered.stream()
+                        .map(StoredOffer::update)
+                        .filter(update -> !update.isRelease(known.plan().catalogue(), product))
+                        .map(SourceUpdate::name)
+                        .sorted()
+                        .toList(),
+                row.getBoolean("searched"),
+                hold -> unit != null
+                        && new FleetHold(
+                                        hold.subject(),
+                                        hold.ring(),
+                                        hold.cluster(),
+                                        hold.role(),
+                                        "",
+                                        hold.since(),
+                                        null)
+                                .covers(unit, policy));
+    }
+
+    private static <T> List<T> of(Map<Integer, List<T>> byMachine, Row row) {
+        return byMachine.computeIfAbsent(row.getInteger("machine"), _ -> new ArrayList<>(1));
+    }
+
+    private static <T> List<T> take(Map<Integer, List<T>> byMachine, int machine) {
+        return Objects.requireNonNullElse(byMachine.remove(machine), List.of());
+    }
+
+    /// Interned, because a large fleet repeats a few KBs many times.
+    private static @Nullable String text(Row row, String column) {
+        String text = row.getString(column);
+        return text == null || text.isEmpty() ? null : text.intern();
+    }
+}

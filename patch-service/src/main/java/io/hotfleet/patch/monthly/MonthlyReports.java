@@ -1,0 +1,165 @@
+package io.hotfleet.patch.monthly;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hotfleet.assessment.monthly.PatchMonth;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.patch.fleet.FleetNotFound;
+import io.hotfleet.patch.fleet.LiveFleets;
+import io.hotfleet.patch.fleet.LiveTransaction;
+import io.hotfleet.patch.planner.store.FleetRecords;
+import io.hotfleet.report.MonthlyReport;
+import io.hotfleet.report.MonthlyReport.ReportedMonth;
+import io.hotfleet.rest.FleetId;
+import io.hotfleet.rest.ProblemException;
+import io.hotfleet.rest.ProblemType;
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import io.vertx.core.buffer.Buffer;
+import jakarta.inject.Singleton;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.YearMonth;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+
+/// Computes reports, and stores each once it is final. The first instance that stores a month wins, and all serve
+/// its bytes. All methods block.
+@Singleton
+@RegisterForReflection(targets = MonthlyReport.class, registerFullHierarchy = true)
+final class MonthlyReports {
+    private static final Duration WAIT_MAX = Duration.ofMinutes(1);
+    private static final String STORE =
+            "insert into monthly_report (fleet, month, machines, content) values ($1, $2, $3, $4) on conflict do nothing";
+
+    /// One report is computed at a time, which bounds the heap.
+    private final Semaphore turn = new Semaphore(1, true);
+
+    private final LiveFleets fleets;
+    private final ObjectMapper json;
+
+    MonthlyReports(LiveFleets fleets, ObjectMapper json) {
+        this.fleets = fleets;
+        this.json = json;
+    }
+
+    private record Computed(int fleet, MonthlyReport report) {}
+
+    /// From the fleet's first month to its current one.
+    List<ReportedMonth> months(FleetId id) {
+        return fleets.read(id, in -> {
+            Map<String, Integer> closed = new HashMap<>();
+            in.sql()
+                    .rows("select month, machines from monthly_report where fleet = $1", in.fleet())
+                    .forEach(row -> closed.put(row.getString(0), row.getInteger(1)));
+            YearMonth current = PatchMonth.at(Minutes.instant(Math.max(in.row().started(), in.minute())))
+                    .month();
+            return Stream.iterate(
+                            PatchMonth.at(Minutes.instant(in.row().started())).month(),
+                            month -> !month.isAfter(current),
+                            month -> month.plusMonths(1))
+                    .map(month -> new ReportedMonth(
+                            month,
+                            closed.containsKey(month.toString()),
+                            closed.getOrDefault(month.toString(), in.row().machines())))
+                    .toList();
+        });
+    }
+
+    /// The report as gzipped JSON.
+    byte[] content(FleetId id, YearMonth month) {
+        List<YearMonth> months = months(id).stream().map(ReportedMonth::month).toList();
+        if (!months.contains(month)) {
+            throw new ProblemException(
+                    ProblemType.NOT_FOUND,
+                    "Fleet '%s' has no report for %s. Its reports cover %s to %s; each month begins on its Patch Tuesday."
+                            .formatted(id, month, months.getFirst(), months.getLast()));
+        }
+        return fleets.read(id, in -> stored(in, month)).orElseGet(() -> inTurn(() -> compute(id, month)));
+    }
+
+    /// Closes the oldest open month if it is due, and returns whether it was.
+    boolean closeNext(FleetId id) {
+        YearMonth month = months(id).stream()
+                .filter(one -> !one.closed())
+                .map(ReportedMonth::month)
+                .findFirst()
+                .orElse(null);
+        if (month == null || !fleets.read(id, in -> OpenMonth.of(in, month).isDue())) {
+            return false;
+        }
+        content(id, month);
+        return fleets.beside(id, in -> {
+            new FleetRecords(in.sql(), in.fleet()).deleteEndedBefore((int) Minutes.of(new PatchMonth(month).start()));
+            return true;
+        });
+    }
+
+    private byte[] compute(FleetId id, YearMonth month) {
+        Computed computed = fleets.scan(
+                id, in -> new Computed(in.fleet(), OpenMonth.of(in, month).report()));
+        byte[] content = compressed(computed.report());
+        return !computed.report().closed()
+                ? content
+                : fleets.beside(id, in -> {
+                    if (in.fleet() != computed.fleet()) {
+                        // Another fleet has taken its name meanwhile.
+                        throw new FleetNotFound(id);
+                    }
+                    in.sql()
+                            .write(
+                                    STORE,
+                                    in.fleet(),
+                                    month.toString(),
+                                    computed.report().machines().size(),
+                                    Buffer.buffer(content));
+                    return stored(in, month).orElseThrow();
+                });
+    }
+
+    private static Optional<byte[]> stored(LiveTransaction in, YearMonth month) {
+        return in
+                .sql()
+                .list(
+                        "select content from monthly_report where fleet = $1 and month = $2",
+                        row -> row.getBuffer(0).getBytes(),
+                        in.fleet(),
+                        month.toString())
+                .stream()
+                .findFirst();
+    }
+
+    private byte[] compressed(MonthlyReport report) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
+            json.writeValue(out, report);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    private byte[] inTurn(Supplier<byte[]> work) {
+        try {
+            if (!turn.tryAcquire(WAIT_MAX.toSeconds(), TimeUnit.SECONDS)) {
+                throw new ProblemException(
+                        ProblemType.OVERLOADED, "Other reports are being computed. Try again later.");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("Interrupted while waiting for another report", e);
+        }
+        try {
+            return work.get();
+        } finally {
+            turn.release();
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.hotfleet.patch.planner.store;
+
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.rollout.Remark;
+import io.hotfleet.planner.rollout.RolloutId;
+import io.hotfleet.postgres.Sql;
+import io.hotfleet.postgres.Transaction;
+import io.hotfleet.report.MonthlyReport.MonthlyRecord;
+import io.hotfleet.report.MonthlyReport.MonthlyRecordKind;
+import java.time.YearMonth;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// The approvals, tickets and exceptions that monthly reports list. Triggers write those that have a table of their
+/// own.
+@NullMarked
+public record FleetRecords(Transaction transaction, int fleet) {
+    /// Decisions that never end belong to the month of their rollout, and to the month in which they were made.
+    private static final String OF_MONTH = """
+            select kind, subject, scope[1], scope[2], scope[3], scope[4], actor,
+              case kind when 'TICKET' then coalesce(note, part) else note end, began, until,
+              case when ended < $4 then ended end
+            from fleet_record where fleet = $1 and began < $4 and case
+              when kind in ('APPROVAL', 'TICKET', 'SKIP', 'ROLLOUT_ABORTED', 'ROLLOUT_UNDONE')
+              then left(subject, 7) = $2 or left(subject, 7) < $2 and began >= $3
+              else ended is null or ended >= $3 end
+            order by began, number""";
+    private static final String SKIPS = """
+            select keep_record($1, 'SKIP', $2, exists (
+                select from string_to_table(n.marks, chr(10)) mark where mark like 'SKIPPED % ' || $2),
+              $4, $5, m.name, array[null, null, null, m.name])
+            from machine m join node n using (fleet, machine) where m.fleet = $1 and m.machine = any($3)""";
+
+    /// @param from the month's first minute, and `to` the first after it
+    public List<MonthlyRecord> of(YearMonth month, int from, int to) {
+        return transaction.list(
+                OF_MONTH,
+                row -> new MonthlyRecord(
+                        MonthlyRecordKind.valueOf(row.getString(0)),
+                        row.getString(1),
+                        row.getString(2),
+                        row.getString(3),
+                        row.getString(4),
+                        row.getString(5),
+                        row.getString(6),
+                        row.getString(7),
+                        Minutes.instant(row.getInteger(8)),
+                        Sql.instant(row, 9),
+                        row.getInteger(10) == null ? null : Minutes.instant(row.getInteger(10))),
+                fleet,
+                month.toString(),
+                from,
+                to);
+    }
+
+    /// Records which of these machines the rollout now skips.
+    public void skips(RolloutId rollout, List<Integer> machines, Remark remark) {
+        transaction.write(SKIPS, fleet, rollout.value(), machines.toArray(Integer[]::new), remark.by(), remark.note());
+    }
+
+    /// @param number what people call the ticket, if that is not its id
+    public void ticket(String rollout, String id, @Nullable String number) {
+        transaction.write("select keep_record($1, 'TICKET', $2, true, null, $4, $3)", fleet, rollout, id, number);
+    }
+
+    public void deleteEndedBefore(int minute) {
+        transaction.write("delete from fleet_record where fleet = $1 and ended < $2", fleet, minute);
+    }
+}

@@ -1,0 +1,202 @@
+package io.hotfleet.patch.monthly;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hotfleet.patch.rollout.LiveTest;
+import io.hotfleet.patch.testing.Api;
+import io.hotfleet.report.MonthlyReport;
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+@QuarkusTest
+class MonthlyReportTest extends LiveTest {
+    private static final String ROLLOUT = "2025-01-windows-server-2025";
+    private static final String BASELINE = "KB5050009";
+    private static final Duration DAY = Duration.ofDays(1);
+
+    @Inject
+    MonthCloser closer;
+
+    @Inject
+    ObjectMapper json;
+
+    @AfterEach
+    void forgetImports() {
+        Api.call("DELETE", "fixed-cves/windows-server-2025/" + BASELINE, null).ok();
+    }
+
+    @Test
+    void aMonthIsTheSameAYearLater() {
+        importCves("CVE-2025-0001", "CVE-2025-0002");
+        List<String> names = List.of("done", "found", "gone", "held", "skipped");
+        inJanuary("{'approvalRequired': true, 'otherUpdates': 'with-restart', 'excludeOtherUpdates': ['KB5000002']}")
+                .machines(null, names)
+                .entitled(names);
+        settle(DAY);
+        offer("done", "KB5000001", "KB5000002");
+        Api.put(fleet.path("/holds/close"), Map.of("machine", "held", "reason", "=year-end <close>"))
+                .ok();
+        fleet.steer(ROLLOUT, "skip?machine=skipped&machine=found&reason=retired");
+        Api.put(fleet.path("/approvals/" + ROLLOUT), Map.of("reference", "CHG1001"))
+                .ok();
+        settle(DAY);
+        for (JsonNode command : fleet.commands()) {
+            fleet.report(
+                    command.get("machine").asText(),
+                    Map.of(
+                            "command",
+                            command.get("id"),
+                            "kb",
+                            BASELINE,
+                            "outcome",
+                            "RESTARTED",
+                            "others",
+                            command.path("others")
+                                    .valueStream()
+                                    .map(kb -> Map.of("kb", kb, "outcome", "INSTALLED"))
+                                    .toList()));
+        }
+        offer("done", "KB5000002");
+        settle(DAY);
+        fleet.report("found", Map.of("outcome", "ONLINE", "state", "present", "kb", BASELINE));
+        fleet.report("done", Map.of("outcome", "RESTARTED", "cause", "CLEAN"));
+        fleet.leave("gone");
+        fleet.steer(ROLLOUT, "pause?reason=storage");
+        settle(DAY);
+        fleet.steer(ROLLOUT, "resume");
+        settle(Duration.ofDays(24));
+        // February has begun, but January is still open.
+        fleet.delete("/holds/close");
+        fleet.report("skipped", Map.of("outcome", "RESTARTED", "kb", "KB5051987"));
+        fleet.machines(null, List.of("new"));
+        offer("done", "KB5000003");
+        pruneHistory();
+        MonthlyReport provisional = january();
+
+        assertThat(provisional.closed()).isFalse();
+        assertThat(provisional.machines())
+                .map(one -> "%s %s days=%s restarts=%s cves=%s %s"
+                        .formatted(
+                                one.name(),
+                                one.state(),
+                                one.exposure().days(),
+                                one.restarts(),
+                                one.cvesClosed(),
+                                one.missing().others()))
+                .containsExactly(
+                        "done PATCHED days=2.0 restarts=2 cves=2 [KB5000002]",
+                        "found PATCHED days=3.0 restarts=0 cves=2 []",
+                        "gone PATCHED days=2.0 restarts=1 cves=2 []",
+                        "held MISSING days=28.0 restarts=0 cves=0 []",
+                        "skipped MISSING days=28.0 restarts=0 cves=0 []");
+        assertThat(provisional.machines().getFirst().events())
+                .map(one -> one.kind() + " " + one.kb())
+                .containsExactly("INSTALLED " + BASELINE, "INSTALLED KB5000001", "RESTARTED null");
+        assertThat(Stream.concat(provisional.approvals().stream(), provisional.exceptions().stream()))
+                .map(one -> "%s %s %s %s".formatted(one.kind(), one.by(), one.text(), one.ended()))
+                .containsExactly(
+                        "APPROVAL anonymous CHG1001 null",
+                        "EXCLUSION null null null",
+                        "HOLD anonymous =year-end <close> null",
+                        "SKIP anonymous retired null",
+                        "SKIP anonymous retired null",
+                        "ROLLOUT_PAUSED anonymous storage 2025-01-18T19:00:00Z");
+        assertThat(provisional.machines().get(3).exceptions()).containsExactly(2, 5);
+
+        settle(DAY);
+        closer.pass();
+        importCves("CVE-2025-0003");
+        fleet.leave("done");
+        fleet.delete("/approvals/" + ROLLOUT);
+        Api.put(fleet.path("/policy"), Map.of("deadlineMinutes", 60)).ok();
+        settle(Duration.ofDays(365));
+        pruneHistory();
+        closer.pass();
+
+        assertThat(january().closed()).isTrue();
+        assertThat(january())
+                .usingRecursiveComparison()
+                .ignoringFields("closed")
+                .isEqualTo(provisional);
+    }
+
+    @Test
+    void exceptionsStayOnRecordAfterTheyEnd() {
+        inJanuary("{}").machines(null, List.of("a"));
+        settle(Duration.ZERO);
+        Api.put(fleet.path("/holds/h"), Map.of("reason", "first")).ok();
+        Api.put(fleet.path("/blocks/" + BASELINE), Map.of("reason", "breaks printing"))
+                .ok();
+        Api.post(fleet.path("/pause"), Map.of("reason", "audit")).ok();
+        fleet.steer(ROLLOUT, "skip?machine=a");
+        settle(DAY);
+        Api.put(
+                        fleet.path("/holds/h"),
+                        Map.of(
+                                "reason",
+                                "second",
+                                "until",
+                                clock.instant().plus(DAY).toString()))
+                .ok();
+        fleet.delete("/blocks/" + BASELINE);
+        Api.post(fleet.path("/resume"), "").ok();
+        fleet.steer(ROLLOUT, "offer?machine=a");
+        settle(DAY);
+
+        assertThat(january().exceptions())
+                .allMatch(one -> one.since().plus(DAY).equals(one.ended()))
+                .map(one -> one.kind() + " " + one.text())
+                .containsExactly(
+                        "HOLD first", "BLOCK breaks printing", "FLEET_PAUSED audit", "SKIP null", "HOLD second");
+    }
+
+    @Test
+    void monthsOutsideTheLifeOfTheFleetHaveNoReport() {
+        inJanuary("{}");
+
+        assertThat(Stream.of("2024-12", "2025-01", "2025-02", "2025-13"))
+                .map(month -> Api.call("GET", fleet.path("/monthly-reports/" + month), null)
+                        .status())
+                .containsExactly(404, 200, 404, 400);
+    }
+
+    private MonthlyReport january() {
+        return json.convertValue(Api.get(fleet.path("/monthly-reports/2025-01")), MonthlyReport.class);
+    }
+
+    private void offer(String machine, String... kbs) {
+        Api.put(
+                        fleet.path("/machines/" + machine + "/offered-updates"),
+                        Map.of(
+                                "restartPending",
+                                false,
+                                "updates",
+                                Stream.of(kbs)
+                                        .map(kb -> Map.of(
+                                                "kb",
+                                                kb,
+                                                "title",
+                                                kb,
+                                                "classification",
+                                                "SECURITY",
+                                                "product",
+                                                "DOTNET",
+                                                "mayRestart",
+                                                true))
+                                        .toList()))
+                .ok();
+    }
+
+    private static void importCves(String... cves) {
+        Api.put("fixed-cves", List.of(Map.of("product", "windows-server-2025", "kb", BASELINE, "cves", List.of(cves))))
+                .ok();
+    }
+}
