@@ -26,7 +26,11 @@ public final class LiveCves {
                     read(open).catalogue());
             fleet.list("/inventory", MachineRow.class)
                     .items()
-                    .forEach(row -> compliance.addLive(row.machine(), row.product(), row.kb()));
+                    .forEach(row -> compliance.addLive(
+                            row.machine(),
+                            row.product(),
+                            row.kb(),
+                            row.security().missing()));
             return compliance.report(fleet.name(), List.of(), List.of());
         }
     }

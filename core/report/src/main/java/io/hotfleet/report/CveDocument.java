@@ -85,7 +85,7 @@ public final class CveDocument {
         if (count(State.UNKNOWN) > 0 && report.fixes().stream().anyMatch(fix -> fix.releaseDate() == null)) {
             sentences.add(
                     tr(
-                            "A fix that is not a Windows release of the catalogue, such as a .NET update, is recognised only by its own KB."));
+                            "A fix that is not a Windows release of the catalogue, such as a .NET update, can be confirmed only from files that list the installed updates."));
         }
         return sentences;
     }
@@ -166,7 +166,7 @@ public final class CveDocument {
                         : tr(
                                 "hotpatch %s has the fix, although its build is below the cumulative update's %s",
                                 line.fixedBy(), line.cumulativeBuild());
-            case MISSING -> tr("its update is older than the fix");
+            case MISSING -> tr("the fix is not installed");
             case NOT_LISTED_FOR_PRODUCT -> tr("not listed for this product");
             case NOT_LISTED_FOR_UPDATE -> tr("not listed for this update");
             case UNKNOWN ->

@@ -2,6 +2,7 @@ package io.hotfleet.report;
 
 import static io.hotfleet.report.Language.tr;
 
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.LateMachines;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.TimeText;
@@ -28,8 +29,10 @@ public final class LateWords {
     }
 
     private static String sentence(LateMachines group, ZoneId zone) {
-        String update =
-                group.kb() != null ? group.kb() : tr("Update of %s", Words.period(group.month(), group.month()));
+        String month = Words.period(group.month(), group.month());
+        String update = group.kb() == null
+                ? tr("Update of %s", month)
+                : group.kb().startsWith(Release.FORECAST_PREFIX) ? tr("Expected .NET update of %s", month) : group.kb();
         String exploited = group.exploitedCve() == null ? "" : " " + tr("(%s is exploited)", group.exploitedCve());
         String reason = group.reason() == null
                 ? ""

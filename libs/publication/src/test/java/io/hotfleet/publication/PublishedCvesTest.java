@@ -80,6 +80,17 @@ class PublishedCvesTest {
     }
 
     @Test
+    void theCvesOfDotNetBelongToItsOperatingSystem() {
+        Publication document = read("""
+                {"DocumentTracking": {"Identification": {"ID": {"Value": "2027-Jan"}}},
+                 "ProductTree": {"FullProductName": [{"ProductID": "1-2", "Value": "Microsoft .NET Framework 4.8 on Windows Server 2022"}]},
+                 "Vulnerability": [{"CVE": "CVE-2099-0003", "Remediations": [{"Description": {"Value": "9000060"},
+                   "ProductID": ["1-2"], "SubType": "Security Update", "FixedBuild": "4.8.4800.0"}]}]}""");
+
+        assertThat(add(document).listed("windows-server-2022", "KB9000060")).contains(List.of("CVE-2099-0003"));
+    }
+
+    @Test
     void anUnavailableCatalogueIsOnlyAWarning() {
         try (PublicationServer server = new PublicationServer()) {
             OnlineSources mirror = OnlineSources.mirror(server.address());

@@ -5,6 +5,7 @@ import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.CveCoverage;
 import io.hotfleet.domain.catalog.ExploitedCve;
 import io.hotfleet.domain.catalog.FixedCves;
+import io.hotfleet.domain.catalog.OtherUpdate;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.SharedHistory;
 import io.hotfleet.domain.catalog.Vulnerabilities;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -67,7 +69,7 @@ public final class CveCompliance {
     }
 
     public CveReport of(Fleet fleet) {
-        fleet.machines().forEach(machine -> add(machine.name(), machine.facts()));
+        fleet.machines().forEach(machine -> lines.add(line(machine.name(), machine.facts())));
         fleet.leftOut()
                 .forEach(one -> lines.add(new Line(
                         one.machine(), null, null, null, State.UNKNOWN, null, null, Message.english(one.why()))));
@@ -75,8 +77,15 @@ public final class CveCompliance {
     }
 
     /// Only the reported KB counts, as in [LiveCompliance].
-    public void addLive(String name, String product, @Nullable String kb) {
-        add(name, new Facts(Map.of(Fact.PRODUCT, product)).withKb(Objects.requireNonNullElse(kb, Facts.UNKNOWN_KB)));
+    ///
+    /// @param offered the other security updates that the machine's source still offers it
+    public void addLive(String name, String product, @Nullable String kb, List<String> offered) {
+        Line line = line(
+                name,
+                new Facts(Map.of(Fact.PRODUCT, product)).withKb(Objects.requireNonNullElse(kb, Facts.UNKNOWN_KB)));
+        boolean missing =
+                line.state() != State.FIXED && !offered.isEmpty() && !Collections.disjoint(offered, kbs(product));
+        lines.add(missing ? new Line(name, product, line.kb(), line.build(), State.MISSING, null, null, null) : line);
     }
 
     public CveReport report(String fleet, List<String> warnings, List<Diagnostic> diagnostics) {
@@ -107,8 +116,8 @@ public final class CveCompliance {
                 .orElse(new CveReport.Fix(product, kb, null, null, false));
     }
 
-    private void add(String name, Facts facts) {
-        lines.add(judged.computeIfAbsent(facts, this::judgeEachProduct).named(name));
+    private Line line(String name, Facts facts) {
+        return judged.computeIfAbsent(facts, this::judgeEachProduct).named(name);
     }
 
     private Line judgeEachProduct(Facts facts) {
@@ -138,6 +147,9 @@ public final class CveCompliance {
                 .or(() -> fixes.stream()
                         .filter(fix -> installed.stream().anyMatch(own -> coverage.contains(own, fix)))
                         .map(Release::kb)
+                        .findFirst())
+                .or(() -> kbs.stream()
+                        .filter(fix -> installedKbs(facts).anyMatch(own -> isLaterDotNet(product, own, fix)))
                         .findFirst());
         State state;
         if (kbs.isEmpty()) {
@@ -210,6 +222,19 @@ public final class CveCompliance {
                         .filter(update -> update.dated()
                                 && (update.on() == null || !update.on().isAfter(day)))
                         .map(Update::kb));
+    }
+
+    private boolean isLaterDotNet(String product, String installed, String fix) {
+        return dotNetDate(product, installed)
+                .flatMap(own -> dotNetDate(product, fix).filter(own::isAfter))
+                .isPresent();
+    }
+
+    private Optional<Instant> dotNetDate(String product, String kb) {
+        return catalogue
+                .otherUpdate(kb)
+                .filter(update -> update.secures(product))
+                .map(OtherUpdate::appears);
     }
 
     private static Optional<String> higherBuild(Release own, List<Release> fixes) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.CveCoverage;
 import io.hotfleet.domain.catalog.FixedCves;
+import io.hotfleet.domain.catalog.OtherUpdate;
 import io.hotfleet.domain.catalog.Vulnerabilities;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Sources;
@@ -51,7 +52,7 @@ class CveComplianceTest {
     })
     void aLiveMachinesKbAndAFilesBuildGiveTheSameState(int cve, String kb, int revision, CveReport.State state) {
         CveCompliance compliance = new CveCompliance("cve-2099-000" + cve, AT, CATALOGUE);
-        compliance.addLive("live", SERVER, kb);
+        compliance.addLive("live", SERVER, kb, List.of());
 
         assertThat(compliance.of(measured(revision, "")).machines())
                 .extracting(CveReport.Line::state)
@@ -66,6 +67,27 @@ class CveComplianceTest {
         assertThat(new CveCompliance("CVE-2099-0001", AT, CATALOGUE).of(pending).machines())
                 .extracting(CveReport.Line::state)
                 .containsExactly(CveReport.State.UNKNOWN);
+    }
+
+    @Test
+    void aFixInDotNetIsMissingWhileItIsOfferedAndContainedInLaterUpdates() {
+        List<OtherUpdate> updates = CATALOGUE.dotNetUpdates(SERVER);
+        String fix = updates.getFirst().kb();
+        CveCompliance compliance = new CveCompliance(
+                "CVE-2099-0005",
+                Instant.parse("2026-12-20T00:00:00Z"),
+                CATALOGUE.with(
+                        new Vulnerabilities(List.of(new FixedCves(SERVER, fix, List.of("CVE-2099-0005"))), List.of())));
+        compliance.addLive("offered", SERVER, "KB5068966", List.of(fix));
+        compliance.addLive("silent", SERVER, "KB5068966", List.of());
+        Fleet later = measured(
+                7092,
+                ", {\"CSName\": \"A\", \"HotFixID\": \"%s\", \"InstalledOn\": \"2026-12-19\"}"
+                        .formatted(updates.get(1).kb()));
+
+        assertThat(compliance.of(later).machines())
+                .extracting(CveReport.Line::state)
+                .containsExactly(CveReport.State.MISSING, CveReport.State.UNKNOWN, CveReport.State.FIXED);
     }
 
     @Test
