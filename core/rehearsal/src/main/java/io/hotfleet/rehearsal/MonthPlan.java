@@ -36,6 +36,10 @@ public final class MonthPlan {
                 prepared.input(),
                 vendor.catalogue().overlaid(overlay).overlaid(prepared.outlook().planned()),
                 PatchTuesday.releaseInstant(PatchTuesday.of(month)));
+        if (fleet.context().policy().installsOtherUpdates()) {
+            // The files do not say what is missing, so the machines begin with every earlier .NET update.
+            fleet.context().topology().machines().forEach(member -> fleet.offer(member.number(), List.of()));
+        }
         return RunAhead.planNew(fleet, new PlanScope.Through(month))
                 .with(Caveats.assumed(
                                 prepared.input().assessment().eligibility(),

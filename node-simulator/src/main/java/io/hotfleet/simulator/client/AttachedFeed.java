@@ -1,11 +1,11 @@
 package io.hotfleet.simulator.client;
 
-import io.hotfleet.apply.Registry;
 import io.hotfleet.health.Observation;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.client.Repeated;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import java.time.Instant;
@@ -28,7 +28,11 @@ public interface AttachedFeed {
 
     @GET
     @Path("fleets/{fleet}")
-    Registry.Registered fleet(@PathParam("fleet") FleetId fleet);
+    Managed fleet(@PathParam("fleet") FleetId fleet);
+
+    @PUT
+    @Path("fleets/{fleet}/machines/{machine}/offered-updates")
+    void offered(@PathParam("fleet") FleetId fleet, @PathParam("machine") String machine, Search search);
 
     @POST
     @Path("fleets/{fleet}/heartbeats")
@@ -59,6 +63,16 @@ public interface AttachedFeed {
                     seen.events());
         }
     }
+
+    record Managed(boolean simulated, ManagedDefinition definition) {}
+
+    record ManagedDefinition(ManagedPolicy policy) {}
+
+    record ManagedPolicy(@Nullable String otherUpdates) {}
+
+    record Search(boolean restartPending, List<Found> updates) {}
+
+    record Found(String kb, String title, String classification, String product, boolean mayRestart) {}
 
     record Reported(Instant reportedUntil) {}
 

@@ -50,6 +50,7 @@ public interface LiveFeed {
     /// @param kb null for a fix
     /// @param contents HOTPATCH or CUMULATIVE; null for a fix
     /// @param packageDigest SHA-256 of a hotpatch's package; null for anything else
+    /// @param others further updates that share its restart
     record OpenCommand(
             long id,
             String machine,
@@ -57,7 +58,23 @@ public interface LiveFeed {
             Action action,
             String kb,
             @JsonProperty("package") String contents,
-            String packageDigest) {
+            String packageDigest,
+            List<String> others) {
+
+        public OpenCommand {
+            others = others == null ? List.of() : others;
+        }
+
+        public OpenCommand(
+                long id, String machine, Instant at, Action action, String kb, String contents, String packageDigest) {
+            this(id, machine, at, action, kb, contents, packageDigest, null);
+        }
+
+        /// Whether `kb` is no release of Windows either.
+        public boolean onlyOthers() {
+            return action == Action.INSTALL && contents == null;
+        }
+
         private static final String HOTPATCH = "HOTPATCH";
 
         public boolean hotpatches() {
@@ -97,7 +114,42 @@ public interface LiveFeed {
             int hooks,
             int patchKiB,
             int retainedKiB,
-            Cause cause) {
+            Cause cause,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OtherReport> others) {
+
+        public LiveReport(
+                String machine,
+                int seq,
+                Instant at,
+                long command,
+                String kb,
+                String outcome,
+                String state,
+                int installSeconds,
+                int downSeconds,
+                String vbs,
+                int hooks,
+                int patchKiB,
+                int retainedKiB,
+                Cause cause) {
+            this(
+                    machine,
+                    seq,
+                    at,
+                    command,
+                    kb,
+                    outcome,
+                    state,
+                    installSeconds,
+                    downSeconds,
+                    vbs,
+                    hooks,
+                    patchKiB,
+                    retainedKiB,
+                    cause,
+                    List.of());
+        }
+
         public LiveReport withoutCause() {
             return new LiveReport(
                     machine,
@@ -116,4 +168,6 @@ public interface LiveFeed {
                     null);
         }
     }
+
+    record OtherReport(String kb, String outcome) {}
 }

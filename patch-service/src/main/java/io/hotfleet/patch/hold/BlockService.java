@@ -137,6 +137,7 @@ class BlockService {
     private static void requireKnown(Transaction sql, Catalogue catalogue, String kb) {
         if (catalogue.products().stream()
                         .allMatch(product -> catalogue.find(product, kb).isEmpty())
+                && catalogue.otherUpdate(kb).isEmpty()
                 && !(Kb.isValid(kb) && sql.rows(OFFERED, kb).size() > 0)) {
             throw new ProblemException(
                     ProblemType.RELEASE_NOT_FOUND,

@@ -21,7 +21,7 @@ public record ActiveFault(UpdateFault.Kind kind, long seconds) {
     /// @param atSeconds not after the node's present
     public static List<ActiveFault> of(Node node, long atSeconds) {
         Journal.Update last = node.journal().updates().reversed().stream()
-                .filter(update -> update.atSeconds() <= atSeconds)
+                .filter(update -> update.atSeconds() <= atSeconds && update.how() != Journal.How.OTHER)
                 .findFirst()
                 .orElse(null);
         if (last == null || last.how() == Journal.How.UNINSTALLED) {

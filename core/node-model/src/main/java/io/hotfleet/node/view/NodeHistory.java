@@ -16,7 +16,7 @@ public final class NodeHistory {
     public record EventView(String number, Instant at, String kb, String kind, String text) {}
 
     /// @param number of the update since the node's first boot, from 1; wide enough to sort as text
-    /// @param how `hotpatch`, `files` or `uninstalled`
+    /// @param how `hotpatch`, `files`, `other` or `uninstalled`
     /// @param restart whether it took one
     public record UpdateView(String number, Instant at, String kb, String how, boolean restart) {}
 

@@ -58,6 +58,10 @@ public final class Journal {
         return List.copyOf(events);
     }
 
+    public boolean hasOther(String kb) {
+        return updates.stream().anyMatch(update -> update.how == How.OTHER && update.kb.equals(kb));
+    }
+
     public List<Update> updates() {
         return List.copyOf(updates);
     }
@@ -92,7 +96,9 @@ public final class Journal {
     public enum How {
         HOTPATCH,
         FILES,
-        UNINSTALLED
+        UNINSTALLED,
+        /// An update that changes nothing of what is simulated, such as one of .NET.
+        OTHER
     }
 
     /// How often a release that is installed was offered again: an update that is installed anew at every scan is

@@ -54,6 +54,7 @@ public final class Node {
     private final Journal journal = new Journal();
     private NodeState state;
     private Optional<Offer> offer = Optional.empty();
+    private List<String> others = List.of();
     private int retries;
     private long crashSeconds = NodeState.NEVER;
     private Reoffers reoffers = Reoffers.NONE;
@@ -138,7 +139,11 @@ public final class Node {
     public void accept(NodeInput input, long atSeconds) {
         advance(atSeconds);
         switch (input) {
-            case NodeInput.Offered offered -> offered(offered.offer(), atSeconds);
+            case NodeInput.Offered offered -> offered(offered.offer(), offered.others(), atSeconds);
+            case NodeInput.OthersOffered(List<String> kbs) -> {
+                kbs.forEach(kb -> journal.installed(atSeconds, kb, How.OTHER, kb.equals(kbs.getFirst())));
+                restart(atSeconds, Cause.CLEAN, "restart requested");
+            }
             case NodeInput.Injected injected -> inject(injected.fault(), injected.value(), atSeconds);
             case NodeInput.Healed healed -> device.faults.heal(healed.fault());
             case NodeInput.RestartAsked unused -> restart(atSeconds, Cause.CLEAN, "restart requested");
@@ -148,7 +153,7 @@ public final class Node {
         }
     }
 
-    private void offered(Offer offered, long atSeconds) {
+    private void offered(Offer offered, List<String> further, long atSeconds) {
         boolean busy =
                 switch (state) {
                     case Installing unused -> true;
@@ -170,6 +175,7 @@ public final class Node {
                     offer.filter(before -> before.kb().equals(offered.kb())).isEmpty();
             retries = other ? 0 : retries;
             offer = Optional.of(offered);
+            others = further;
             to(new Offered(offered.kb(), atSeconds, atSeconds));
         }
     }
@@ -229,6 +235,7 @@ public final class Node {
                     String product = device.installation().product();
                     device.goDown(Installation.fresh(product, files.kb(), files.files()), due);
                     journal.installed(due, files.kb(), How.FILES, true);
+                    others.forEach(kb -> journal.installed(due, kb, How.OTHER, false));
                     return now.restart(after(Step.RESTART, due));
                 });
         }

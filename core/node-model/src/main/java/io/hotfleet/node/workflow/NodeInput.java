@@ -1,8 +1,19 @@
 package io.hotfleet.node.workflow;
 
+import java.util.List;
+
 /// What happens to a node from outside. A node's state at any time follows from its inputs.
 public sealed interface NodeInput {
-    record Offered(Offer offer) implements NodeInput {}
+    /// @param others updates, such as those of .NET, that share the offer's restart
+    record Offered(Offer offer, List<String> others) implements NodeInput {
+
+        public Offered(Offer offer) {
+            this(offer, List.of());
+        }
+    }
+
+    /// Installs such updates with a restart of their own.
+    record OthersOffered(List<String> kbs) implements NodeInput {}
 
     /// @param value which function or process, how slow, how far off; the fault tells
     record Injected(Fault fault, int value) implements NodeInput {}

@@ -46,7 +46,8 @@ public final class RunAhead {
     private final LiveContext start;
     private final Restraints restraints;
     private final PunctualAgents agents;
-    private final @Nullable QuietMinutes quiet;
+    private final ComingOffers others;
+    private @Nullable QuietMinutes quiet;
     private final List<NodeReport> results = new ArrayList<>();
     private final Map<Integer, String> installed = new HashMap<>();
     private final NavigableSet<Long> holdEnds = new TreeSet<>();
@@ -61,6 +62,7 @@ public final class RunAhead {
                 .restraints()
                 .restraints(start.topology().units().map(Unit::number).toList())
                 .get();
+        this.others = new ComingOffers(fleet);
         this.agents = new PunctualAgents(fleet, this::report);
         start.topology()
                 .machines()
@@ -171,6 +173,12 @@ public final class RunAhead {
                 forecast
                         ? plan.published().overlaid(ExpectedReleases.through(last, products, plan.catalogue()))
                         : plan.published());
+        others.expect(last);
+        if (others.next() < Minutes.NEVER) {
+            // Only whole rounds decide about other updates.
+            quiet = null;
+            others.publish(start.minute());
+        }
         if (start.policy().needsApproval()) {
             products.forEach(product -> fleet.context()
                     .plan()
@@ -188,6 +196,7 @@ public final class RunAhead {
             deadlines.passTo(minute);
             fleet.setTime(Minutes.instant(minute));
             agents.finish(minute);
+            others.publish(minute);
             List<Command> commands = quiet == null ? fleet.settle() : quiet.settle(minute, results, () -> {});
             results.clear();
             for (Command command : commands) {
@@ -209,7 +218,8 @@ public final class RunAhead {
     private long nextEvent() {
         long now = fleet.context().minute();
         long holdEnd = Objects.requireNonNullElse(holdEnds.higher(now), Minutes.NEVER);
-        return Math.max(now + 1, Math.min(holdEnd, Math.min(fleet.nextDue(), agents.nextEnd())));
+        return Math.max(
+                now + 1, Math.min(Math.min(holdEnd, others.next()), Math.min(fleet.nextDue(), agents.nextEnd())));
     }
 
     /// The month of the last Patch Tuesday, or of an out-of-band release that has appeared since.

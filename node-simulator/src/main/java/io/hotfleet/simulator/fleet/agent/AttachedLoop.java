@@ -16,6 +16,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,6 +45,7 @@ class AttachedLoop {
     private final UpdateAgent agent;
     private final NodePresence presence;
     private final NodeSignals signals;
+    private final NodeOffers offers;
     private final PresentShard shard;
     private final AttachedFeed feed;
     private final Periodic discovery = new Periodic("attached-fleets", IDLE_PAUSE);
@@ -54,12 +56,14 @@ class AttachedLoop {
             UpdateAgent agent,
             NodePresence presence,
             NodeSignals signals,
+            NodeOffers offers,
             PresentShard shard,
             @RestClient AttachedFeed feed) {
         this.fleets = fleets;
         this.agent = agent;
         this.presence = presence;
         this.signals = signals;
+        this.offers = offers;
         this.shard = shard;
         this.feed = feed;
     }
@@ -91,6 +95,11 @@ class AttachedLoop {
 
         /// The fleet's time up to which this simulator's nodes have reported, with the number of that fleet.
         private Instant reportedUntil = Instant.EPOCH;
+
+        private final Map<String, NodeOffers.Sent> searches = new HashMap<>();
+
+        /// The nodes are offered .NET only if the policy states `otherUpdates`, as in a rehearsal.
+        private volatile boolean withOthers;
 
         private long number;
         private long stepsToSit;
@@ -128,7 +137,9 @@ class AttachedLoop {
         }
 
         private void beat(Present present) {
-            if (feed.fleet(id).simulated()) {
+            AttachedFeed.Managed managed = feed.fleet(id);
+            if (managed.simulated()) {
+                withOthers = managed.definition().policy().otherUpdates() != null;
                 presence.sendHeartbeats(present, shard.present());
             }
         }
@@ -145,6 +156,7 @@ class AttachedLoop {
                 if (!fleet.equals(announced)) {
                     beat(before);
                     announced = fleet;
+                    searches.clear();
                 }
                 skipped = feed.skip(id, new AttachedFeed.Reported(reportedUntil));
             } catch (CallRefused refused) {
@@ -169,6 +181,9 @@ class AttachedLoop {
                     share,
                     now.equals(introduced) ? reportedUntil : Instant.EPOCH);
             introduced = now;
+            if (withOthers || !searches.isEmpty()) {
+                offers.send(new Present(fleet, skipped.at().getEpochSecond()), share, searches);
+            }
             agent.exchange(id, share);
             reportedUntil = skipped.at();
             stepsToSit = skipped.idle() ? stepsToSit : 0;

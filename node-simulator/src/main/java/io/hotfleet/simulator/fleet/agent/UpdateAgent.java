@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 /// Where live fleets meet patch-service: commands go into the nodes' logs, answers go back as reports.
@@ -156,6 +157,7 @@ class UpdateAgent {
     private static boolean knowsRelease(Present present, OpenCommand command) {
         SimulatedFleet fleet = present.fleet();
         return command.kb() == null
+                || command.onlyOthers()
                 || fleet.find(command.machine())
                         .map(place -> fleet.releases()
                                 .find(place.product(), command.kb())
@@ -192,9 +194,17 @@ class UpdateAgent {
                         observation.memory().hooks(),
                         observation.memory().patchKib(),
                         observation.memory().retainedKib(),
-                        null),
+                        null,
+                        answer.hasEnded() ? otherResults(present, place, command) : List.of()),
                 observation.faults());
         return 1;
+    }
+
+    private List<LiveFeed.OtherReport> otherResults(Present present, Place place, OpenCommand command) {
+        return command.others().stream()
+                .map(kb -> new LiveFeed.OtherReport(
+                        kb, nodes.now(present, place, node -> node.journal().hasOther(kb) ? "INSTALLED" : "DEFERRED")))
+                .toList();
     }
 
     private Observation observation(Present present, Place place, OpenCommand command) {
@@ -228,6 +238,9 @@ class UpdateAgent {
     }
 
     private static boolean isPresent(Present present, Place place, OpenCommand command, Node node) {
+        if (command.onlyOthers()) {
+            return node.journal().hasOther(command.kb());
+        }
         return command.kb() != null
                 && present.fleet()
                         .releases()
@@ -258,8 +271,13 @@ class UpdateAgent {
     }
 
     private InputForm offer(Key key, Place place, OpenCommand command) {
+        if (command.onlyOthers()) {
+            return InputForm.of(InputForm.Type.RESTART)
+                    .with(Stream.concat(Stream.of(command.kb()), command.others().stream())
+                            .toList());
+        }
         if (!command.hotpatches()) {
-            return InputForm.offer(command.kb());
+            return InputForm.offer(command.kb()).with(command.others());
         }
         String digest = command.packageDigest();
         return InputForm.offer(

@@ -19,6 +19,7 @@ import io.hotfleet.simulator.fleet.FleetReleases;
 import io.hotfleet.simulator.fleet.Spelling;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -28,6 +29,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 /// @param signature what the check of an offered package found; older logs say `seal`
 /// @param digest of a package that was found intact; absent where what is in the release is made up
 /// @param until end of an entitlement; absent for none
+/// @param others the other updates that an offer or a restart installs
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @RegisterForReflection(registerFullHierarchy = true)
 public record InputForm(
@@ -39,7 +41,22 @@ public record InputForm(
         Integer value,
         String enabler,
         Boolean on,
-        Instant until) {
+        Instant until,
+        List<String> others) {
+
+    private InputForm(
+            Type type,
+            String kb,
+            String signature,
+            String digest,
+            String fault,
+            Integer value,
+            String enabler,
+            Boolean on,
+            Instant until) {
+        this(type, kb, signature, digest, fault, value, enabler, on, until, null);
+    }
+
     private static final String SEAL = "seal";
     private static final ObjectMapper JSON = JsonMapper.builder()
             .addModule(new JavaTimeModule())
@@ -108,6 +125,10 @@ public record InputForm(
         return new InputForm(Type.FAULT, null, null, null, Spelling.of(fault), value, null, null, null);
     }
 
+    public InputForm with(List<String> kbs) {
+        return kbs.isEmpty() ? this : new InputForm(type, kb, signature, digest, fault, value, enabler, on, until, kbs);
+    }
+
     static InputForm heal(Fault fault) {
         return new InputForm(Type.HEAL, null, null, null, Spelling.of(fault), null, null, null, null);
     }
@@ -132,10 +153,11 @@ public record InputForm(
                         digest == null
                                 ? releases.offer(
                                         product, kb, Spelling.choice(SignatureCheck.class, signature, "signature"))
-                                : releases.offer(packages.apply(digest)));
+                                : releases.offer(packages.apply(digest)),
+                        others == null ? List.of() : others);
             case FAULT -> new NodeInput.Injected(Spelling.choice(Fault.class, fault, "fault"), value);
             case HEAL -> new NodeInput.Healed(Spelling.choice(Fault.class, fault, "fault"));
-            case RESTART -> new NodeInput.RestartAsked();
+            case RESTART -> others == null ? new NodeInput.RestartAsked() : new NodeInput.OthersOffered(others);
             case WITHDRAWAL -> new NodeInput.WithdrawalAsked();
             case ENTITLEMENT -> new NodeInput.Entitled(until == null ? 0 : until.getEpochSecond());
             case VBS -> new NodeInput.VbsSwitched(Spelling.choice(Vbs.Enabler.class, enabler, "enabler"), on);
