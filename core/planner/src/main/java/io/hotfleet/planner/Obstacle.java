@@ -8,10 +8,6 @@ import org.jspecify.annotations.NullMarked;
 /// @param message the same for people, with the names of the machines concerned
 @NullMarked
 public record Obstacle(WaitCode code, Message message) {
-    /// For a reason without a code, which stays English.
-    public Obstacle(WaitCode code, String english) {
-        this(code, Message.english(english));
-    }
 
     /// The message in English.
     public String reason() {

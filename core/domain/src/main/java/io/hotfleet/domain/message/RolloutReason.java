@@ -68,8 +68,8 @@ public enum RolloutReason implements MessageCode {
     IS_SUPERSEDED("is offered only a later release", "erhält nur ein neueres Release"),
     VERDICT_AWAITED(
             "waiting for the health verdict on the latest signals", "die Bewertung der neuesten Signale steht aus"),
-    FINDING_OPEN("a health finding is open: {0}", "ein Befund ist offen: {0}"),
-    FINDINGS_OPEN("{0} health findings are open; the first: {1}", "{0} Befunde sind offen; der erste: {1}"),
+    FINDING_OPEN("a health finding was reported: {0}", "ein Befund wurde gemeldet: {0}"),
+    FINDINGS_OPEN("{0} health findings were reported; the first: {1}", "{0} Befunde wurden gemeldet; der erste: {1}"),
     // Endings
     SOME_GIVEN_UP(
             "{0} of {1} machines failed on every attempt",
@@ -78,6 +78,9 @@ public enum RolloutReason implements MessageCode {
     SOME_SUPERSEDED(
             "{0} of {1} machines were offered only a later release",
             "{0} von {1} Computern wurde nur ein neueres Release angeboten"),
+    NEVER_RESUMED(
+            "it was stopped and never resumed; machines count as done once they have a later update",
+            "er wurde gestoppt und nie fortgesetzt; Computer gelten als fertig, sobald sie ein neueres Update haben"),
     UNDONE_BY("{0} is undone by {1}: {2}", "{0} wurde von {1} zurückgenommen: {2}"),
     PART_OF_LATER(
             "{0}; it is also part of {1}, which stays installed unless you undo that too",

@@ -156,11 +156,9 @@ public sealed interface RolloutState {
             return this;
         }
         if (progress.outstanding() == 0) {
-            String givenUp = progress.givenUpInWords();
+            Message givenUp = progress.givenUpInWords();
             return new Finished(
-                    givenUp == null && this instanceof Stopped
-                            ? "it was stopped and never resumed; machines count as done once they have a later update"
-                            : givenUp);
+                    givenUp == null && this instanceof Stopped ? RolloutReason.NEVER_RESUMED.of() : givenUp);
         }
         if (halted()) {
             return this;
