@@ -35,7 +35,8 @@ update departed_machine d set kb = (
 
 -- Approvals, tickets and exceptions, kept after their end until their month's report is final. `began` and `ended` are
 -- the fleet's minutes, and `until` is the planned end in real time. `part` tells the records of one subject apart: a
--- skipped machine, or a ticket's id. `scope` is ring, cluster, role and machine.
+-- skipped machine, an accepted one with its minute, the version that expedited a rollout, or a ticket's id.
+-- `scope` is ring, cluster, role and machine.
 create table fleet_record (
   fleet   integer not null,
   number  bigint generated always as identity,
@@ -92,6 +93,21 @@ create function record_exclusions(integer) returns void language sql as $$
   from (select kb from listed union select subject from fleet_record where fleet = $1 and kind = 'EXCLUSION') every_kb
 $$;
 
+-- Brings the records of a rollout's accepted machines in line with their marks. A resume accepts machines too.
+create function record_accepted(of_fleet integer, of_rollout text, new_actor text, new_note text)
+returns void language sql as $$
+  select count(keep_record($1, 'ACCEPTED', $2, name is not null, $3, $4, part, array[null, null, null, name]))
+  from (
+    select distinct m.name, (m.name || ' ' || split_part(mark, ' ', 2)) collate "C" as part
+    from node n join machine m using (fleet, machine), string_to_table(n.marks, chr(10)) mark
+    where n.fleet = $1 and n.marks is not null
+      and split_part(mark, ' ', 1) in ('ACCEPTED', 'EXCUSED') and split_part(mark, ' ', 4) = $2) marked
+  full join (
+    select part, number from fleet_record
+    where fleet = $1 and kind = 'ACCEPTED' and subject = $2 and ended is null) recorded using (part)
+  where name is null or number is null
+$$;
+
 create function record_change() returns trigger language plpgsql as $$
 declare
   active constant boolean := tg_op <> 'DELETE';
@@ -117,7 +133,18 @@ begin
       perform keep_record(new.fleet, 'GLOBAL_BLOCK', kb, true, blocked_by, reason) from release_block;
       perform record_exclusions(new.fleet);
     end if;
+  when 'rollout' then
+    perform keep_record(fleet, kind, subject, false, null, null, part) from fleet_record
+    where (fleet, kind, subject) = (new.fleet, 'ROLLOUT_EXPEDITED', new.rollout) and ended is null;
+    if new.expedited_soak is not null and new.state not in ('FINISHED', 'ABORTED', 'UNDONE') then
+      perform keep_record(new.fleet, 'ROLLOUT_EXPEDITED', new.rollout, true, null, null, new.version::text);
+    end if;
   when 'rollout_decision' then
+    if new.actor is not null then
+      perform record_accepted(new.fleet, new.rollout, new.actor, new.note);
+      update fleet_record set actor = new.actor, note = new.note
+      where (fleet, kind, subject, part) = (new.fleet, 'ROLLOUT_EXPEDITED', new.rollout, new.version::text) and ended is null;
+    end if;
     -- Only a change of state counts. Its caller is added by a second statement.
     if replace(new.state, 'UNDOING', 'UNDONE') is distinct from (
         select replace(state, 'UNDOING', 'UNDONE') from rollout_decision
@@ -137,10 +164,16 @@ create trigger recorded after insert or update or delete on approval for each ro
 create trigger recorded after insert or update or delete on fleet_block for each row execute function record_change();
 create trigger recorded after insert or update or delete on release_block for each row execute function record_change();
 create trigger recorded after insert or update on rollout_decision for each row execute function record_change();
+create trigger recorded after update on rollout for each row
+  when ((old.expedited_soak, old.restarts_until) is distinct from (new.expedited_soak, new.restarts_until)
+    or new.expedited_soak is not null
+      and (old.state in ('FINISHED', 'ABORTED', 'UNDONE')) <> (new.state in ('FINISHED', 'ABORTED', 'UNDONE')))
+  execute function record_change();
 create trigger recorded after insert or update of paused_by on live_fleet for each row execute function record_change();
 create trigger recorded after update of definition, edited on fleet for each row execute function record_change();
 
 update live_fleet set recorded_since = fleet_minute(fleet);
+select record_accepted(fleet, rollout, '', null) from rollout;
 
 insert into fleet_record (fleet, kind, subject, part, scope, actor, note, until, began)
 select fleet, kind, subject, part, scope, actor, note, until, greatest(f.started, least(l.recorded_since,

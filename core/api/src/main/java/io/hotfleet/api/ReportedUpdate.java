@@ -4,6 +4,7 @@ import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.track.Track;
 import io.hotfleet.planner.NodeReport.Outcome;
 import java.time.Instant;
+import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// @param track after it
 /// @param removed the update that this report shows to have been removed; null if it is about an installation
 /// @param code what the detail means, such as `NOT_OFFERED`; later versions may add codes
+/// @param others the further updates that were installed with it, such as one of .NET that shared its restart
+/// @param othersFailed the further updates that failed
 public record ReportedUpdate(
         int seq,
         Instant at,
@@ -31,4 +34,11 @@ public record ReportedUpdate(
         int downSeconds,
         @Schema(implementation = Track.Answer.class) String track,
         @Nullable String removed,
-        @Nullable String code) {}
+        @Nullable String code,
+        List<String> others,
+        List<String> othersFailed) {
+    public ReportedUpdate {
+        others = others == null ? List.of() : others;
+        othersFailed = othersFailed == null ? List.of() : othersFailed;
+    }
+}

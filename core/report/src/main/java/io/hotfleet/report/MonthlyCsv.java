@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class MonthlyCsv {
     private static final String HEADER =
             "month,final,name,cluster,ring,product,state,kb,confirmed,patchedAt,daysExposed,atMost,due,late,restarts,installed,"
-                    + "missing,missingSince,missingOutOfBand,missingOthers,searched,cvesClosed,approvers,references,tickets,exceptions,joined,left\r\n";
+                    + "missing,missingSince,missingOutOfBand,missingOthers,searched,cvesClosed,approvers,references,tickets,exceptions,joined,left,otherDaysExposed,overdue\r\n";
 
     private MonthlyCsv() {}
 
@@ -64,7 +64,9 @@ final class MonthlyCsv {
                                     .map(MonthlyRecord::text)),
                             joined(one.exceptions().stream().map(number -> exceptions.get(number - 1))),
                             one.joined(),
-                            one.left())
+                            one.left(),
+                            exposure.otherDays(),
+                            joined(exposure.overdue().stream()))
                     .map(value -> CsvField.of(Objects.toString(value, "")))
                     .collect(Collectors.joining(",", "", "\r\n")));
         }

@@ -114,6 +114,8 @@ public final class MonthlyDocument {
                                         tr(
                                                 "Days exposed is the time without that update, from its release to the end of the report. It includes the time after an uninstallation."),
                                         tr(
+                                                "A server is partly patched if it lacks another security update, such as one of .NET. Its days in this month without such updates have their own column, and the summary uses the higher figure. Deadlines apply to both."),
+                                        tr(
                                                 "A CVE counts as closed if Microsoft lists it for an update that the server received during the month, or for one that this update contains.")))));
         return HtmlReport.template(summary.title(), summary.verdict(), summary.tiles(), List.of(), sections)
                 .data("landscape", true)

@@ -71,19 +71,24 @@ public record MonthlyReport(
     /// @param patchedAt since when it has had the month's update without interruption; null if it lacks it or that is
     /// unknown
     /// @param days without the update, from its release; null if unknown
-    /// @param atMost whether both are upper bounds, because the installation was not observed
-    /// @param late whether it lacked the update at any time after `due`; null if unknown or without a deadline
+    /// @param atMost whether the times are upper bounds, because an installation was not observed
+    /// @param due the first deadline that it missed, or else that of the month's Windows update
+    /// @param late whether it lacked any security update after its deadline; null if unknown or without a deadline
+    /// @param otherDays of this month without one of the other security updates; null if unknown
+    /// @param overdue the updates whose deadlines it missed
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record MonthlyExposure(
             @Nullable Instant patchedAt,
             @Nullable Double days,
             boolean atMost,
             @Nullable Instant due,
-            @Nullable Boolean late) {}
+            @Nullable Boolean late,
+            @Nullable Double otherDays,
+            List<String> overdue) {}
 
     /// @param windows the month's updates, of which one suffices
     /// @param since the first month whose update it lacks
-    /// @param others other security updates that its source offered
+    /// @param others other security updates that its source offered, including superseded ones of .NET
     /// @param searched whether it has reported a search since the month began; otherwise `others` may be incomplete
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record MonthlyMissing(
@@ -144,6 +149,8 @@ public record MonthlyReport(
         GLOBAL_BLOCK,
         EXCLUSION,
         SKIP,
+        ACCEPTED,
+        ROLLOUT_EXPEDITED,
         ROLLOUT_PAUSED,
         ROLLOUT_STOPPED,
         ROLLOUT_ABORTED,

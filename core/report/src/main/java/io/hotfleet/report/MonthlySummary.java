@@ -49,6 +49,10 @@ record MonthlySummary(MonthlyReport report, ZoneId zone) {
                 sentences,
                 tr("Servers that missed the deadline"),
                 one -> Boolean.TRUE.equals(one.exposure().late()));
+        note(
+                sentences,
+                tr("Servers that may have missed the deadline"),
+                one -> one.exposure().late() == null && one.exposure().due() != null);
         note(sentences, tr("Servers that lack other security updates"), one -> !one.missing()
                 .others()
                 .isEmpty());
@@ -75,8 +79,9 @@ record MonthlySummary(MonthlyReport report, ZoneId zone) {
 
     List<Tile> tiles() {
         List<Double> days = present()
-                .map(one -> one.exposure().days())
-                .filter(Objects::nonNull)
+                .map(MonthlyMachine::exposure)
+                .flatMap(one -> Stream.ofNullable(one.days())
+                        .map(windows -> Math.max(windows, Objects.requireNonNullElse(one.otherDays(), 0.0))))
                 .sorted()
                 .toList();
         List<MonthlyEvent> restarts = report.machines().stream()
@@ -89,7 +94,7 @@ record MonthlySummary(MonthlyReport report, ZoneId zone) {
         return List.of(
                 new Tile(
                         tr("Days exposed, median"),
-                        days.isEmpty() ? tr("unknown") : text(days.get(days.size() / 2)),
+                        days.isEmpty() ? tr("unknown") : text(median(days)),
                         days.isEmpty() ? "" : tr("longest: %s", text(days.getLast()))),
                 new Tile(
                         tr("Restarts"),
@@ -117,6 +122,10 @@ record MonthlySummary(MonthlyReport report, ZoneId zone) {
                                 Words.count(report.exceptions().stream()
                                         .filter(one -> one.ended() == null)
                                         .count()))));
+    }
+
+    private static double median(List<Double> sorted) {
+        return Math.round((sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) * 5) / 10.0;
     }
 
     /// A cell of a [MonthlyTable].

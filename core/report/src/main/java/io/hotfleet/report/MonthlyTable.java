@@ -86,6 +86,7 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
                         Column.text(tr("Update")),
                         Column.wrapped(tr("Patched at")),
                         Column.number(tr("Days exposed")),
+                        Column.number(tr("Days, other updates")),
                         Column.number(tr("Restarts")),
                         Column.pageNumber(tr("CVEs closed")),
                         Column.wrapped(tr("Still missing")),
@@ -96,13 +97,15 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
                                 one.name(),
                                 one.ring(),
                                 switch (one.state()) {
-                                    case PATCHED -> tr("patched");
+                                    case PATCHED ->
+                                        one.missing().others().isEmpty() ? tr("patched") : tr("partly patched");
                                     case MISSING -> tr("not patched");
                                     case UNKNOWN -> tr("unknown");
                                 },
                                 one.kb(),
                                 one.exposure().patchedAt(),
                                 orUnknown(one.exposure().days()),
+                                orUnknown(one.exposure().otherDays()),
                                 one.restarts(),
                                 orUnknown(one.cvesClosed()),
                                 missing(one.missing()),
@@ -216,6 +219,8 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
             case GLOBAL_BLOCK -> tr("Update blocked in all fleets");
             case EXCLUSION -> tr("Update excluded");
             case SKIP -> tr("Server skipped");
+            case ACCEPTED -> tr("Server accepted");
+            case ROLLOUT_EXPEDITED -> tr("Rollout expedited");
             case ROLLOUT_PAUSED -> tr("Rollout paused");
             case ROLLOUT_STOPPED -> tr("Rollout stopped");
             case ROLLOUT_ABORTED -> tr("Rollout aborted");
@@ -236,7 +241,14 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
     private static String notes(MonthlyMachine one, YearMonth month, boolean firstMonth) {
         YearMonth since = one.missing().since();
         return Stream.of(
-                        Boolean.TRUE.equals(one.exposure().late()) ? tr("deadline missed") : null,
+                        Boolean.TRUE.equals(one.exposure().late())
+                                ? tr(
+                                        "deadline missed for %s",
+                                        String.join(", ", one.exposure().overdue()))
+                                : null,
+                        one.exposure().late() == null && one.exposure().due() != null
+                                ? tr("deadline may have been missed")
+                                : null,
                         since != null && since.isBefore(month)
                                 ? tr("behind since %s", Words.period(since.toString(), since.toString()))
                                 : null,

@@ -46,7 +46,7 @@ class MonthlyDocumentTest {
                             MonthlyState.PATCHED,
                             "KB5131077",
                             true,
-                            new MonthlyExposure(AT, 4.1, false, null, null),
+                            new MonthlyExposure(AT, 4.1, false, null, null, null, List.of()),
                             0,
                             List.of(new MonthlyEvent(AT, MonthlyEventKind.INSTALLED, "KB5131077", false, true)),
                             new MonthlyMissing(List.of(), null, List.of(), List.of(), false),
@@ -62,7 +62,7 @@ class MonthlyDocumentTest {
                             MonthlyState.MISSING,
                             "KB5122871",
                             true,
-                            new MonthlyExposure(null, 28.0, false, AT, true),
+                            new MonthlyExposure(null, 28.0, false, AT, true, 28.0, List.of("KB5000001")),
                             0,
                             List.of(),
                             new MonthlyMissing(
@@ -108,12 +108,13 @@ class MonthlyDocumentTest {
                 .contains(
                         "1 of 2. Without it: 1.",
                         "It is final.",
+                        "median</dt><dd><strong>16.1",
                         "&lt;script&gt;year-end",
                         "CVEs closed</dt><dd><strong>unknown")
                 .containsSubsequence(
                         "sql-1",
                         "KB5131080, KB5000001",
-                        "deadline missed; behind since October 2026; exception 1",
+                        "deadline missed for KB5000001; behind since October 2026; exception 1",
                         "app-1",
                         "14 Nov 2026, 22:04 CET");
         assertThat(text(Format.TEXT, Language.DE)).contains("Patchbericht für contoso", "4,1");
@@ -123,7 +124,7 @@ class MonthlyDocumentTest {
     void csvRepeatsTheApprovalAndTheExceptionsInEachRow() {
         assertThat(text(Format.CSV, Language.DE).lines())
                 .hasSize(3)
-                .allMatch(line -> line.split(",", -1).length == 28)
+                .allMatch(line -> line.split(",", -1).length == 30)
                 .last()
                 .asString()
                 .contains("change-board,'=CHG1001,,Hold: close (sql) by dba from %s until %s: <script>year-end"

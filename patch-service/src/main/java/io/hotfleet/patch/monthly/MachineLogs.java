@@ -1,13 +1,12 @@
 package io.hotfleet.patch.monthly;
 
 import io.hotfleet.assessment.monthly.MachineLog;
+import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.fleet.Policy;
-import io.hotfleet.domain.fleet.SourceUpdate;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.KnownFleet;
+import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.fleet.LiveTransaction;
-import io.hotfleet.patch.offered.OfferTables;
-import io.hotfleet.patch.offered.OfferTables.StoredOffer;
 import io.hotfleet.planner.FleetHold;
 import io.hotfleet.planner.NodeReport.Outcome;
 import io.hotfleet.planner.Unit;
@@ -34,9 +33,21 @@ final class MachineLogs {
             order by machine, seq""";
     private static final String OTHERS =
             "select machine, at, kb, installed from other_result where fleet = $1 and at >= $2 and at < $3 order by machine, seq, kb";
+    /// While an installed update is still listed, the node's ledger shows whether it has returned.
+    /// One of .NET that vanished before the month may have been superseded.
+    private static final String OFFERS = """
+            select o.machine, o.name, o.since, o.gone, m.product,
+              case when o.gone is not null or strpos(n.others, o.kb || ' INSTALLED') > 0 then r.at end as installed
+            from offered_update o join machine m using (fleet, machine) join node n using (fleet, machine)
+            left join (select machine, kb, max(at) as at from other_result where fleet = $1 and installed group by 1, 2) r
+              on r.machine = o.machine and r.kb = o.kb
+            where o.fleet = $1 and o.classification = 'SECURITY'
+              and (o.gone is null or o.gone >= $2 or r.at is null and o.product = 'DOTNET')
+            order by o.machine, o.since, o.name""";
+    /// Simulated nodes report a search only if its result has changed.
     private static final String MACHINES = """
             select m.machine, m.name, m.product, n.kb, n.seq > 0 as confirmed, m.registered, null::int as departed,
-              coalesce(s.searched >= $2 and s.first_searched < $3, false) as searched
+              coalesce(($4 or s.searched >= $2) and s.first_searched < $3, false) as searched
             from machine m join node n using (fleet, machine) left join update_search s using (fleet, machine)
             where m.fleet = $1 and m.registered < $3
             union all
@@ -51,6 +62,7 @@ final class MachineLogs {
     private final int to;
     private final Map<Integer, List<MonthlyEvent>> events = new HashMap<>();
     private final Map<Integer, List<MachineLog.Change>> changes = new HashMap<>();
+    private final Map<Integer, List<MachineLog.Offered>> offers = new HashMap<>();
 
     /// @param from the month's first minute, and `to` the first after it
     MachineLogs(LiveTransaction in, KnownFleet known, int from, int to) {
@@ -63,14 +75,31 @@ final class MachineLogs {
     void forEach(Consumer<MachineLog> reader) {
         in.sql().read(HISTORY, this::report, in.fleet(), from, to, Outcome.FAILED.ordinal());
         in.sql().read(OTHERS, this::otherUpdate, in.fleet(), from, to);
-        Map<Integer, List<StoredOffer>> offered = new OfferTables(in.sql(), in.fleet()).securityAt(to - 1);
+        in.sql().read(OFFERS, this::offer, in.fleet(), from);
         in.sql()
                 .read(
                         MACHINES,
-                        row -> reader.accept(log(row, offered.getOrDefault(row.getInteger("machine"), List.of()))),
+                        row -> reader.accept(log(row)),
                         in.fleet(),
                         from,
-                        to);
+                        to,
+                        LiveFleetTables.isSimulated(in.sql(), in.fleet()));
+    }
+
+    /// The installed release decides about those of Windows: a hotpatched machine may be offered the cumulative update.
+    private void offer(Row row) {
+        String name = row.getString("name").intern();
+        Catalogue catalogue = known.plan().catalogue();
+        if (catalogue.find(row.getString("product"), name).isEmpty() && !catalogue.isPreview(name)) {
+            of(offers, row)
+                    .add(new MachineLog.Offered(
+                            name, Minutes.instant(row.getInteger("since")), time(row, "gone"), time(row, "installed")));
+        }
+    }
+
+    private static @Nullable Instant time(Row row, String column) {
+        Integer minute = row.getInteger(column);
+        return minute == null ? null : Minutes.instant(minute);
     }
 
     private void report(Row row) {
@@ -121,7 +150,7 @@ final class MachineLogs {
         }
     }
 
-    private MachineLog log(Row row, List<StoredOffer> offered) {
+    private MachineLog log(Row row) {
         int machine = row.getInteger("machine");
         int registered = row.getInteger("registered");
         Integer departed = row.getInteger("departed");
@@ -141,12 +170,7 @@ final class MachineLogs {
                         .sorted(Comparator.comparing(MonthlyEvent::at))
                         .toList(),
                 take(changes, machine),
-                offered.stream()
-                        .map(StoredOffer::update)
-                        .filter(update -> !update.isRelease(known.plan().catalogue(), product))
-                        .map(SourceUpdate::name)
-                        .sorted()
-                        .toList(),
+                take(offers, machine),
                 row.getBoolean("searched"),
                 hold -> unit != null
                         && new FleetHold(

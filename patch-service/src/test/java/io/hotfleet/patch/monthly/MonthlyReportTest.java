@@ -37,7 +37,8 @@ class MonthlyReportTest extends LiveTest {
     void aMonthIsTheSameAYearLater() {
         importCves("CVE-2025-0001", "CVE-2025-0002");
         List<String> names = List.of("done", "found", "gone", "held", "skipped");
-        inJanuary("{'approvalRequired': true, 'otherUpdates': 'with-restart', 'excludeOtherUpdates': ['KB5000002']}")
+        inJanuary(
+                        "{'approvalRequired': true, 'deadlineMinutes': 20160, 'otherUpdates': 'with-restart', 'excludeOtherUpdates': ['KB5000002']}")
                 .machines(null, names)
                 .entitled(names);
         settle(DAY);
@@ -100,6 +101,12 @@ class MonthlyReportTest extends LiveTest {
         assertThat(provisional.machines().getFirst().events())
                 .map(one -> one.kind() + " " + one.kb())
                 .containsExactly("INSTALLED " + BASELINE, "INSTALLED KB5000001", "RESTARTED null");
+        assertThat(provisional.machines().getFirst().exposure())
+                .returns(27.0, MonthlyReport.MonthlyExposure::otherDays)
+                .returns(List.of("KB5000002"), MonthlyReport.MonthlyExposure::overdue);
+        assertThat(Api.get(fleet.path("/machines/done/updates")).findValues("others"))
+                .map(JsonNode::toString)
+                .containsExactly("[]", "[\"KB5000001\"]");
         assertThat(Stream.concat(provisional.approvals().stream(), provisional.exceptions().stream()))
                 .map(one -> "%s %s %s %s".formatted(one.kind(), one.by(), one.text(), one.ended()))
                 .containsExactly(
@@ -116,7 +123,8 @@ class MonthlyReportTest extends LiveTest {
         importCves("CVE-2025-0003");
         fleet.leave("done");
         fleet.delete("/approvals/" + ROLLOUT);
-        Api.put(fleet.path("/policy"), Map.of("deadlineMinutes", 60)).ok();
+        Api.put(fleet.path("/policy"), Map.of("deadlineMinutes", 60, "approvalRequired", false))
+                .ok();
         settle(Duration.ofDays(365));
         pruneHistory();
         closer.pass();
@@ -156,6 +164,29 @@ class MonthlyReportTest extends LiveTest {
                 .map(one -> one.kind() + " " + one.text())
                 .containsExactly(
                         "HOLD first", "BLOCK breaks printing", "FLEET_PAUSED audit", "SKIP null", "HOLD second");
+    }
+
+    @Test
+    void anExpediteAndAnAcceptedMachineAreExceptions() {
+        inJanuary("{}").machines(null, List.of("a")).entitled(List.of("a"));
+        Api.put(fleet.path("/holds/h"), Map.of("reason", "audit")).ok();
+        settle(Duration.ZERO);
+        fleet.steer(ROLLOUT, "expedite?reason=exploited");
+        fleet.steer(ROLLOUT, "accept?machine=a&reason=lab");
+        settle(DAY);
+        fleet.steer(ROLLOUT, "expedite?restartMinutes=60");
+        fleet.steer(ROLLOUT, "offer?machine=a");
+        settle(DAY);
+        Api.call("DELETE", fleet.path("/rollouts/" + ROLLOUT + "/expedite"), null)
+                .ok();
+
+        assertThat(january().exceptions().stream().skip(1))
+                .allMatch(one -> one.since().plus(DAY).equals(one.ended()) && "anonymous".equals(one.by()))
+                .map(one -> one.kind() + " " + one.machine() + " " + one.text())
+                .containsExactly(
+                        "ROLLOUT_EXPEDITED null expedite --soak 60m: exploited",
+                        "ACCEPTED a accept a: lab",
+                        "ROLLOUT_EXPEDITED null expedite --soak 60m --allow-restarts");
     }
 
     @Test

@@ -5,7 +5,6 @@ import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.CveCoverage;
 import io.hotfleet.domain.catalog.ExploitedCve;
 import io.hotfleet.domain.catalog.FixedCves;
-import io.hotfleet.domain.catalog.OtherUpdate;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.SharedHistory;
 import io.hotfleet.domain.catalog.Vulnerabilities;
@@ -83,8 +82,9 @@ public final class CveCompliance {
         Line line = line(
                 name,
                 new Facts(Map.of(Fact.PRODUCT, product)).withKb(Objects.requireNonNullElse(kb, Facts.UNKNOWN_KB)));
-        boolean missing =
-                line.state() != State.FIXED && !offered.isEmpty() && !Collections.disjoint(offered, kbs(product));
+        CveCoverage coverage = new CveCoverage(catalogue, product);
+        // A CVE can need both the Windows update and another one.
+        boolean missing = offered.stream().anyMatch(one -> !Collections.disjoint(coverage.aliases(one), kbs(product)));
         lines.add(missing ? new Line(name, product, line.kb(), line.build(), State.MISSING, null, null, null) : line);
     }
 
@@ -149,7 +149,7 @@ public final class CveCompliance {
                         .map(Release::kb)
                         .findFirst())
                 .or(() -> kbs.stream()
-                        .filter(fix -> installedKbs(facts).anyMatch(own -> isLaterDotNet(product, own, fix)))
+                        .filter(fix -> installedKbs(facts).anyMatch(own -> coverage.containsOther(own, fix)))
                         .findFirst());
         State state;
         if (kbs.isEmpty()) {
@@ -222,19 +222,6 @@ public final class CveCompliance {
                         .filter(update -> update.dated()
                                 && (update.on() == null || !update.on().isAfter(day)))
                         .map(Update::kb));
-    }
-
-    private boolean isLaterDotNet(String product, String installed, String fix) {
-        return dotNetDate(product, installed)
-                .flatMap(own -> dotNetDate(product, fix).filter(own::isAfter))
-                .isPresent();
-    }
-
-    private Optional<Instant> dotNetDate(String product, String kb) {
-        return catalogue
-                .otherUpdate(kb)
-                .filter(update -> update.secures(product))
-                .map(OtherUpdate::appears);
     }
 
     private static Optional<String> higherBuild(Release own, List<Release> fixes) {

@@ -21,12 +21,12 @@ final class CveTally {
     private final Map<Updates, Optional<Map<String, String>>> closed = new HashMap<>();
 
     /// @param before the first Windows update that the machine is known to have had, and `after` its last
-    /// @param others the other updates that it installed
+    /// @param others the other updates whose fixes it received, each with the installed update that contains it
     record Updates(
             String product,
             @Nullable String before,
             @Nullable String after,
-            List<String> others,
+            Map<String, String> others,
             List<String> missing) {}
 
     CveTally(Catalogue catalogue) {
@@ -77,7 +77,8 @@ final class CveTally {
                 : closed.computeIfAbsent(
                         updates, unused -> byWindows(updates, after).map(cves -> {
                             Map<String, String> all = new HashMap<>();
-                            updates.others().forEach(kb -> listed(updates, kb).forEach(cve -> all.put(cve, kb)));
+                            updates.others()
+                                    .forEach((kb, by) -> listed(updates, kb).forEach(cve -> all.put(cve, by)));
                             cves.forEach(cve -> all.put(cve, after));
                             return all;
                         }));
@@ -100,6 +101,6 @@ final class CveTally {
     }
 
     private List<String> listed(Updates updates, String kb) {
-        return catalogue.vulnerabilities().listed(updates.product(), kb).orElse(List.of());
+        return new CveCoverage(catalogue, updates.product()).listed(kb);
     }
 }

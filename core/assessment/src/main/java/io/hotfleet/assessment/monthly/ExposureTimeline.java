@@ -16,8 +16,7 @@ final class ExposureTimeline {
     private MonthlyState state;
     private Instant position;
     private @Nullable Instant patchedAt;
-    /// The last time at which the update was certainly missing.
-    private Instant lacked = Instant.MIN;
+    private final Lateness lateness = new Lateness();
     private Duration exposed = Duration.ZERO;
     private boolean atMost;
     /// Whether it was registered with the update, at an unknown time after the release.
@@ -34,10 +33,11 @@ final class ExposureTimeline {
     void follow(MachineLog.Change change) {
         MonthlyState next = month.state(change.after(), state);
         Instant at = change.at().isAfter(position) ? change.at() : position;
+        month.owedWith(kb).ifPresent(owed -> lateness.lacked(owed, change.observed() ? at : position, at));
         if (state != MonthlyState.PATCHED) {
             exposed = exposed.plus(Duration.between(position, at));
             boolean certain = next == MonthlyState.MISSING || (state == MonthlyState.MISSING && change.observed());
-            lacked = certain ? at : lacked;
+            lateness.doubtIf(isPastDue(at));
             atMost |= !certain;
             patchedAt = at;
         }
@@ -55,26 +55,29 @@ final class ExposureTimeline {
         return state;
     }
 
-    MonthlyExposure end(Instant to) {
+    /// @param searched whether the machine has reported what else it lacks
+    MonthlyExposure end(Instant to, OtherExposure others, boolean searched) {
         follow(new MachineLog.Change(to, kb, kb, true));
         boolean known = !undated && state != MonthlyState.UNKNOWN;
+        others.addTo(lateness);
+        lateness.doubtIf(!searched || state == MonthlyState.UNKNOWN || (undated && isPastDue(to)));
+        lateness.doubtIf(state == MonthlyState.MISSING && month.due() == null);
         return new MonthlyExposure(
                 state == MonthlyState.PATCHED ? patchedAt : null,
-                known ? Math.round(exposed.toMinutes() / MINUTES_PER_TENTH_DAY) / 10.0 : null,
-                known && atMost,
-                month.due(),
-                late(to));
+                known ? days(exposed) : null,
+                (known && atMost) || others.atMost(),
+                lateness.firstMissed().orElse(month.due()),
+                month.hasDeadline() ? lateness.late() : null,
+                searched || !others.gaps().isEmpty() ? days(others.exposed()) : null,
+                lateness.overdue());
     }
 
-    private @Nullable Boolean late(Instant to) {
+    private static double days(Duration time) {
+        return Math.round(time.toMinutes() / MINUTES_PER_TENTH_DAY) / 10.0;
+    }
+
+    private boolean isPastDue(Instant at) {
         Instant due = month.due();
-        if (due == null) {
-            return null;
-        }
-        if (lacked.isAfter(due)) {
-            return true;
-        }
-        Instant latest = state == MonthlyState.PATCHED && patchedAt != null ? patchedAt : to;
-        return latest.isAfter(due) ? null : false;
+        return due != null && at.isAfter(due);
     }
 }

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// @param kb its Windows update now, or when it left
 /// @param events those of the month
 /// @param changes of its Windows update, from the start of the month until now, in the order of their reports
-/// @param searched whether `othersMissing` comes from a search since the month began
+/// @param others the other security updates that its source has offered, also in earlier months
+/// @param searched whether it has reported a search since the month began
 /// @param held whether a hold covers it
 public record MachineLog(
         String name,
@@ -27,7 +28,7 @@ public record MachineLog(
         @Nullable Instant left,
         List<MonthlyEvent> events,
         List<Change> changes,
-        List<String> othersMissing,
+        List<Offered> others,
         boolean searched,
         Predicate<MonthlyRecord> held) {
 
@@ -36,6 +37,15 @@ public record MachineLog(
     /// @param observed false if the change was only noticed at that time
     public record Change(
             Instant at, @Nullable String before, @Nullable String after, boolean observed) {}
+
+    /// @param name the KB, or else the title
+    /// @param since the first search that found it, and `gone` the first that no longer did
+    /// @param installed when Hotfleet installed it; null if it has not, or if the source has offered it again
+    public record Offered(
+            String name,
+            Instant since,
+            @Nullable Instant gone,
+            @Nullable Instant installed) {}
 
     /// The changes before a time, ending with the update that the machine then had.
     List<Change> changesBefore(Instant end, Instant now) {

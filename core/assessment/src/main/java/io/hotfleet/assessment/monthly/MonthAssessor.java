@@ -12,6 +12,7 @@ import io.hotfleet.report.MonthlyReport.MonthlyMissing;
 import io.hotfleet.report.MonthlyReport.MonthlyRecord;
 import io.hotfleet.report.MonthlyReport.MonthlyState;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,8 +59,9 @@ public final class MonthAssessor {
         List<MachineLog.Change> changes = log.changesBefore(period.end(), end);
         ExposureTimeline timeline = new ExposureTimeline(month, log.firstKb());
         changes.forEach(timeline::follow);
-        MonthlyExposure exposure = timeline.end(end);
-        MonthlyMissing missing = month.missing(timeline.state(), timeline.kb(), log);
+        OtherExposure others = OtherExposure.of(month, log.others(), period.start(), end);
+        MonthlyExposure exposure = timeline.end(end, others, log.searched());
+        MonthlyMissing missing = month.missing(timeline.state(), timeline.kb(), others.missing(), log.searched());
         List<String> lacking = Stream.concat(missing.windows().stream(), missing.others().stream())
                 .toList();
         String before = changes.stream()
@@ -68,9 +70,13 @@ public final class MonthAssessor {
                 .findFirst()
                 .orElse(timeline.state() == MonthlyState.PATCHED ? null : timeline.kb());
         Integer closed = cves.add(new CveTally.Updates(
-                log.product(), before, timeline.kb(), othersInstalled(log), log.left() == null ? lacking : List.of()));
+                log.product(),
+                before,
+                timeline.kb(),
+                othersClosed(log, others),
+                log.left() == null ? lacking : List.of()));
         Instant done = lacking.isEmpty() && missing.outOfBand().isEmpty()
-                ? Objects.requireNonNullElse(exposure.patchedAt(), end)
+                ? Collections.max(List.of(Objects.requireNonNullElse(exposure.patchedAt(), end), others.done()))
                 : end;
         return new MonthlyMachine(
                 log.name(),
@@ -86,8 +92,9 @@ public final class MonthAssessor {
                 missing,
                 closed,
                 IntStream.range(0, exceptions.size())
-                        .filter(index -> !exceptions.get(index).since().isAfter(done)
-                                && covers(exceptions.get(index), log, month, lacking))
+                        .filter(index -> (exceptions.get(index).machine() != null
+                                        || !exceptions.get(index).since().isAfter(done))
+                                && covers(exceptions.get(index), log, month, others))
                         .limit(EXCEPTIONS_PER_MACHINE_MAX)
                         .mapToObj(index -> index + 1)
                         .toList(),
@@ -100,15 +107,20 @@ public final class MonthAssessor {
         return cves.cves();
     }
 
-    private List<String> othersInstalled(MachineLog log) {
-        return log.events().stream()
-                .filter(event -> event.kind() == MonthlyEventKind.INSTALLED)
-                .map(MonthlyEvent::kb)
-                .filter(kb -> kb != null && !windowsUpdates.contains(kb))
-                .toList();
+    /// The offers of a machine that has left are no longer stored, but its installations are.
+    private Map<String, String> othersClosed(MachineLog log, OtherExposure others) {
+        Map<String, String> closed = others.closed();
+        for (MonthlyEvent event : log.events()) {
+            String kb = event.kb();
+            if (event.kind() == MonthlyEventKind.INSTALLED && kb != null && !windowsUpdates.contains(kb)) {
+                closed.put(kb, kb);
+            }
+        }
+        others.missing().forEach(closed::remove);
+        return closed;
     }
 
-    private static boolean covers(MonthlyRecord exception, MachineLog log, ProductMonth month, List<String> lacking) {
+    private static boolean covers(MonthlyRecord exception, MachineLog log, ProductMonth month, OtherExposure others) {
         if (exception.machine() != null) {
             return exception.machine().equalsIgnoreCase(log.name());
         }
@@ -116,8 +128,10 @@ public final class MonthAssessor {
             case FLEET_PAUSED -> true;
             case HOLD -> log.held().test(exception);
             case BLOCK, GLOBAL_BLOCK, EXCLUSION ->
-                month.has(exception.subject()) || lacking.contains(exception.subject());
-            case SKIP, ROLLOUT_PAUSED, ROLLOUT_STOPPED, ROLLOUT_ABORTED, ROLLOUT_UNDONE ->
+                month.has(exception.subject())
+                        || others.gaps().stream()
+                                .anyMatch(gap -> gap.update().name().equals(exception.subject()));
+            case SKIP, ACCEPTED, ROLLOUT_EXPEDITED, ROLLOUT_PAUSED, ROLLOUT_STOPPED, ROLLOUT_ABORTED, ROLLOUT_UNDONE ->
                 exception.concerns(log.product());
             case APPROVAL, TICKET -> false;
         };

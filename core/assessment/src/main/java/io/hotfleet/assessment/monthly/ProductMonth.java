@@ -2,6 +2,8 @@ package io.hotfleet.assessment.monthly;
 
 import io.hotfleet.assessment.compliance.LiveCompliance;
 import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.CveCoverage;
+import io.hotfleet.domain.catalog.OtherUpdate;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.Deadlines;
 import io.hotfleet.domain.fleet.Policy;
@@ -28,6 +30,10 @@ final class ProductMonth {
     private final List<Release> regular;
     private final List<Release> outOfBand;
     private final @Nullable Instant due;
+    private final Deadlines deadlines;
+    private final boolean running;
+    private final Map<String, Optional<Lateness.Owed>> owedWith = new HashMap<>();
+    private final Map<List<Object>, Optional<Lateness.Owed>> owedOthers = new HashMap<>();
     private final Map<String, Release> dated = new HashMap<>();
     private final Map<String, MonthlyState> states = new HashMap<>();
 
@@ -42,7 +48,9 @@ final class ProductMonth {
         this.product = product;
         this.period = period;
         this.catalogue = catalogue;
-        this.lastSecond = to.isBefore(period.end()) ? to : to.minusSeconds(1);
+        this.deadlines = new Deadlines(policy, catalogue);
+        this.running = to.isBefore(period.end());
+        this.lastSecond = running ? to : to.minusSeconds(1);
         catalogue.releasesAndPreviews(product).stream()
                 .filter(row -> row.releaseDate() != null)
                 .forEach(row -> dated.put(row.kb(), row));
@@ -55,7 +63,7 @@ final class ProductMonth {
         this.outOfBand =
                 appeared.getOrDefault(true, List.of()).stream().filter(offered).toList();
         this.due = regular.stream()
-                .flatMap(row -> new Deadlines(policy, catalogue).of(row).stream())
+                .flatMap(row -> deadlines.of(row).stream())
                 .map(Deadlines.Due::at)
                 .min(Comparator.naturalOrder())
                 .orElse(null);
@@ -66,6 +74,49 @@ final class ProductMonth {
                 .map(Release::appears)
                 .min(Comparator.naturalOrder())
                 .orElse(period.start());
+    }
+
+    /// If the catalogue lacks the date, the first offer stands for it.
+    Instant released(MachineLog.Offered update) {
+        return catalogue
+                .otherUpdate(update.name())
+                .filter(known -> known.releaseDate() != null)
+                .map(OtherUpdate::appears)
+                .orElse(update.since());
+    }
+
+    boolean isRunning() {
+        return running;
+    }
+
+    boolean hasDeadline() {
+        return deadlines.policy().hasDeadline();
+    }
+
+    CveCoverage coverage() {
+        return new CveCoverage(catalogue, product);
+    }
+
+    /// The release with the earliest deadline among those that a machine with this update lacks. That can be an
+    /// earlier month's: a deadline of 30 days usually ends after the next Patch Tuesday.
+    Optional<Lateness.Owed> owedWith(@Nullable String kb) {
+        return release(kb).flatMap(has -> owedWith.computeIfAbsent(has.kb(), unused -> firstOwed(has)));
+    }
+
+    private Optional<Lateness.Owed> firstOwed(Release has) {
+        return catalogue.releases(product).stream()
+                .filter(row -> row.releaseDate() != null && row.appears().isAfter(has.appears()))
+                .filter(row -> row.kind() != Release.Kind.OUT_OF_BAND || fits(row, has))
+                .sorted(Comparator.comparing((Release row) -> !fits(row, has))
+                        .thenComparing(row -> !row.patchesInMemory()))
+                .flatMap(row -> deadlines.of(row).map(its -> new Lateness.Owed(row.kb(), its.at())).stream())
+                .min(Comparator.comparing(Lateness.Owed::due));
+    }
+
+    Optional<Lateness.Owed> owed(String other, Instant released) {
+        return owedOthers.computeIfAbsent(
+                List.of(other, released),
+                unused -> deadlines.of(product, other, released).map(its -> new Lateness.Owed(other, its.at())));
     }
 
     @Nullable
@@ -97,28 +148,32 @@ final class ProductMonth {
         };
     }
 
-    MonthlyMissing missing(MonthlyState state, @Nullable String kb, MachineLog log) {
+    MonthlyMissing missing(MonthlyState state, @Nullable String kb, List<String> others, boolean searched) {
         Release has = release(kb).orElse(null);
         if (has == null || state == MonthlyState.UNKNOWN) {
-            return new MonthlyMissing(List.of(), null, List.of(), log.othersMissing(), log.searched());
+            return new MonthlyMissing(List.of(), null, List.of(), others, searched);
         }
         return state == MonthlyState.MISSING
                 ? new MonthlyMissing(
                         lacking(regular, has),
                         PatchMonth.at(has.appears()).next().month(),
                         List.of(),
-                        log.othersMissing(),
-                        log.searched())
-                : new MonthlyMissing(List.of(), null, lacking(outOfBand, has), log.othersMissing(), log.searched());
+                        others,
+                        searched)
+                : new MonthlyMissing(List.of(), null, lacking(outOfBand, has), others, searched);
     }
 
     /// Omits hotpatches for another baseline, and for machines that have left the track.
     private List<String> lacking(List<Release> releases, Release has) {
         return releases.stream()
                 .filter(row -> row.appears().isAfter(has.appears()))
-                .filter(row -> !row.patchesInMemory() || Track.of(has).takes(row, catalogue))
+                .filter(row -> fits(row, has))
                 .map(Release::kb)
                 .toList();
+    }
+
+    private boolean fits(Release row, Release has) {
+        return !row.patchesInMemory() || Track.of(has).takes(row, catalogue);
     }
 
     boolean has(String kb) {

@@ -2,6 +2,7 @@ package io.hotfleet.assessment.monthly;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.assessment.monthly.MachineLog.Offered;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.ExploitedCve;
 import io.hotfleet.domain.catalog.FixedCves;
@@ -14,6 +15,7 @@ import io.hotfleet.report.MonthlyReport.MonthlyMachine;
 import io.hotfleet.report.MonthlyReport.MonthlyMissing;
 import io.hotfleet.report.MonthlyReport.MonthlyState;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.ArrayList;
@@ -57,6 +59,7 @@ class MonthAssessorTest {
     @CsvSource({
         "oct 2=hot,              PATCHED, 2,  false, false, 1",
         "sep 15=lcu,             PATCHED, 15, false, true,  3",
+        "sep 2=lcu,              PATCHED, 2,  false, true,  3",
         "oct,                    MISSING, 28, false, true,  0",
         "oct 29=dec,             MISSING, 28, false, true,  0",
         "oct 2=hot 29=dec,       PATCHED, 2,  false, false, 1",
@@ -106,17 +109,75 @@ class MonthAssessorTest {
                 .isNull();
     }
 
+    @Test
+    void aDeadlineOfThirtyDaysIsMissedInTheFollowingMonth() {
+        MonthAssessor slow = assessor(CATALOGUE, 30);
+
+        assertThat(slow.add(log("sep 1=lcu")).exposure().late()).isFalse();
+        assertThat(slow.add(log("sep 3=lcu")).exposure().overdue()).containsExactly(KBS.get("oct"));
+    }
+
+    /// The update is first offered on day 1.
+    @ParameterizedTest
+    @CsvSource({
+        ",, 27, true, 1",
+        ", 3, 2, false, 0",
+        "21, 20, 19, true, 0",
+        "5,, 4, false, 0",
+        "20,, 19,, 0",
+        "29, 29, 27, true, 1"
+    })
+    void anOtherUpdateHasItsOwnDaysAndDeadline(
+            Integer gone, Integer installed, double days, Boolean late, int missing) {
+        MonthlyMachine line =
+                assessor.add(log("oct 2=hot", new Offered("KB9000001", day(1), day(gone), day(installed))));
+
+        assertThat(line.exposure().otherDays()).isEqualTo(days);
+        assertThat(line.exposure().late()).isEqualTo(late);
+        assertThat(line.missing().others()).hasSize(missing);
+    }
+
+    @Test
+    void aSupersededDotNetUpdateKeepsItsDeadlineAndIsClosedByItsSuccessor() {
+        String september = "KB5126052";
+        String october = "KB5127690";
+        MonthAssessor slow = assessor(
+                CATALOGUE.with(new Vulnerabilities(
+                        List.of(
+                                new FixedCves(PRODUCT, KBS.get("hot"), List.of("CVE-2026-1101")),
+                                new FixedCves(PRODUCT, september, List.of("CVE-2026-0901"))),
+                        List.of())),
+                60);
+
+        MonthlyMachine line = slow.add(log(
+                "oct 2=hot",
+                new Offered(september, day(-62), day(-27), null),
+                new Offered(october, day(-27), day(6), day(5))));
+
+        assertThat(line.exposure().overdue()).containsExactly(september);
+        assertThat(line.exposure().otherDays()).isEqualTo(5);
+        assertThat(slow.cves()).contains(new MonthlyCve("CVE-2026-0901", null, List.of(october), 1, 0));
+    }
+
+    private static Instant day(Integer day) {
+        return day == null ? null : NOVEMBER.start().plus(Duration.ofDays(day));
+    }
+
     private static MonthAssessor assessor(Catalogue catalogue) {
+        return assessor(catalogue, 14);
+    }
+
+    private static MonthAssessor assessor(Catalogue catalogue, int deadlineDays) {
         return new MonthAssessor(
                 NOVEMBER,
                 NOVEMBER.end(),
                 catalogue,
-                Policy.DEFAULT.with(PolicySetting.DEADLINE, 14 * 1_440),
+                Policy.DEFAULT.with(PolicySetting.DEADLINE, deadlineDays * 1_440),
                 row -> row.patchesInMemory(),
                 List.of());
     }
 
-    private static MachineLog log(String story) {
+    private static MachineLog log(String story, Offered... others) {
         List<String> steps = List.of(story.split(" ", -1));
         String kb = KBS.get(steps.getFirst());
         List<MachineLog.Change> changes = new ArrayList<>();
@@ -130,6 +191,18 @@ class MonthAssessorTest {
             kb = KBS.get(parts[1]);
         }
         return new MachineLog(
-                "a", null, null, PRODUCT, kb, true, null, null, List.of(), changes, List.of(), true, hold -> true);
+                "a",
+                null,
+                null,
+                PRODUCT,
+                kb,
+                true,
+                null,
+                null,
+                List.of(),
+                changes,
+                List.of(others),
+                true,
+                hold -> true);
     }
 }

@@ -1,5 +1,6 @@
 package io.hotfleet.domain.catalog;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +38,45 @@ public record CveCoverage(Catalogue catalogue, String product) {
         Set<String> closed = fixedIn(after.get());
         closed.removeAll(fixedIn(before.get()));
         return Optional.of(List.copyOf(closed));
+    }
+
+    /// Whether an update that is no release of Windows has the fixes of another. Those of .NET are cumulative.
+    public boolean containsOther(String installed, String fix) {
+        return aliases(installed).contains(fix) || supersedes(installed, fix);
+    }
+
+    /// Whether both are security updates of .NET, and the first is newer.
+    public boolean supersedes(String later, String earlier) {
+        return dotNetDate(later)
+                .flatMap(own -> dotNetDate(earlier).filter(own::isAfter))
+                .isPresent();
+    }
+
+    /// The KBs under which Microsoft's security feed may describe an update. Windows Update can offer a day's updates
+    /// of .NET under a KB that the feed does not name.
+    public List<String> aliases(String kb) {
+        Optional<Instant> day = dotNetDate(kb);
+        return day.isEmpty() || catalogue.vulnerabilities().listed(product, kb).isPresent()
+                ? List.of(kb)
+                : catalogue.otherUpdates().stream()
+                        .map(OtherUpdate::kb)
+                        .filter(other -> dotNetDate(other).equals(day))
+                        .toList();
+    }
+
+    /// The imported CVEs of an update, under any of its KBs.
+    public List<String> listed(String kb) {
+        return aliases(kb).stream()
+                .flatMap(one -> catalogue.vulnerabilities().listed(product, one).orElse(List.of()).stream())
+                .distinct()
+                .toList();
+    }
+
+    private Optional<Instant> dotNetDate(String kb) {
+        return catalogue
+                .otherUpdate(kb)
+                .filter(update -> update.secures(product))
+                .map(OtherUpdate::appears);
     }
 
     private Set<String> fixedIn(Release installed) {

@@ -22,8 +22,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ReportedUpdates {
     private static final String PAGE = """
-            select seq, at, outcome, kb, reason, state, install_seconds, down_seconds, on_track, baseline, removed, code
-            from history
+            select seq, at, outcome, kb, reason, state, install_seconds, down_seconds, on_track, baseline, removed, code,
+              coalesce(o.others, '{}') as others, coalesce(o.failed, '{}') as failed
+            from history h, lateral (
+              select array_agg(r.kb order by r.kb) filter (where r.installed) as others,
+                array_agg(r.kb order by r.kb) filter (where not r.installed) as failed
+              from other_result r where r.fleet = $1 and r.machine = $2 and r.seq = h.seq and r.kb is distinct from h.kb) o
             where fleet = $1 and machine = $2 and seq < $3::bigint
               and (outcome = any($4::int[]) or (outcome = $6::int
                 and coalesce(code = 'HEALTH_CHECK_FAILED', starts_with(state, $7::text))))
@@ -74,7 +78,9 @@ final class ReportedUpdates {
                             .toLowerCase(Locale.ROOT),
                     row.getString(10),
                     ReportMeaning.stored(row.getString("code"), row.getString(5))
-                            .codeName()));
+                            .codeName(),
+                    List.of(row.getArrayOfStrings("others")),
+                    List.of(row.getArrayOfStrings("failed"))));
         }
         return Page.of(updates, page.limit(), update -> Integer.toString(update.seq()));
     }

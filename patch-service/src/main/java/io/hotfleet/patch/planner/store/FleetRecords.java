@@ -22,15 +22,20 @@ public record FleetRecords(Transaction transaction, int fleet) {
               case kind when 'TICKET' then coalesce(note, part) else note end, began, until,
               case when ended < $4 then ended end
             from fleet_record where fleet = $1 and began < $4 and case
-              when kind in ('APPROVAL', 'TICKET', 'SKIP', 'ROLLOUT_ABORTED', 'ROLLOUT_UNDONE')
+              when kind in ('APPROVAL', 'TICKET', 'SKIP', 'ACCEPTED', 'ROLLOUT_ABORTED', 'ROLLOUT_UNDONE')
               then left(subject, 7) = $2 or left(subject, 7) < $2 and began >= $3
               else ended is null or ended >= $3 end
             order by began, number""";
+    /// A skip in the separate rollout of a cumulative update is marked under the month's rollout.
     private static final String SKIPS = """
-            select keep_record($1, 'SKIP', $2, exists (
-                select from string_to_table(n.marks, chr(10)) mark where mark like 'SKIPPED % ' || $2),
-              $4, $5, m.name, array[null, null, null, m.name])
-            from machine m join node n using (fleet, machine) where m.fleet = $1 and m.machine = any($3)""";
+            select keep_record($1, 'SKIP', s.id, k.skipped, $4, $5, m.name, array[null, null, null, m.name])
+            from machine m join node n using (fleet, machine),
+              lateral (select $2::text union select left($2::text, 8) || m.product) s (id),
+              lateral (select exists (
+                select from string_to_table(n.marks, chr(10)) mark where mark like 'SKIPPED % ' || s.id)) k (skipped)
+            where m.fleet = $1 and m.machine = any($3) and k.skipped <> exists (
+              select from fleet_record r
+              where r.fleet = $1 and r.kind = 'SKIP' and r.subject = s.id and r.part = m.name and r.ended is null)""";
 
     /// @param from the month's first minute, and `to` the first after it
     public List<MonthlyRecord> of(YearMonth month, int from, int to) {

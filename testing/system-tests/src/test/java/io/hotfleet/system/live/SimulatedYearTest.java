@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.OtherUpdate;
 import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.system.access.Api;
+import io.hotfleet.system.live.NodeLogs.Update;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
@@ -15,10 +17,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.assertj.core.data.Offset;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -36,6 +36,12 @@ class SimulatedYearTest {
     private static final YearMonth LAST = YearMonth.of(2026, 12);
     private static final YearMonth FIRST = YearMonth.of(2026, 1);
     private static final List<String> VERSIONS = List.of("2019", "2022", "2025");
+
+    /// The clock skips up to ten minutes while a command is open, and also runs in real time between two exchanges.
+    private static final Duration REPORT_DELAY_MAX = Duration.ofMinutes(12);
+
+    /// Reports round to a tenth of a day.
+    private static final Offset<Double> DAYS = Offset.offset(0.05 + REPORT_DELAY_MAX.toMinutes() / 1_440.0);
 
     private final Catalogue catalogue = VendorFiles.shipped().catalogue();
 
@@ -66,84 +72,89 @@ class SimulatedYearTest {
         Awaitility.await()
                 .atMost(Duration.ofMinutes(25))
                 .pollInterval(Duration.ofSeconds(2))
-                .until(() -> get(LiveStack.PATCH, "rollouts?state=FINISHED&month=" + LAST)
+                .until(() -> get(LiveStack.PATCH, "/rollouts?state=FINISHED&month=" + LAST)
                         .findValuesAsText("product")
                         .containsAll(List.of("windows-server-2022-azure-edition", "windows-server-2025")));
 
-        List<JsonNode> reported = Stream.iterate(FIRST, month -> !month.isAfter(LAST), month -> month.plusMonths(1))
-                .flatMap(month -> get(LiveStack.PATCH, "monthly-reports/" + month)
-                        .path("machines")
-                        .valueStream())
-                .toList();
         for (String version : VERSIONS) {
+            String product = "windows-server-" + version + (version.equals("2022") ? "-azure-edition" : "");
             for (String name : List.of("pilot-" + version, "broad-" + version)) {
-                List<JsonNode> log = get(LiveStack.SIMULATOR, "nodes/" + name + "/updates")
-                        .path("items")
-                        .valueStream()
-                        .toList();
+                NodeLogs node = new NodeLogs(SimulatedYearTest::get, name);
+                List<Update> log = node.verifiedUpdates();
                 assertThat(log)
                         .as(name)
-                        .anyMatch(update -> update.path("how").asText().equals("other"));
-                checkRestarts(log, "windows-server-" + version + (version.equals("2022") ? "-azure-edition" : ""));
-                checkReport(
-                        log,
-                        reported.stream()
-                                .filter(row -> row.path("name").asText().equals(name))
-                                .toList());
+                        .anyMatch(update -> update.how().equals("other"))
+                        .allMatch(update ->
+                                update.reported().isBefore(update.effective().plus(REPORT_DELAY_MAX)));
+                checkRestarts(log, product);
+                assertThat(node.reports()
+                                .filter(report -> !YearMonth.parse(
+                                                report.path("month").asText())
+                                        .isBefore(FIRST))
+                                .toList())
+                        .hasSize(12)
+                        .allSatisfy(report -> checkMonth(report, node.line(report), log, product));
             }
         }
     }
 
-    /// Each restart is that of a Windows update, and leaves the node with the newest .NET update.
-    private void checkRestarts(List<JsonNode> log, String product) {
+    /// Each restart is that of a month's one Windows update, and leaves the node with the newest .NET update.
+    private void checkRestarts(List<Update> log, String product) {
         assertThat(log.stream()
-                        .filter(update -> catalogue.find(product, kb(update)).isPresent())
-                        .map(update -> update.path("at").asText().substring(0, 7)))
+                        .filter(update -> !update.how().equals("other"))
+                        .map(update -> update.effective().toString().substring(0, 7)))
                 .as(product)
-                .isNotEmpty()
                 .doesNotHaveDuplicates();
-        for (JsonNode restart : restarts(log)) {
-            assertThat(catalogue.find(product, kb(restart))).as("%s", restart).isPresent();
-            catalogue.dotNetUpdates(product).reversed().stream()
-                    .filter(update -> !update.appears().isAfter(at(restart))
-                            && !YearMonth.from(update.releaseDate()).isBefore(FIRST))
-                    .findFirst()
-                    .ifPresent(newest -> assertThat(log)
-                            .as("%s by %s", newest.kb(), restart)
-                            .anyMatch(update -> kb(update).equals(newest.kb())
-                                    && !at(update).isAfter(at(restart))));
+        assertThat(log).filteredOn(Update::restart).isNotEmpty().allSatisfy(restart -> {
+            assertThat(catalogue.find(product, restart.kb())).isPresent();
+            assertThat(missingDotNet(log, product, restart.effective())).isEmpty();
+        });
+    }
+
+    /// All of the year's .NET updates appeared on a Patch Tuesday, which is when a report begins.
+    private void checkMonth(JsonNode report, JsonNode line, List<Update> log, String product) {
+        Instant from = Instant.parse(report.path("from").asText());
+        Instant to = Instant.parse(report.path("to").asText());
+        Instant dotNetDone = missingDotNet(log, product, from).isEmpty() ? from : to;
+        for (Update update : log) {
+            if (update.effective().isBefore(from) || update.reported().isAfter(to)) {
+                continue;
+            }
+            if (update.how().equals("other")) {
+                dotNetDone = update.effective();
+            } else {
+                assertThat(line.path("kb").asText()).isEqualTo(update.kb());
+                assertThat(line.path("state").asText()).as("%s", line).isEqualTo("PATCHED");
+                checkDays(line, "days", from, update.effective());
+            }
         }
+        checkDays(line, "otherDays", from, dotNetDone);
+        assertThat(line.at("/missing/others"))
+                .map(JsonNode::asText)
+                .as("%s", line)
+                .containsExactlyInAnyOrderElementsOf(missingDotNet(log, product, to.minusSeconds(1)));
     }
 
-    /// A node logs an update before its restart, and reports it afterwards.
-    private static void checkReport(List<JsonNode> log, List<JsonNode> months) {
-        Map<String, Instant> installed = months.stream()
-                .flatMap(month -> month.path("events").valueStream())
-                .collect(Collectors.toMap(SimulatedYearTest::kb, SimulatedYearTest::at));
-        assertThat(installed).hasSameSizeAs(log);
-        log.forEach(update -> assertThat(installed.get(kb(update)))
-                .as("%s", update)
-                .isBetween(at(update), at(update).plus(Duration.ofMinutes(30))));
-        assertThat(months.stream()
-                        .mapToInt(month -> month.path("restarts").asInt())
-                        .sum())
-                .isEqualTo(restarts(log).size());
+    private static void checkDays(JsonNode line, String field, Instant from, Instant to) {
+        assertThat(line.path("exposure").path(field).asDouble(-1))
+                .as("%s of %s", field, line)
+                .isCloseTo(Duration.between(from, to).toMinutes() / 1_440.0, DAYS);
     }
 
-    private static List<JsonNode> restarts(List<JsonNode> log) {
-        return log.stream().filter(update -> update.path("restart").asBoolean()).toList();
-    }
-
-    private static String kb(JsonNode update) {
-        return update.path("kb").asText();
-    }
-
-    private static Instant at(JsonNode update) {
-        return Instant.parse(update.path("at").asText());
+    /// The year's updates that had appeared by then, and are newer than the last one in the node's log.
+    private List<String> missingDotNet(List<Update> log, String product, Instant at) {
+        return catalogue.dotNetUpdates(product).reversed().stream()
+                .filter(update -> !update.appears().isAfter(at)
+                        && !YearMonth.from(update.releaseDate()).isBefore(FIRST))
+                .map(OtherUpdate::kb)
+                .takeWhile(kb -> log.stream()
+                        .noneMatch(update ->
+                                update.kb().equals(kb) && !update.effective().isAfter(at)))
+                .toList();
     }
 
     private static JsonNode get(String service, String below) {
-        return new Api(SharedStack.url(service), SharedStack.token(SharedStack.CLI), null).get("fleets/year/" + below);
+        return new Api(SharedStack.url(service), SharedStack.token(SharedStack.CLI), null).get("fleets/year" + below);
     }
 
     private static void succeed(String... arguments) {
