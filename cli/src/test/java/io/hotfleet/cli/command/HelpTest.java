@@ -12,9 +12,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
-class HelpTest {
+class HelpTest { private static final CommandLine ALL = CommandLineFactory.create();
+
     static Stream<String> commands() {
-        return descendants(CommandLineFactory.create())
+        return descendants(ALL)
                 .map(command -> command.getCommandSpec().qualifiedName().substring("hotfleet ".length()));
     }
 
@@ -50,7 +51,7 @@ class HelpTest {
     @ParameterizedTest
     @MethodSource("commands")
     void wrappingSplitsNoWord(String name) {
-        CommandLine command = CommandLineFactory.create();
+        CommandLine command = ALL;
         for (String part : name.split(" ", -1)) {
             command = command.getSubcommands().get(part);
         }

@@ -30,7 +30,8 @@ import org.jspecify.annotations.NullMarked;
 @ApplicationScoped
 class BlockService {
     private static final int FLEETS_A_PAGE = 500;
-    private static final String OFFERED = "select from node where strpos(others, $1 || ' ') > 0 limit 1";
+    private static final String OFFERED = "select from node where fleet = $1 and strpos(others, $2 || ' ') > 0 limit 1";
+private static final String FLEETS = "select fleet from live_fleet";
 
     private final LiveFleets fleets;
 
@@ -138,11 +139,13 @@ class BlockService {
         if (catalogue.products().stream()
                         .allMatch(product -> catalogue.find(product, kb).isEmpty())
                 && catalogue.otherUpdate(kb).isEmpty()
-                && !(Kb.isValid(kb) && sql.rows(OFFERED, kb).size() > 0)) {
+                && !(Kb.isValid(kb) && wasOffered(sql, kb))) {
             throw new ProblemException(
                     ProblemType.RELEASE_NOT_FOUND,
                     "The catalogue has no release '%s'. Check the number, such as KB5131077, or import the release."
                             .formatted(kb));
         }
     }
+
+private static boolean wasOffered(Transaction sql, String kb) { return sql.ask(FLEETS, row -> row.getInteger(0)).get().stream().anyMatch(fleet -> sql.rows(OFFERED, fleet, kb).size() > 0); }
 }

@@ -55,7 +55,8 @@ class WakeUpTest extends OwnCatalogueTest {
         settle(Duration.ZERO);
 
         assertThat(fleet.rollout(FEBRUARY).get("waitingFor")).isEqualTo(Api.tree("""
-                {"code": "WINDOW", "reason": "c waits for its maintenance window", "until": "2025-02-15T22:00:00Z"}"""));
+                {"code": "WINDOW", "reason": "c waits for its maintenance window", "until": "2025-02-15T22:00:00Z",
+                 "message": {"code": "WINDOW_AWAITED", "arguments": ["c"]}}"""));
     }
 
     @Test
