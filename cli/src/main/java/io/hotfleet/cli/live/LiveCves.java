@@ -30,7 +30,8 @@ public final class LiveCves {
                             row.machine(),
                             row.product(),
                             row.kb(),
-                            row.security().missing()));
+                            row.security().missing(),
+                            row.security().dotNet()));
             return compliance.report(fleet.name(), List.of(), List.of());
         }
     }

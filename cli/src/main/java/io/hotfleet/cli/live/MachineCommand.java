@@ -286,6 +286,8 @@ public final class MachineCommand {
                         removal ? "removed" : Terminal.word(update.outcome()).replace("progress", "waiting"),
                         removal ? update.removed() : update.kb(),
                         update.detail());
+                update.others().forEach(kb -> table.add(Terminal.time(update.at()), "installed", kb, null));
+                update.othersFailed().forEach(kb -> table.add(Terminal.time(update.at()), "failed", kb, null));
             }
             table.printIfAny();
         }

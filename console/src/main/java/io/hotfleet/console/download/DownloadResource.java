@@ -147,7 +147,7 @@ class DownloadResource {
     public Response updates(@PathParam("fleet") String fleet, @PathParam("machine") String machine) {
         return csv(
                 machine + "-updates",
-                "at kb removed kind outcome reason detail installSeconds downSeconds track",
+                "at kb removed kind outcome reason detail installSeconds downSeconds track others othersFailed",
                 Map.of(),
                 query -> patch.ofItem(fleet, "machines", machine, "updates", query));
     }

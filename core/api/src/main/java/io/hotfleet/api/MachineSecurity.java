@@ -9,12 +9,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param missing the other security updates that its source offers, by KB or else by title
 /// @param searchedAt the fleet's time of its last complete search for updates; null if it has reported none
+/// @param dotNet the newest of the catalogue's .NET security updates that Hotfleet has installed on it
 public record MachineSecurity(
         @Schema(implementation = SecurityState.class) String state,
         List<String> missing,
         boolean restartPending,
-        @Nullable Instant searchedAt) {
-    static final MachineSecurity UNKNOWN = new MachineSecurity(SecurityState.UNKNOWN.name(), List.of(), false, null);
+        @Nullable Instant searchedAt,
+        @Nullable String dotNet) {
+    static final MachineSecurity UNKNOWN =
+            new MachineSecurity(SecurityState.UNKNOWN.name(), List.of(), false, null, null);
 
     public enum SecurityState {
         UP_TO_DATE,

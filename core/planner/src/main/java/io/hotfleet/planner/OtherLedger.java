@@ -20,6 +20,7 @@ public final class OtherLedger {
     public static final OtherLedger UNKNOWN = new OtherLedger(null);
 
     private static final int INSTALLED_MAX = 24;
+    private static final int REPLACED_MAX = 12;
     private static final long RETRY_MINUTES = Duration.ofDays(1).toMinutes();
 
     /// A search that is reported this soon after an installation may have run before it.
@@ -43,7 +44,17 @@ public final class OtherLedger {
     /// @param since when it was first offered
     /// @param at when the last attempt ended
     /// @param rollout of that attempt. As for a skip, the id of a month also stands for its cumulative update
-    public record Entry(String kb, State state, boolean mayRestart, long since, int failures, long at, String rollout) {
+    /// @param replaced the missing updates that vanished from the search in which it appeared, and those that they
+    /// had replaced. Only the catalogue can say whether it supersedes them
+    public record Entry(
+            String kb,
+            State state,
+            boolean mayRestart,
+            long since,
+            int failures,
+            long at,
+            String rollout,
+            List<String> replaced) {
 
         public boolean hasFailed() {
             return state == State.FAILED || state == State.RETURNED;
@@ -59,11 +70,11 @@ public final class OtherLedger {
         }
 
         private Entry with(State now, boolean restart) {
-            return new Entry(kb, now, restart, since, failures, at, rollout);
+            return new Entry(kb, now, restart, since, failures, at, rollout, replaced);
         }
 
-        private static Entry missing(String kb, boolean mayRestart, long since) {
-            return new Entry(kb, State.MISSING, mayRestart, since, 0, 0, NO_ROLLOUT);
+        private static Entry missing(String kb, boolean mayRestart, long since, List<String> replaced) {
+            return new Entry(kb, State.MISSING, mayRestart, since, 0, 0, NO_ROLLOUT, replaced);
         }
 
         private static Entry parse(String line) {
@@ -75,11 +86,13 @@ public final class OtherLedger {
                     Long.parseLong(words[3]),
                     Integer.parseInt(words[4]),
                     Long.parseLong(words[5]),
-                    words[6]);
+                    words[6],
+                    List.of(words).subList(7, words.length));
         }
 
         private String line() {
-            return kb + " " + state + " " + mayRestart + " " + since + " " + failures + " " + at + " " + rollout;
+            return kb + " " + state + " " + mayRestart + " " + since + " " + failures + " " + at + " " + rollout
+                    + (replaced.isEmpty() ? "" : " " + String.join(" ", replaced));
         }
     }
 
@@ -135,20 +148,28 @@ public final class OtherLedger {
                 .map(entry -> entry.with(State.INSTALLED, entry.mayRestart))
                 .sorted(Comparator.comparingLong(Entry::at).reversed())
                 .limit(INSTALLED_MAX);
+        List<String> vanished = missing().stream()
+                .filter(entry -> !restarts.containsKey(entry.kb))
+                .flatMap(entry -> Stream.concat(entry.replaced.stream(), Stream.of(entry.kb)))
+                .distinct()
+                .sorted()
+                .limit(REPLACED_MAX)
+                .toList();
         return of(Stream.concat(
                 installed,
-                restarts.entrySet().stream().map(offer -> offered(offer.getKey(), offer.getValue(), minute))));
+                restarts.entrySet().stream()
+                        .map(offer -> offered(offer.getKey(), offer.getValue(), minute, vanished))));
     }
 
-    private Entry offered(String kb, boolean mayRestart, long minute) {
-        Entry known = find(kb).orElse(Entry.missing(kb, mayRestart, minute));
+    private Entry offered(String kb, boolean mayRestart, long minute, List<String> vanished) {
+        Entry known = find(kb).orElse(Entry.missing(kb, mayRestart, minute, vanished));
         return known.with(
                 known.state == State.INSTALLED && minute > known.at + SEARCH_MINUTES ? State.RETURNED : known.state,
                 mayRestart);
     }
 
     public OtherLedger after(OtherResult result, long minute, String rollout) {
-        Entry known = find(result.kb()).orElse(Entry.missing(result.kb(), true, minute));
+        Entry known = find(result.kb()).orElse(Entry.missing(result.kb(), true, minute, List.of()));
         if (known.state == State.INSTALLED) {
             return this;
         }
@@ -156,7 +177,14 @@ public final class OtherLedger {
                 switch (result.outcome()) {
                     case INSTALLED ->
                         Stream.of(new Entry(
-                                known.kb, State.INSTALLED, known.mayRestart, known.since, 0, minute, rollout));
+                                known.kb,
+                                State.INSTALLED,
+                                known.mayRestart,
+                                known.since,
+                                0,
+                                minute,
+                                rollout,
+                                List.of()));
                     case FAILED ->
                         Stream.of(new Entry(
                                 known.kb,
@@ -165,7 +193,8 @@ public final class OtherLedger {
                                 known.since,
                                 known.failures + 1,
                                 minute,
-                                rollout));
+                                rollout,
+                                known.replaced));
                     case NOT_OFFERED -> Stream.empty();
                     case DEFERRED -> Stream.of(known);
                 };
@@ -177,8 +206,9 @@ public final class OtherLedger {
         return text == null
                 ? this
                 : of(entries().stream()
-                        .map(entry ->
-                                entry.hasFailed() ? Entry.missing(entry.kb, entry.mayRestart, entry.since) : entry));
+                        .map(entry -> entry.hasFailed()
+                                ? Entry.missing(entry.kb, entry.mayRestart, entry.since, entry.replaced)
+                                : entry));
     }
 
     /// After a return to a snapshot, only the next search can show what is still installed.

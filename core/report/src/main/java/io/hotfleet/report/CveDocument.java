@@ -85,7 +85,7 @@ public final class CveDocument {
         if (count(State.UNKNOWN) > 0 && report.fixes().stream().anyMatch(fix -> fix.releaseDate() == null)) {
             sentences.add(
                     tr(
-                            "A fix that is not a Windows release of the catalogue, such as a .NET update, can be confirmed only from files that list the installed updates."));
+                            "A fix that is not a Windows release of the catalogue, such as a .NET update, can be confirmed only from files that list the installed updates, or if Hotfleet installed it."));
         }
         return sentences;
     }

@@ -25,6 +25,7 @@ import io.hotfleet.patch.offered.OfferTables.StoredOffer;
 import io.hotfleet.patch.rollout.Concerns;
 import io.hotfleet.patch.track.TrackColumns;
 import io.hotfleet.planner.Node;
+import io.hotfleet.planner.OtherLedger;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.report.ComplianceReport;
@@ -50,7 +51,7 @@ final class MachineReader {
     private static final String ALL = """
             select m.name, c.name, m.product, m.roles, n.kb, n.on_track, n.vbs, n.online, n.seq, n.reported,
               nullif(abs(h.seen_ms), h.registered_ms), n.failed_kb, n.restarts, n.hotpatches, a.status as agent,
-              m.machine, s.searched, s.restart_pending
+              m.machine, s.searched, s.restart_pending, n.others
             from machine m join node n using (fleet, machine) left join heartbeat h using (fleet, machine)
                 left join agent_status a using (fleet, machine) left join update_search s using (fleet, machine)
             left join cluster c on c.fleet = m.fleet and c.unit = m.unit
@@ -238,7 +239,8 @@ final class MachineReader {
                         windows,
                         offered,
                         row.getInteger("searched"),
-                        Boolean.TRUE.equals(row.getBoolean("restart_pending"))));
+                        Boolean.TRUE.equals(row.getBoolean("restart_pending")),
+                        OtherLedger.parse(row.getString("others"))));
     }
 
     private List<OfferedUpdate> offered(Row row, List<StoredOffer> stored) {

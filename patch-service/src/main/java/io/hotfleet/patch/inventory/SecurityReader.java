@@ -5,6 +5,7 @@ import io.hotfleet.api.MachineSecurity;
 import io.hotfleet.api.MachineSecurity.SecurityState;
 import io.hotfleet.api.OfferedUpdate;
 import io.hotfleet.assessment.compliance.UpToDate;
+import io.hotfleet.domain.catalog.OtherUpdate;
 import io.hotfleet.domain.fleet.SourceUpdate;
 import io.hotfleet.domain.fleet.UpdateHandling;
 import io.hotfleet.domain.time.Minutes;
@@ -12,6 +13,7 @@ import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.offered.OfferTables.StoredOffer;
 import io.hotfleet.patch.planner.store.BlockTables;
+import io.hotfleet.planner.OtherLedger;
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.report.ComplianceReport;
@@ -68,7 +70,8 @@ final class SecurityReader {
             ComplianceReport.State windows,
             List<OfferedUpdate> offered,
             @Nullable Integer searched,
-            boolean restartPending) {
+            boolean restartPending,
+            OtherLedger ledger) {
         Instant searchedAt = searched == null ? null : Minutes.instant(searched);
         List<String> missing = offered.stream()
                 .filter(SecurityReader::isSecurity)
@@ -82,7 +85,17 @@ final class SecurityReader {
                     case MISSING -> SecurityState.MISSING;
                     case UNKNOWN -> SecurityState.UNKNOWN;
                 };
-        return new MachineSecurity(state.name(), missing, restartPending, searchedAt);
+        return new MachineSecurity(state.name(), missing, restartPending, searchedAt, dotNet(ledger));
+    }
+
+    private @Nullable String dotNet(OtherLedger ledger) {
+        return ledger.entries().stream()
+                .filter(entry -> entry.state() == OtherLedger.State.INSTALLED)
+                .flatMap(entry -> plan.catalogue().otherUpdate(entry.kb()).stream())
+                .filter(update -> update.securityFor() != null)
+                .max(Comparator.comparing(OtherUpdate::appears))
+                .map(OtherUpdate::kb)
+                .orElse(null);
     }
 
     private Optional<UpdateHandling> handling(SourceUpdate update, String product) {

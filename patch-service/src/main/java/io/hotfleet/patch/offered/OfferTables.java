@@ -11,8 +11,8 @@ import java.util.Map;
 
 /// The offered updates of a live fleet's machines.
 public record OfferTables(Transaction transaction, int fleet) {
-    /// Longer than the longest month stays open in the monthly report.
-    private static final int GONE_KEPT_MINUTES = 70 * 24 * 60;
+    /// The monthly report needs a superseded update until its successor is installed, often a quarter later.
+    private static final int GONE_KEPT_MINUTES = 200 * 24 * 60;
 
     private static final String PENDING = """
             insert into update_search (fleet, machine, restart_pending) values ($1, $2, $3)
@@ -81,14 +81,6 @@ public record OfferTables(Transaction transaction, int fleet) {
                 " and machine = any($2) and classification = 'SECURITY' and gone is null",
                 fleet,
                 machines.toArray(Integer[]::new));
-    }
-
-    /// The security updates that were offered in a recent minute, by machine.
-    public Map<Integer, List<StoredOffer>> securityAt(long minute) {
-        return read(
-                " and classification = 'SECURITY' and since <= $2 and (gone is null or gone > $2)",
-                fleet,
-                Math.toIntExact(minute));
     }
 
     private Map<Integer, List<StoredOffer>> read(String condition, Object... parameters) {

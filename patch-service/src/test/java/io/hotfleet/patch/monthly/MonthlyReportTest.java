@@ -42,7 +42,7 @@ class MonthlyReportTest extends LiveTest {
                 .machines(null, names)
                 .entitled(names);
         settle(DAY);
-        offer("done", "KB5000001", "KB5000002");
+        offer("done", "KB5066131", "KB5000002");
         Api.put(fleet.path("/holds/close"), Map.of("machine", "held", "reason", "=year-end <close>"))
                 .ok();
         fleet.steer(ROLLOUT, "skip?machine=skipped&machine=found&reason=retired");
@@ -100,13 +100,14 @@ class MonthlyReportTest extends LiveTest {
                         "skipped MISSING days=28.0 restarts=0 cves=0 []");
         assertThat(provisional.machines().getFirst().events())
                 .map(one -> one.kind() + " " + one.kb())
-                .containsExactly("INSTALLED " + BASELINE, "INSTALLED KB5000001", "RESTARTED null");
+                .containsExactly("INSTALLED " + BASELINE, "INSTALLED KB5066131", "RESTARTED null");
         assertThat(provisional.machines().getFirst().exposure())
                 .returns(27.0, MonthlyReport.MonthlyExposure::otherDays)
                 .returns(List.of("KB5000002"), MonthlyReport.MonthlyExposure::overdue);
         assertThat(Api.get(fleet.path("/machines/done/updates")).findValues("others"))
                 .map(JsonNode::toString)
-                .containsExactly("[]", "[\"KB5000001\"]");
+                .containsExactly("[]", "[\"KB5066131\"]");
+        assertThat(Api.get(fleet.path("/inventory")).findValuesAsText("dotNet")).containsOnlyOnce("KB5066131");
         assertThat(Stream.concat(provisional.approvals().stream(), provisional.exceptions().stream()))
                 .map(one -> "%s %s %s %s".formatted(one.kind(), one.by(), one.text(), one.ended()))
                 .containsExactly(

@@ -78,14 +78,29 @@ public final class CveCompliance {
     /// Only the reported KB counts, as in [LiveCompliance].
     ///
     /// @param offered the other security updates that the machine's source still offers it
-    public void addLive(String name, String product, @Nullable String kb, List<String> offered) {
+    /// @param dotNet the newest update of .NET that it is known to have
+    public void addLive(
+            String name, String product, @Nullable String kb, List<String> offered, @Nullable String dotNet) {
         Line line = line(
                 name,
                 new Facts(Map.of(Fact.PRODUCT, product)).withKb(Objects.requireNonNullElse(kb, Facts.UNKNOWN_KB)));
         CveCoverage coverage = new CveCoverage(catalogue, product);
+        List<String> fixes = kbs(product);
         // A CVE can need both the Windows update and another one.
-        boolean missing = offered.stream().anyMatch(one -> !Collections.disjoint(coverage.aliases(one), kbs(product)));
-        lines.add(missing ? new Line(name, product, line.kb(), line.build(), State.MISSING, null, null, null) : line);
+        if (offered.stream()
+                .anyMatch(one -> !one.equals(dotNet) && !Collections.disjoint(coverage.aliases(one), fixes))) {
+            line = new Line(name, product, line.kb(), line.build(), State.MISSING, null, null, null);
+        } else if (dotNet != null
+                && fixes.stream().allMatch(fix -> catalogue.find(product, fix).isEmpty())) {
+            String fixedBy = fixes.stream()
+                    .filter(fix -> coverage.containsOther(dotNet, fix))
+                    .findFirst()
+                    .orElse(null);
+            if (fixedBy != null) {
+                line = new Line(name, product, line.kb(), line.build(), State.FIXED, fixedBy, null, null);
+            }
+        }
+        lines.add(line);
     }
 
     public CveReport report(String fleet, List<String> warnings, List<Diagnostic> diagnostics) {

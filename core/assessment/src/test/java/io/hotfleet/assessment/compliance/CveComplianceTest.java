@@ -52,7 +52,7 @@ class CveComplianceTest {
     })
     void aLiveMachinesKbAndAFilesBuildGiveTheSameState(int cve, String kb, int revision, CveReport.State state) {
         CveCompliance compliance = new CveCompliance("cve-2099-000" + cve, AT, CATALOGUE);
-        compliance.addLive("live", SERVER, kb, List.of());
+        compliance.addLive("live", SERVER, kb, List.of(), null);
 
         assertThat(compliance.of(measured(revision, "")).machines())
                 .extracting(CveReport.Line::state)
@@ -78,8 +78,11 @@ class CveComplianceTest {
                 Instant.parse("2026-12-20T00:00:00Z"),
                 CATALOGUE.with(
                         new Vulnerabilities(List.of(new FixedCves(SERVER, fix, List.of("CVE-2099-0005"))), List.of())));
-        compliance.addLive("offered", SERVER, "KB5068966", List.of(fix));
-        compliance.addLive("silent", SERVER, "KB5068966", List.of());
+        compliance.addLive("offered", SERVER, "KB5068966", List.of(fix), null);
+        compliance.addLive("not searched since", SERVER, "KB5068966", List.of(fix), fix);
+        compliance.addLive(
+                "later", SERVER, "KB5068966", List.of(), updates.get(1).kb());
+        compliance.addLive("silent", SERVER, "KB5068966", List.of(), null);
         Fleet later = measured(
                 7092,
                 ", {\"CSName\": \"A\", \"HotFixID\": \"%s\", \"InstalledOn\": \"2026-12-19\"}"
@@ -87,7 +90,12 @@ class CveComplianceTest {
 
         assertThat(compliance.of(later).machines())
                 .extracting(CveReport.Line::state)
-                .containsExactly(CveReport.State.MISSING, CveReport.State.UNKNOWN, CveReport.State.FIXED);
+                .containsExactly(
+                        CveReport.State.MISSING,
+                        CveReport.State.FIXED,
+                        CveReport.State.FIXED,
+                        CveReport.State.UNKNOWN,
+                        CveReport.State.FIXED);
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.hotfleet.domain.NaturalOrder;
 import io.hotfleet.domain.calendar.Cadence;
 import io.hotfleet.domain.calendar.ExpectedReleases;
 import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.CveCoverage;
 import io.hotfleet.domain.catalog.OtherUpdate;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.Vulnerabilities;
@@ -20,6 +21,7 @@ import io.hotfleet.planner.Member;
 import io.hotfleet.planner.Node;
 import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.OtherLedger;
+import io.hotfleet.planner.OtherResult;
 import io.hotfleet.planner.Unit;
 import io.hotfleet.planner.live.LiveContext;
 import io.hotfleet.planner.live.UnitProgress;
@@ -48,6 +50,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Notes the machines that miss a deadline while the engine runs in virtual time, for plans and rehearsals. It looks at
@@ -148,14 +151,24 @@ public final class DeadlineWatch {
                 .machines()
                 .filter(member -> member.product().equals(product))
                 .flatMap(member -> fleet.node(member.number()).marks().others().entries().stream())
-                .forEach(entry -> released.merge(
-                        entry.kb(),
-                        Minutes.instant(entry.since()),
-                        BinaryOperator.minBy(Comparator.<Instant>naturalOrder())));
+                .forEach(entry -> Stream.concat(Stream.of(entry.kb()), superseded(product, entry))
+                        .forEach(kb -> released.merge(
+                                kb,
+                                Minutes.instant(entry.since()),
+                                BinaryOperator.minBy(Comparator.<Instant>naturalOrder()))));
         start.plan().catalogue().otherUpdates().stream()
                 .filter(update -> released.containsKey(update.kb()) && update.releaseDate() != null)
                 .forEach(update -> released.put(update.kb(), Release.appears(update.releaseDate())));
         return released;
+    }
+
+    /// The earlier updates of .NET that the machine still lacked when this one took their place.
+    private Stream<String> superseded(String product, OtherLedger.Entry entry) {
+        return entry.replaced().stream().filter(kb -> coverage(product).supersedes(entry.kb(), kb));
+    }
+
+    private CveCoverage coverage(String product) {
+        return new CveCoverage(start.plan().catalogue(), product);
     }
 
     static DeadlineWatch ofPlan(InMemoryLiveFleet fleet) {
@@ -220,7 +233,12 @@ public final class DeadlineWatch {
         Node node = fleet.node(member.number());
         String kb = Objects.requireNonNull(obligation.kb());
         boolean withRestart = start.policy().otherUpdates() == Policy.OtherUpdates.WITH_RESTART;
-        Optional<OtherLedger.Entry> offered = node.marks().others().find(kb);
+        Optional<OtherLedger.Entry> offered = node.marks()
+                .others()
+                .find(kb)
+                .or(() -> node.marks().others().missing().stream()
+                        .filter(entry -> superseded(member.product(), entry).anyMatch(kb::equals))
+                        .findFirst());
         boolean lacks = offered.map(entry -> entry.state() != OtherLedger.State.INSTALLED)
                 .orElse((withRestart || !node.marks().others().missing().isEmpty())
                         && isAssumed(node, obligation)
@@ -228,10 +246,11 @@ public final class DeadlineWatch {
         if (!lacks) {
             return Optional.empty();
         }
-        if (start.plan().blocks().has(kb)
+        String awaited = offered.map(OtherLedger.Entry::kb).orElse(kb);
+        if (start.plan().blocks().has(awaited)
                 || offered.filter(OtherLedger.Entry::isGivenUp).isPresent()) {
-            return Optional.of(
-                    new Delay(LateCause.HELD, start.plan().blocks().reason(kb).orElse(WaitText.GIVEN_UP.of())));
+            return Optional.of(new Delay(
+                    LateCause.HELD, start.plan().blocks().reason(awaited).orElse(WaitText.GIVEN_UP.of())));
         }
         if (!withRestart || leftovers.awaitsRestart(member)) {
             return Optional.of(leftovers.delay(member, 0));
@@ -267,9 +286,9 @@ public final class DeadlineWatch {
         }
         Offer.Dated row = start.plan().row(start.topology().product(report.machine()), report.kb());
         Predicate<Obligation> met = one -> one.other()
-                ? report.kb().equals(one.kb())
-                        || report.others().stream()
-                                .anyMatch(result -> result.kb().equals(one.kb()))
+                ? Stream.concat(Stream.of(report.kb()), report.others().stream().map(OtherResult::kb))
+                                .anyMatch(kb -> kb.equals(one.kb())
+                                        || coverage(one.product()).supersedes(kb, Objects.requireNonNull(one.kb())))
                         || (restart && isAssumed(fleet.node(report.machine()), one))
                 : row != null && one.released() <= row.appears();
         misses.getOrDefault(report.machine(), new ArrayList<>())

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.ExploitedCve;
 import io.hotfleet.domain.catalog.FixedCves;
+import io.hotfleet.domain.catalog.OtherUpdate;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.Vulnerabilities;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
@@ -127,6 +128,36 @@ class DeadlineTest extends FleetStory {
         assertThat(plan().late()).as("April's baseline comes within 90 days").isEmpty();
         fleet.setPolicy(policy(THREE_DAYS, "'otherUpdates': 'install'"));
         assertThat(plan().late()).isEmpty();
+    }
+
+    @Test
+    void aSupersededDotNetUpdateKeepsItsDeadline() {
+        create(THREE_DAYS, "'otherUpdates': 'install'");
+        fleet.setCatalogue(Catalogue.of(releases)
+                .withOtherUpdates(List.of(dotNet("KB9200001", "2025-01-14"), dotNet("KB9200002", "2025-02-11"))));
+        register(null, List.of("behind", "current"));
+        fleet.offer(number("behind"), List.of(new OtherOffer("KB9200001", true)));
+        Stream.of("behind", "current")
+                .forEach(machine -> fleet.offer(number(machine), List.of(new OtherOffer("KB9200002", true))));
+        settle();
+
+        assertThat(plan().late())
+                .allMatch(late -> late.installed() != null)
+                .extracting(LateMachines::machines, LateMachines::kb, LateMachines::due)
+                .containsExactly(tuple(List.of("behind"), "KB9200001", "2025-01-17T18:00:00Z"));
+    }
+
+    private static OtherUpdate dotNet(String kb, String day) {
+        return new OtherUpdate(
+                kb,
+                OtherUpdate.UpdateKind.DOTNET,
+                null,
+                LocalDate.parse(day),
+                null,
+                null,
+                null,
+                null,
+                List.of(PRODUCT));
     }
 
     private void importCve(String listed, String... kbs) {
