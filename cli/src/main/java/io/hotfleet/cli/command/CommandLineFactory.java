@@ -23,6 +23,12 @@ public final class CommandLineFactory {
     /// first argument names is built; anything else, such as `--help`, gets all of them.
     public static int execute(String... args) {
         for (Class<?> command : CommandGroup.all()) {
+            if (args.length > 1
+                    && args[0].equals("help")
+                    && CommandGroup.name(command).equals(args[1])
+                    && command != HelpCommand.class) {
+                return of(List.of(HelpCommand.class, command)).execute(args);
+            }
             if (args.length > 0 && CommandGroup.name(command).equals(args[0])) {
                 return of(List.of(command)).execute(args);
             }

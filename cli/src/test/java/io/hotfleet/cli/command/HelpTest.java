@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
-class HelpTest { private static final CommandLine ALL = CommandLineFactory.create();
+class HelpTest {
+    private static final CommandLine ALL = CommandLineFactory.create();
 
     static Stream<String> commands() {
         return descendants(ALL)

@@ -31,7 +31,7 @@ import org.jspecify.annotations.NullMarked;
 class BlockService {
     private static final int FLEETS_A_PAGE = 500;
     private static final String OFFERED = "select from node where fleet = $1 and strpos(others, $2 || ' ') > 0 limit 1";
-private static final String FLEETS = "select fleet from live_fleet";
+    private static final String FLEETS = "select fleet from live_fleet";
 
     private final LiveFleets fleets;
 
@@ -147,5 +147,8 @@ private static final String FLEETS = "select fleet from live_fleet";
         }
     }
 
-private static boolean wasOffered(Transaction sql, String kb) { return sql.ask(FLEETS, row -> row.getInteger(0)).get().stream().anyMatch(fleet -> sql.rows(OFFERED, fleet, kb).size() > 0); }
+    private static boolean wasOffered(Transaction sql, String kb) {
+        return sql.ask(FLEETS, row -> row.getInteger(0)).get().stream()
+                .anyMatch(fleet -> sql.rows(OFFERED, fleet, kb).size() > 0);
+    }
 }

@@ -94,7 +94,8 @@ class OfferedUpdatesTest extends LiveTest {
     private void start(String policy) {
         fleet = new LiveFleetDriver("{\"clock\": {\"at\": \"2026-11-30T00:00:00Z\"}, \"policy\": %s}".formatted(policy))
                 .having("windows-server-2025", "KB5131077")
-                .machines(null, List.of("a", "b")).entitled(List.of("a", "b"));
+                .machines(null, List.of("a", "b"))
+                .entitled(List.of("a", "b"));
     }
 
     private void offer(String... updates) {

@@ -54,7 +54,7 @@ public final class ServicingWarnings {
     private static Optional<Diagnostic> ofServer(Facts facts, Instant at) {
         LocalDate today = LocalDate.ofInstant(at, ZoneOffset.UTC);
         return EndOfServicing.of(facts.shownProduct(), null, null)
-                .filter(end -> end.hasPassed(today.plusMonths(NOTICE_MONTHS)))
+                .filter(end -> today.isAfter(end.latest().minusMonths(NOTICE_MONTHS)))
                 .map(end -> Diagnostic.of(
                         end.hasPassed(today)
                                 ? DiagnosticCode.SERVER_SERVICING_ENDED
