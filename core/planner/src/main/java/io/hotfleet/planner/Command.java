@@ -1,5 +1,6 @@
 package io.hotfleet.planner;
 
+import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.WaitText;
 import java.util.List;
@@ -26,6 +27,8 @@ public record Command(
         List<String> others) {
 
     public static final int OTHERS_MAX = 20;
+
+    private static final int SECONDS_A_MINUTE = 60;
 
     public Command(
             long id,
@@ -59,6 +62,18 @@ public record Command(
             return WaitText.REQUESTED_RESTART.of();
         }
         return kb == null ? WaitText.RESTART_FOR_FIXES.of() : Message.verbatim(kb);
+    }
+
+    /// How long all the updates after `kb` take. They replace files, as a cumulative update does.
+    public static Assumptions.Span furtherInstall(Assumptions assumed) {
+        return assumed.cumulativeInstall();
+    }
+
+    /// The minute by which even a slow machine has carried it out.
+    public long expectedEnd(Assumptions assumed) {
+        long seconds = assumed.longestSeconds(assumed.cumulativeInstall(), restart, drainRoles)
+                + (others.isEmpty() ? 0 : furtherInstall(assumed).longestSeconds());
+        return at + Math.ceilDiv(seconds, SECONDS_A_MINUTE);
     }
 
     public Command numbered(long cursor) {

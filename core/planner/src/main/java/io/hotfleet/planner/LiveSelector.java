@@ -102,12 +102,15 @@ public record LiveSelector(UpdateSelector selector) {
                 .orElse(node.kb()));
     }
 
-    /// Which update of a hotpatch month the machine gets. Its track counts only if `newest` is such a month.
+    /// Which update of a hotpatch month the machine gets. Its track counts only if `newest` is such a month. An
+    /// expired entitlement or a skip changes nothing, so that the pilot ring does not grow with each of them.
     public RingUnit.Takes takes(@Nullable Offer newest, Node node, Member member, long minute, RolloutGates rollouts) {
-        if (entitlementDoubt(node, member, minute) != null) {
+        Entitlement entitlement = selector.entitlements().latest(node.machine(), minute);
+        long valid = entitlement == null ? minute : Math.min(minute, entitlement.until() - 1);
+        if (entitlementDoubt(node, member, valid) != null) {
             return RingUnit.Takes.UNKNOWN;
         }
-        if (!selector.gates(node, minute).isEmpty()) {
+        if (!selector.gates(node, valid).isEmpty()) {
             return RingUnit.Takes.CUMULATIVE;
         }
         boolean offTrack = newest instanceof Offer.Regular month
@@ -116,7 +119,7 @@ public record LiveSelector(UpdateSelector selector) {
                 && month.cumulative()
                         .release()
                         .kb()
-                        .equals(towards(month, node, member, minute, rollouts)
+                        .equals(towards(month, node.with(Marks.NONE), member, minute, rollouts)
                                 .map(step -> step.update().kb())
                                 .orElse(node.kb()));
         return offTrack ? RingUnit.Takes.CUMULATIVE_UNTIL_BASELINE : RingUnit.Takes.HOTPATCH;

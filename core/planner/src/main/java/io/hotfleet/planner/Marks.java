@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// What has happened to a live machine and still affects its updates, in order of occurrence. The marks are stored with
 /// the node, so every decision sees them as soon as their report is committed, without a further query.
 ///
-/// @param installedAt the minute in which it installed its last update; 0 if that is unknown
+/// @param installedAt the minute in which it installed its last Windows update; 0 if that is unknown
 /// @param others stored apart from the entries, and ignored by [#isEmpty] and [#text]
 @NullMarked
 public record Marks(long installedAt, List<Mark> entries, OtherLedger others) {
@@ -85,8 +85,14 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others) {
         return index >= 0 && minute < entries.get(index).at() + SUPERSEDED_MINUTES;
     }
 
+    /// When the machine installed the Windows update that it has, or after that an other update; 0 if that is unknown.
+    public long changedAt(@Nullable String kb) {
+        return Math.max(installedAt, others.lastInstalledOn(kb));
+    }
+
     public Marks with(Mark.Kind kind, String subject, long at) {
-        return with(new Mark(kind, subject, at, installedAt > 0 && at <= installedAt + WATCH_MINUTES));
+        long changed = changedAt(subject);
+        return with(new Mark(kind, subject, at, changed > 0 && at <= changed + WATCH_MINUTES));
     }
 
     /// Appends a mark, which replaces an earlier one that differs only in its time.

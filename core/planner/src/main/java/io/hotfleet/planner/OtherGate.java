@@ -8,14 +8,20 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface OtherGate {
 
-    OtherGate OPEN = (unit, member, update, sharesRestart, minute) -> null;
+    OtherGate OPEN = (unit, member, update, skipsRings, expedite, minute) -> null;
 
     /// @param until when time alone ends it; or NEVER
     record Closed(Obstacle obstacle, long until) {}
 
     /// Null if the machine may get the update.
     ///
-    /// @param sharesRestart whether it would come with a Windows update whose ring is open
+    /// @param skipsRings whether it was requested, or would come with a Windows update whose ring is open
     @Nullable
-    Closed check(Unit unit, Member member, OtherLedger.Entry update, boolean sharesRestart, long minute);
+    Closed check(
+            Unit unit,
+            Member member,
+            OtherLedger.Entry update,
+            boolean skipsRings,
+            @Nullable Expedite expedite,
+            long minute);
 }

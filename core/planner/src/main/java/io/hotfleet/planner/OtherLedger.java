@@ -26,7 +26,7 @@ public final class OtherLedger {
     /// A search that is reported this soon after an installation may have run before it.
     private static final long SEARCH_MINUTES = 60;
 
-    private static final String NO_ROLLOUT = "-";
+    private static final String NONE = "-";
 
     private final @Nullable String text;
     private @Nullable List<Entry> entries;
@@ -44,6 +44,7 @@ public final class OtherLedger {
     /// @param since when it was first offered
     /// @param at when the last attempt ended
     /// @param rollout of that attempt. As for a skip, the id of a month also stands for its cumulative update
+    /// @param installedOn the Windows update that the machine had once this one was installed
     /// @param replaced the missing updates that vanished from the search in which it appeared, and those that they
     /// had replaced. Only the catalogue can say whether it supersedes them
     public record Entry(
@@ -54,6 +55,7 @@ public final class OtherLedger {
             int failures,
             long at,
             String rollout,
+            String installedOn,
             List<String> replaced) {
 
         public boolean hasFailed() {
@@ -70,11 +72,11 @@ public final class OtherLedger {
         }
 
         private Entry with(State now, boolean restart) {
-            return new Entry(kb, now, restart, since, failures, at, rollout, replaced);
+            return new Entry(kb, now, restart, since, failures, at, rollout, installedOn, replaced);
         }
 
         private static Entry missing(String kb, boolean mayRestart, long since, List<String> replaced) {
-            return new Entry(kb, State.MISSING, mayRestart, since, 0, 0, NO_ROLLOUT, replaced);
+            return new Entry(kb, State.MISSING, mayRestart, since, 0, 0, NONE, NONE, replaced);
         }
 
         private static Entry parse(String line) {
@@ -87,12 +89,13 @@ public final class OtherLedger {
                     Integer.parseInt(words[4]),
                     Long.parseLong(words[5]),
                     words[6],
-                    List.of(words).subList(7, words.length));
+                    words[7],
+                    List.of(words).subList(8, words.length));
         }
 
         private String line() {
-            return kb + " " + state + " " + mayRestart + " " + since + " " + failures + " " + at + " " + rollout
-                    + (replaced.isEmpty() ? "" : " " + String.join(" ", replaced));
+            return kb + " " + state + " " + mayRestart + " " + since + " " + failures + " " + at + " " + rollout + " "
+                    + installedOn + (replaced.isEmpty() ? "" : " " + String.join(" ", replaced));
         }
     }
 
@@ -138,6 +141,15 @@ public final class OtherLedger {
         return find(kb).filter(entry -> entry.state == State.INSTALLED).isPresent();
     }
 
+    /// When the machine last installed one on top of this Windows update; 0 if it never has.
+    long lastInstalledOn(@Nullable String windows) {
+        return entries().stream()
+                .filter(entry -> entry.state != State.FAILED && entry.installedOn.equals(windows))
+                .mapToLong(Entry::at)
+                .max()
+                .orElse(0);
+    }
+
     /// @param offers the result of a complete search. Several updates can share a KB
     public OtherLedger offered(List<OtherOffer> offers, long minute) {
         Map<String, Boolean> restarts =
@@ -168,7 +180,8 @@ public final class OtherLedger {
                 mayRestart);
     }
 
-    public OtherLedger after(OtherResult result, long minute, String rollout) {
+    /// @param windows the Windows update that the machine has now
+    public OtherLedger after(OtherResult result, long minute, String rollout, @Nullable String windows) {
         Entry known = find(result.kb()).orElse(Entry.missing(result.kb(), true, minute, List.of()));
         if (known.state == State.INSTALLED) {
             return this;
@@ -184,6 +197,7 @@ public final class OtherLedger {
                                 0,
                                 minute,
                                 rollout,
+                                Objects.toString(windows, NONE),
                                 List.of()));
                     case FAILED ->
                         Stream.of(new Entry(
@@ -194,6 +208,7 @@ public final class OtherLedger {
                                 known.failures + 1,
                                 minute,
                                 rollout,
+                                NONE,
                                 known.replaced));
                     case NOT_OFFERED -> Stream.empty();
                     case DEFERRED -> Stream.of(known);

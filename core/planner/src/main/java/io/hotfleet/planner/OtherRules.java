@@ -8,6 +8,7 @@ import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.policy.Offer;
 import java.time.Duration;
 import java.time.YearMonth;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -37,7 +38,8 @@ public record OtherRules(FleetPlan plan, RingGate gates) {
     }
 
     /// Those that are to get a command of their own in the carrier. An update waits for the Windows update of the month
-    /// in which it was first offered, because that may restart the machine anyway.
+    /// in which it was first offered, because that may restart the machine anyway. Those that may restart come
+    // first.
     public List<Entry> owed(Node node, Member member) {
         List<Entry> wanted = plan.definition().policy().otherUpdates() == Policy.OtherUpdates.INSTALL
                 ? wanted(node, member)
@@ -56,6 +58,7 @@ public record OtherRules(FleetPlan plan, RingGate gates) {
                 : patchTuesday(carrier.month().plusMonths(1));
         return wanted.stream()
                 .filter(entry -> !entry.isGivenUp() && entry.since() + EARLY_MINUTES < nextMonth)
+                .sorted(Comparator.comparing(entry -> !entry.mayRestart()))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.hotfleet.planner;
 
+import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.OtherLedger.Entry;
@@ -65,7 +66,8 @@ final class OtherWork {
         Obstacle waiting = null;
         Obstacle failed = null;
         for (Entry update : due) {
-            OtherGate.Closed closed = check(unit, member, update, false, minute);
+            OtherGate.Closed closed =
+                    check(unit, member, update, isRequested(unit.node(member.number()), update, minute), minute);
             if (closed == null) {
                 admitted.add(update);
             } else if (closed.obstacle().code() == WaitCode.OTHER_UPDATE) {
@@ -112,25 +114,66 @@ final class OtherWork {
         return ends == null ? Minutes.NEVER : Objects.requireNonNullElse(ends.higher(minute), Minutes.NEVER);
     }
 
+    /// That of the carrier. It shortens soaks, but lifts no window: whoever allows the restarts of a month does not
+    /// expect them on the machines that take its hotpatch.
+    @Nullable
+    Expedite expedite(UnitSnapshot unit, Member member) {
+        Map<String, Expedite> expedited = others.gates().expedited();
+        return expedited.isEmpty()
+                ? null
+                : expedited.get(others.carrier(unit.node(member.number()), member)
+                        .orElseThrow()
+                        .rollout());
+    }
+
+    /// Why a requested update is not due, although the machine is owed it.
+    Optional<Obstacle> delay(Node node, Member member, long minute) {
+        List<Entry> requested = others.owed(node, member).stream()
+                .filter(update -> isRequested(node, update, minute))
+                .toList();
+        if (requested.isEmpty()) {
+            return Optional.empty();
+        }
+        Offer carrier = others.carrier(node, member).orElseThrow();
+        if (others.gates().opens(carrier, 0) > minute) {
+            return Optional.of(
+                    new Obstacle(WaitCode.ROLLOUT_HALTED, RolloutReason.PAUSED_OR_STOPPED.of(carrier.rollout())));
+        }
+        return requested.stream()
+                .map(Entry::retryAt)
+                .min(Long::compare)
+                .filter(retry -> retry > minute)
+                .map(retry -> new Obstacle(WaitCode.RETRY, WaitText.RETRY_DUE.of(Minutes.instant(retry))));
+    }
+
+    /// A request frees only the updates that were confirmed, so those go without the rest.
     private List<Entry> due(UnitSnapshot unit, Member member, long minute) {
         Node node = unit.node(member.number());
         List<Entry> owed = others.owed(node, member);
-        if (owed.isEmpty()
-                || others.gates()
-                                .opens(
-                                        others.carrier(node, member).orElseThrow(),
-                                        unit.unit().ring(),
-                                        member)
-                        > minute) {
-            return List.of();
+        if (owed.isEmpty()) {
+            return owed;
         }
         owed.forEach(update -> waitEnds(unit, update.retryAt()));
-        return owed.stream().filter(update -> update.retryAt() <= minute).toList();
+        List<Entry> ready =
+                owed.stream().filter(update -> update.retryAt() <= minute).toList();
+        List<Entry> requested = ready.stream()
+                .filter(update -> isRequested(node, update, minute))
+                .toList();
+        Offer carrier = others.carrier(node, member).orElseThrow();
+        if (requested.isEmpty()) {
+            return others.gates().opens(carrier, unit.unit().ring(), member) <= minute ? ready : List.of();
+        }
+        return others.gates().opens(carrier, 0) <= minute ? requested : List.of();
+    }
+
+    private static boolean isRequested(Node node, Entry update, long minute) {
+        return minute < OpenRequest.freeUntil(node, RequestStep.of(update));
     }
 
     private OtherGate.@Nullable Closed check(
-            UnitSnapshot unit, Member member, Entry update, boolean sharesRestart, long minute) {
-        OtherGate.Closed closed = gate.check(unit.unit(), member, update, sharesRestart, minute);
+            UnitSnapshot unit, Member member, Entry update, boolean skipsRings, long minute) {
+        OtherGate.Closed closed =
+                gate.check(unit.unit(), member, update, skipsRings, skipsRings ? null : expedite(unit, member), minute);
         if (closed != null) {
             waitEnds(unit, closed.until());
         }

@@ -1,6 +1,5 @@
 package io.hotfleet.planner;
 
-import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.WaitText;
@@ -41,8 +40,6 @@ public final class RelatedMachines {
     public static final Comparator<UnitSnapshot> BY_TURN = Comparator.<UnitSnapshot>comparingLong(
                     unit -> unit.state().restedFrom())
             .thenComparing(unit -> unit.unit().name());
-
-    private static final int SECONDS_A_MINUTE = 60;
 
     private final Dependencies dependencies;
     private final UnitSource units;
@@ -197,9 +194,7 @@ public final class RelatedMachines {
             return end > minute ? new Busy(reason(other, link, WaitText.IS_BEING_UPDATED.of()), end, end) : null;
         }
         if (open != null && open.restart() && open.machine() == link.machine()) {
-            Assumptions assumed = fleet.assumptions();
-            long seconds = assumed.longestSeconds(assumed.cumulativeInstall(), true, open.drainRoles());
-            long expected = open.at() + Math.ceilDiv(seconds, SECONDS_A_MINUTE);
+            long expected = open.expectedEnd(fleet.assumptions());
             boolean up = other.node(link.machine()).online();
             // A machine that stays down is unavailable, so a cluster goes on with the nodes that do not depend on it.
             if (up || minute < expected) {

@@ -22,6 +22,10 @@ public record RequestStep(Command.Action action, @Nullable String kb, boolean re
         return new RequestStep(work.action(), work.kb(), work.restart());
     }
 
+    static RequestStep of(OtherLedger.Entry update) {
+        return new RequestStep(Command.Action.INSTALL, update.kb(), update.mayRestart());
+    }
+
     /// The stored form, such as `FIX::true,INSTALL:KB5131077:false`.
     public static String text(List<RequestStep> steps) {
         return steps.stream()

@@ -39,8 +39,15 @@ public final class RequestSteps {
         for (boolean resumed : new boolean[] {false, true}) {
             node = install(WithoutRings.selector(selector, resumed), unit.with(node), member, work -> true, steps);
         }
+        // A Windows update that restarts takes the other updates along.
+        boolean shared = steps.stream().anyMatch(RequestStep::restart);
         if (!steps.isEmpty() && node.fix() == Node.Fix.PENDING) {
             steps.addFirst(RequestStep.RESTART);
+        }
+        if (!shared) {
+            new OtherRules(plan, selector.ringGate())
+                    .owed(node, member)
+                    .forEach(update -> steps.add(RequestStep.of(update)));
         }
         return steps;
     }

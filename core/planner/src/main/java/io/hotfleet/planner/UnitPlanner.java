@@ -137,7 +137,7 @@ public final class UnitPlanner {
         Obstacle held = null;
         Work deferred = null;
         long deferredAt = Long.MAX_VALUE;
-        for (int pass = 0; pass < IN_ORDER.length + (installsOthers ? 1 : 0); pass++) {
+        for (int pass = 0; pass < passes(); pass++) {
             for (int i = 0; i < snapshot.nodes().size(); i++) {
                 Node node = snapshot.nodes().get(i);
                 Work work = node.online() ? work(snapshot, i, minute, pass) : null;
@@ -182,6 +182,10 @@ public final class UnitPlanner {
     }
 
     /// Commands for other updates alone have a last pass, so that they delay no node's Windows update.
+    private int passes() {
+        return IN_ORDER.length + (installsOthers ? 1 : 0);
+    }
+
     private Work work(UnitSnapshot snapshot, int index, long minute, int pass) {
         if (pass == IN_ORDER.length) {
             return hasWindowsUpdate(snapshot, index, minute)
@@ -249,8 +253,8 @@ public final class UnitPlanner {
         if (!node.online()) {
             return Optional.of(new Obstacle(WaitCode.NODE_DOWN, WaitText.MACHINE_DOWN.of(member.name())));
         }
-        for (Action action : IN_ORDER) {
-            Work work = works.work(snapshot, snapshot.indexOf(member.number()), minute, action);
+        for (int pass = 0; pass < passes(); pass++) {
+            Work work = work(snapshot, snapshot.indexOf(member.number()), minute, pass);
             if (work == null || !request.steps().contains(RequestStep.of(work))) {
                 continue;
             }
@@ -262,18 +266,16 @@ public final class UnitPlanner {
                 return Optional.of(new Obstacle(
                         WaitCode.RETRY, WaitText.RETRY_DUE.of(Minutes.instant(work.retryAt(node, minute)))));
             }
-            if (plan.definition().policy().clusterSoakMinutes() > 0
-                    && rules.soaked(snapshot, exemptions.expedite(work)) > minute) {
+            if (plan.definition().policy().clusterSoakMinutes() > 0 && soaked(snapshot, work) > minute) {
                 return Optional.of(new Obstacle(
                         WaitCode.CLUSTER_SOAK,
                         WaitText.CLUSTER_SOAK_UNTIL.of(
-                                snapshot.unit().name(),
-                                Minutes.instant(rules.soaked(snapshot, exemptions.expedite(work))))));
+                                snapshot.unit().name(), Minutes.instant(soaked(snapshot, work)))));
             }
             return work.restart() ? related.refusal(snapshot.unit(), member, minute) : Optional.empty();
         }
-        return new RequestSteps(selector, rules, minute)
-                .withheld(node, member)
+        return others.delay(node, member, minute)
+                .or(() -> new RequestSteps(selector, rules, minute).withheld(node, member))
                 .or(() -> Optional.of(new Obstacle(WaitCode.NOT_OFFERED, WaitText.CONFIRMED_NOT_OFFERED.of())));
     }
 
@@ -359,11 +361,16 @@ public final class UnitPlanner {
         return plan.definition().policy().installer() == Policy.Installer.EXTERNAL;
     }
 
+    private long soaked(UnitSnapshot snapshot, Work work) {
+        return rules.soaked(
+                snapshot, work.isForOthers() ? others.expedite(snapshot, work.member()) : exemptions.expedite(work));
+    }
+
     private Decision timed(UnitSnapshot snapshot, Work work, long minute) {
         if (isExternal()) {
             return new Wait(nextOffer(snapshot.unit(), minute), WaitCode.EXTERNAL_INSTALLER);
         }
-        long soaked = rules.soaked(snapshot, exemptions.expedite(work));
+        long soaked = soaked(snapshot, work);
         if (soaked > minute) {
             return new Wait(soaked, WaitCode.CLUSTER_SOAK);
         }
@@ -438,7 +445,9 @@ public final class UnitPlanner {
                     : assumed.cumulativeInstall();
         }
         return assumed.longestSeconds(install, work.restart(), drained(unit, work.member()))
-                + (work.furtherKbs().isEmpty() ? 0 : assumed.hotpatchInstall().longestSeconds());
+                + (work.furtherKbs().isEmpty()
+                        ? 0
+                        : Command.furtherInstall(assumed).longestSeconds());
     }
 
     /// A cluster of one node has nowhere to move its roles to.

@@ -78,6 +78,10 @@ final class UpdateOrder {
         if (node.marks().has(Mark.Kind.SKIPPED, gates.skippedAs(offer)) || gates.isAborted(offer)) {
             return Optional.empty();
         }
+        // Once the month has ended, an operator sees the wait only in the rollout of the out-of-band release.
+        if (gates.isPast(offer) && node.marks().has(Mark.Kind.SKIPPED, gates.skippedAs(wanted))) {
+            return Optional.empty();
+        }
         Optional<Evidence> harm = gates.of(offer).stream()
                 .flatMap(rollout -> health.evidence(rollout, unit, member, false).stream())
                 .filter(evidence -> evidence.blocksPeers() && offer.has(evidence.kb()))

@@ -82,7 +82,9 @@ final class PunctualAgents {
         int drain = command.drainRoles() * assumed.drainPerRole().seconds();
         int install = command.action() == Command.Action.FIX
                 ? 0
-                : (command.others().isEmpty() ? 0 : assumed.hotpatchInstall().seconds())
+                : (command.others().isEmpty()
+                                ? 0
+                                : Command.furtherInstall(assumed).seconds())
                         + (command.contents() == Command.Contents.HOTPATCH
                                         ? assumed.hotpatchInstall()
                                         : assumed.cumulativeInstall())

@@ -120,11 +120,14 @@ final class LiveDecisions {
         wake(connected);
         Map<Integer, UnitState> asleep = wake(sleeping);
         UnitPlanner planner = planner(rollouts);
-        List<String> withdrawn = withdraw(planner);
-        UnitPlanner fenced = withdrawn.isEmpty() ? planner : planner(rollouts);
+        List<String> withdrawn = new ArrayList<>();
+        // The fence of a withdrawn restart can be an objection to the command of a related machine.
+        while (withdrawn.addAll(withdraw(planner))) {
+            planner = planner(rollouts);
+        }
         for (UnitSnapshot unit : inHand()) {
             if (unit.state().due() <= minute && !liveness.postpones(unit.unit())) {
-                units.put(unit.state().open() == null ? decide(fenced, unit) : await(fenced, unit));
+                units.put(unit.state().open() == null ? decide(planner, unit) : await(planner, unit));
             }
         }
         wakeLostRestarts();

@@ -81,6 +81,8 @@ final class LiveRound {
 
         units.save();
         backlog |= liveness.more();
+        // No ring may open before the next round has looked for a missing pilot.
+        backlog |= memory.pilots().areOutdated(in, units);
         return !backlog;
     }
 
@@ -97,7 +99,7 @@ final class LiveRound {
                         .update(new UnitReader(in, rollouts), memory.counts().generation(), units);
         identifyBuilds();
         new RequestEndings(in, units).settle();
-        boolean more = due.more() || backlog || woken;
+        boolean more = memory.pilots().areOutdated(in, units) || due.more() || backlog || woken;
         RoundResult result = decisions.decide(rollouts, more ? List.of() : swept);
         liveness.settle(reached);
         if (others) {

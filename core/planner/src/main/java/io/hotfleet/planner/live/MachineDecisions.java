@@ -123,7 +123,10 @@ record MachineDecisions(UnitReader reader, Rollout rollout, RolloutCount count) 
             for (String kb : kbs) {
                 marks = marks.without(Mark.Kind.REMOVED, kb).without(Mark.Kind.SUPERSEDED, kb);
             }
-            return (failed.contains(node.machine()) ? node.failed(null) : node)
+            // A machine that takes the month's other rollout has no stage in this one.
+            boolean forgets = failed.contains(node.machine())
+                    || (node.failure() != null && kbs.contains(node.failure().kb()));
+            return (forgets ? node.failed(null) : node)
                     .with(marks.with(marks.others().offeredAgain()));
         });
     }

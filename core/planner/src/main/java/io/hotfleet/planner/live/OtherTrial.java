@@ -3,6 +3,7 @@ package io.hotfleet.planner.live;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.Expedite;
 import io.hotfleet.planner.Obstacle;
 import io.hotfleet.planner.OtherGate;
 import io.hotfleet.planner.OtherGate.Closed;
@@ -63,7 +64,7 @@ final class OtherTrial {
 
     /// All that decisions depend on. It changes only a few times, and each change wakes units.
     ///
-    /// @param proven when the first healthy machine has soaked; NEVER if there is none
+    /// @param proven when the first healthy machine installed it; 0 if that is a pilot, and NEVER if there is none
     /// @param owed the first stage with a machine that is OWED the update
     /// @param owedRing the first ring with one that is OWED it or STUCK
     /// @param completed the last installation of each stage before `owed`
@@ -94,11 +95,8 @@ final class OtherTrial {
 
     /// Applies what has been counted, and returns whether that can change a decision.
     boolean summarize() {
-        int firstSoak = Math.max(
-                FIRST_SOAK_MINUTES_MIN,
-                lastPilotRing < 0 ? 0 : policy.rings().get(lastPilotRing).soakMinutes());
         long proven = all(Kind.HEALTHY)
-                .mapToLong(share -> share.stage.ring <= lastPilotRing ? 0 : share.minute + firstSoak)
+                .mapToLong(share -> share.stage.ring <= lastPilotRing ? 0 : share.minute)
                 .min()
                 .orElse(Minutes.NEVER);
         Comparator<Share> order = Comparator.comparingLong(Share::minute).thenComparing(Share::machine);
@@ -133,13 +131,23 @@ final class OtherTrial {
 
     /// See [OtherGate#check].
     @Nullable
-    Closed check(Stage stage, String machine, boolean retries, boolean sharesRestart, long minute) {
-        Closed earlier = sharesRestart ? null : earlierStages(stage, minute);
+    Closed check(
+            Stage stage,
+            String machine,
+            boolean retries,
+            boolean skipsRings,
+            @Nullable Expedite expedite,
+            long minute) {
+        Closed earlier = skipsRings ? null : earlierStages(stage, expedite, minute);
         if (earlier != null || stage.ring <= lastPilotRing) {
             return earlier;
         }
         if (isProven()) {
-            return sharesRestart || summary.proven <= minute ? null : soaking(summary.proven);
+            int soak = Math.max(
+                    FIRST_SOAK_MINUTES_MIN,
+                    lastPilotRing < 0 ? 0 : policy.rings().get(lastPilotRing).soakMinutes());
+            long soaked = summary.proven + Expedite.shortened(soak, expedite);
+            return skipsRings || soaked <= minute ? null : soaking(soaked);
         }
         Share trouble = summary.trouble;
         if (trouble != null && !(retries && trouble.kind == Kind.FAILED)) {
@@ -157,7 +165,7 @@ final class OtherTrial {
                         first.minute > minute ? first.minute : Minutes.NEVER);
     }
 
-    private @Nullable Closed earlierStages(Stage stage, long minute) {
+    private @Nullable Closed earlierStages(Stage stage, @Nullable Expedite expedite, long minute) {
         if (summary.owedRing < stage.ring || summary.owed.compareTo(stage) < 0) {
             return new Closed(
                     new Obstacle(
@@ -167,7 +175,7 @@ final class OtherTrial {
         }
         long soaked = summary.completed.entrySet().stream()
                 .filter(done -> done.getKey().compareTo(stage) < 0)
-                .mapToLong(done -> done.getValue() + soak(done.getKey(), stage))
+                .mapToLong(done -> done.getValue() + Expedite.shortened(soak(done.getKey(), stage), expedite))
                 .max()
                 .orElse(0);
         return soaked <= minute ? null : soaking(soaked);

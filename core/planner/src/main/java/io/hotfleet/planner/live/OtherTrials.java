@@ -94,10 +94,10 @@ final class OtherTrials {
     }
 
     OtherGate gate(LiveContext in) {
-        return (unit, member, update, sharesRestart, minute) -> {
+        return (unit, member, update, skipsRings, expedite, minute) -> {
             OtherTrial trial = trial(in, member, update.kb());
             askers.computeIfAbsent(trial, absent -> new BitSet()).set(unit.number());
-            return trial.check(stage(in, unit), member.name(), update.hasFailed(), sharesRestart, minute);
+            return trial.check(stage(in, unit), member.name(), update.hasFailed(), skipsRings, expedite, minute);
         };
     }
 

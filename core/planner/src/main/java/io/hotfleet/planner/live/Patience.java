@@ -17,7 +17,6 @@ import java.time.Duration;
 record Patience(long pause, long silence, long pickUp, Assumptions assumed) {
     private static final Duration PAUSE = Duration.ofSeconds(5);
     private static final Duration PICK_UP = Duration.ofSeconds(30);
-    private static final int SECONDS_A_MINUTE = 60;
 
     static Patience of(LiveFleet live, Assumptions assumed) {
         FleetClock clock = live.clock();
@@ -30,9 +29,7 @@ record Patience(long pause, long silence, long pickUp, Assumptions assumed) {
 
     /// The minute by which a command should have been answered.
     long deadline(Command command) {
-        long seconds = assumed.longestSeconds(assumed.cumulativeInstall(), command.restart(), command.drainRoles())
-                + (command.others().isEmpty() ? 0 : assumed.hotpatchInstall().longestSeconds());
-        return command.at() + Math.ceilDiv(seconds, SECONDS_A_MINUTE) + silence;
+        return command.expectedEnd(assumed) + silence;
     }
 
     /// Until when the other nodes and related machines wait if the unit's command is withdrawn at this minute; null if

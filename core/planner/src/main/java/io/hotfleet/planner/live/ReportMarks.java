@@ -102,7 +102,7 @@ record ReportMarks(Supplier<FleetPlan> plan, ReportIntake.Sender sender, long re
                     case CLEAN -> null;
                     case UNKNOWN ->
                         unchanged
-                                        && marks.installedAt() > 0
+                                        && marks.changedAt(current) > 0
                                         && !sender.holdsSlot().getAsBoolean()
                                 ? Mark.Kind.UNEXPLAINED_RESTART
                                 : null;
@@ -122,7 +122,6 @@ record ReportMarks(Supplier<FleetPlan> plan, ReportIntake.Sender sender, long re
         return one != null && (other == null || one.appears() > other.appears());
     }
 
-    /// The machine is watched anew after an other update.
     private Marks withOthers(AppliedReport applied, Command answered, Marks marks) {
         if (answered.otherKbs().isEmpty()) {
             return marks;
@@ -132,16 +131,15 @@ record ReportMarks(Supplier<FleetPlan> plan, ReportIntake.Sender sender, long re
                 .offerOf(answered, applied.before(), sender.member())
                 .map(Offer::rollout)
                 .orElse("");
+        String windows = applied.after().kb();
         OtherLedger ledger = marks.others();
         if (answered.isForOthers() && NotOffered.isReported(applied.report())) {
             ledger = ledger.after(
-                    new OtherResult(answered.kb(), OtherResult.OtherOutcome.NOT_OFFERED, null), at, rollout);
+                    new OtherResult(answered.kb(), OtherResult.OtherOutcome.NOT_OFFERED, null), at, rollout, windows);
         }
-        long installedAt = marks.installedAt();
         for (OtherResult result : applied.otherResults()) {
-            ledger = ledger.after(result, at, rollout);
-            installedAt = result.outcome() == OtherResult.OtherOutcome.INSTALLED ? at : installedAt;
+            ledger = ledger.after(result, at, rollout, windows);
         }
-        return new Marks(installedAt, marks.entries(), ledger);
+        return marks.with(ledger);
     }
 }

@@ -94,6 +94,9 @@ record RequestEndings(LiveContext in, WorkingSet units) {
     private boolean isDone(RequestStep step, UnitSnapshot unit, Node node, String product) {
         Offer.Dated has = in.plan().row(product, node.kb());
         Offer.Dated wanted = in.plan().row(product, step.kb());
+        if (wanted == null && step.action() == Command.Action.INSTALL) {
+            return node.marks().others().hasInstalled(Objects.requireNonNull(step.kb()));
+        }
         return switch (step.action()) {
             case FIX -> true;
             case UNINSTALL -> !hasOrInstalls(unit, node, Objects.requireNonNull(step.kb()));

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.live;
 
+import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.Member;
 import io.hotfleet.planner.Node;
@@ -132,7 +133,15 @@ final class RequestReader {
             return new Obstacle(WaitCode.NODE_REPORT, unit.awaited());
         }
         return planner.obstacleTo(request, unit, member, in.minute())
-                .or(() -> Optional.ofNullable(found).filter(hold -> FOUND_BY_ROUNDS.contains(hold.code())))
+                .or(() -> Optional.ofNullable(found)
+                        .filter(hold -> FOUND_BY_ROUNDS.contains(hold.code())
+                                || (request.action() == RequestAction.UPDATE && isAboutFirstMachine(hold))))
                 .orElse(verdictOverdue && request.action() != RequestAction.RESTART ? HealthGate.OVERDUE : null);
+    }
+
+    /// A request for an other update skips rings and soaks, but waits for the result of its first machine.
+    private static boolean isAboutFirstMachine(Obstacle hold) {
+        return hold.code() == WaitCode.OTHER_UPDATE_FAILED
+                || hold.message().code().equals(WaitText.OTHER_UPDATE_TRIED.name());
     }
 }

@@ -37,7 +37,7 @@ public final class WatchedMachines {
             boolean pilot,
             boolean movedOn) {}
 
-    private record Peer(Machine machine, long installedAt) {}
+    private record Peer(Machine machine, long changedAt) {}
 
     /// Empty until a machine has installed the update.
     public static List<Machine> of(LiveContext in, Rollout rollout) {
@@ -62,7 +62,10 @@ public final class WatchedMachines {
                         && unit.unit().ring() == rollout.rings().open() - 1;
                 for (Member member : unit.unit().members()) {
                     Node node = unit.node(member.number());
-                    long installedAt = node.marks().installedAt();
+                    long changedAt = node.marks().changedAt(node.kb());
+                    // Comparing from a later other update would make the harm of the Windows update look normal.
+                    long installedAt =
+                            node.marks().installedAt() > 0 ? node.marks().installedAt() : changedAt;
                     Offer.Dated has = in.plan().row(member.product(), node.kb());
                     if (has == null) {
                         continue;
@@ -74,13 +77,13 @@ public final class WatchedMachines {
                                 new Machine(member, cluster, node.kb(), Minutes.instant(installedAt), pilot, movedOn));
                         first = Math.min(first, installedAt);
                     } else if (isBehind(offer, has, node)) {
-                        peers.add(new Peer(new Machine(member, cluster, node.kb(), null, pilot, false), installedAt));
+                        peers.add(new Peer(new Machine(member, cluster, node.kb(), null, pilot, false), changedAt));
                     }
                 }
             }
         }
         for (Peer peer : peers) {
-            if (first < Minutes.NEVER && peer.installedAt() < first) {
+            if (first < Minutes.NEVER && peer.changedAt() < first) {
                 watched.add(peer.machine());
             }
         }

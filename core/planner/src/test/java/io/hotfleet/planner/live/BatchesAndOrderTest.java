@@ -183,7 +183,7 @@ class BatchesAndOrderTest extends FleetStory {
         settle();
         report(ring(0).getFirst(), NodeReport.Outcome.RESTARTED, CUMULATIVE, null);
         fleet.lift("freeze");
-        settle();
+        assertThat(work()).singleElement().asString().endsWith(HOTPATCH);
         settle(SOAK);
         work();
 
@@ -191,6 +191,37 @@ class BatchesAndOrderTest extends FleetStory {
         settle(Duration.ofDays(28));
 
         assertThat(work()).hasSize(2).anyMatch(command -> command.endsWith(MARCH_HOTPATCH));
+    }
+
+    @Test
+    void machinesThatLeaveTheTrackDuringTheSoakGetAPilot() {
+        create(PER_ROLE);
+        servers("web", 6);
+        work();
+
+        ring(1).subList(0, 2)
+                .forEach(machine -> report(machine, NodeReport.Outcome.ONLINE, null, "present; build 26100.30001"));
+        settle(SOAK);
+
+        assertThat(work()).singleElement().asString().endsWith(CUMULATIVE + " restart");
+        settle(SOAK);
+        assertThat(work()).hasSize(4);
+    }
+
+    @Test
+    void anInstallerThatTakesEveryPilotOffTheTrackDoesNotMakePilotsOfAll() {
+        create(PER_ROLE, EXTERNAL);
+        servers("web", 6);
+        settle();
+
+        for (int i = 0; i < 4; i++) {
+            ring(0).stream()
+                    .filter(pilot -> node(pilot).kb().equals(BASELINE))
+                    .forEach(pilot -> report(pilot, NodeReport.Outcome.RESTARTED, CUMULATIVE, null));
+            settle();
+        }
+
+        assertThat(ring(0)).hasSize(2);
     }
 
     @Test

@@ -20,12 +20,15 @@ import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.NodeReport.Outcome;
 import io.hotfleet.planner.OtherResult;
 import io.hotfleet.planner.Quorum;
+import io.hotfleet.planner.RequestAction;
 import io.hotfleet.planner.RestartCause;
 import io.hotfleet.planner.entitlement.Entitlement;
 import io.hotfleet.planner.entitlement.Gate;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.policy.Strategy;
+import io.hotfleet.planner.rollout.MachineRequest;
+import io.hotfleet.planner.rollout.MachineRequest.Scope;
 import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutEvent;
@@ -64,6 +67,7 @@ abstract class FleetStory {
             "'rings': [{'name': 'pilot', 'sharePercent': 50, 'soakMinutes': 120}, {'name': 'broad', 'sharePercent': 100}]";
     static final String GATE = "'failureGate': {'number': 0}";
     static final String UNDO = GATE + ", 'onFailure': 'undo'";
+    static final Remark REMARK = new Remark("operator", null);
     static final Duration MINUTES = Duration.ofMinutes(2);
     static final Duration SOAK = Duration.ofMinutes(125);
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -364,7 +368,7 @@ abstract class FleetStory {
     }
 
     Steering steer(String rollout) {
-        return fleet.steer(new RolloutId(rollout), new Remark("operator", null));
+        return fleet.steer(new RolloutId(rollout), REMARK);
     }
 
     Rollout rollout(String id) {
@@ -409,5 +413,21 @@ abstract class FleetStory {
 
     String name(Command command) {
         return fleet.context().topology().machine(command.machine()).name();
+    }
+
+    MachineRequest submit(String id, RequestAction action, String target) {
+        return requests()
+                .submit(id, new Scope(action, List.of(target), null), MachineRequest.MINUTES_DEFAULT, null, REMARK);
+    }
+
+    List<String> states(String id) {
+        return requests().find(id).parts().stream()
+                .map(part -> part.state()
+                        + (part.obstacle() == null ? "" : " " + part.obstacle().code()))
+                .toList();
+    }
+
+    MachineRequests requests() {
+        return new MachineRequests(fleet.context());
     }
 }

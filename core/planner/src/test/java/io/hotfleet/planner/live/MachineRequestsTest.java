@@ -5,6 +5,7 @@ import static io.hotfleet.planner.RequestAction.UPDATE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.planner.FleetHold;
 import io.hotfleet.planner.NodeReport.Outcome;
@@ -13,7 +14,6 @@ import io.hotfleet.planner.RequestStep;
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.rollout.MachineRequest;
 import io.hotfleet.planner.rollout.MachineRequest.Scope;
-import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.rollout.RolloutId;
 import java.time.Instant;
 import java.util.List;
@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /// Acting now, on a Wednesday, with windows on Sunday.
 class MachineRequestsTest extends FleetStory {
-    private static final Remark REMARK = new Remark("operator", null);
 
     MachineRequestsTest() {
         window = MaintenanceWindow.parse("sunday 02:00 4 UTC");
@@ -222,19 +221,41 @@ class MachineRequestsTest extends FleetStory {
         assertThat(open()).doesNotContain("app-1 null restart");
     }
 
-    private MachineRequest submit(String id, RequestAction action, String target) {
-        return requests()
-                .submit(id, new Scope(action, List.of(target), null), MachineRequest.MINUTES_DEFAULT, null, REMARK);
+    @Test
+    void aRequestSaysThatItWaitsForItsTurn() {
+        create();
+        servers("dc", 3);
+        fleet.register(new MachineGroup("a", MachineGroup.Kind.GENERAL, List.of("dc-1", "dc-2")));
+        fleet.register(new MachineGroup("b", MachineGroup.Kind.GENERAL, List.of("dc-2", "dc-3")));
+        settle();
+
+        submit("r", RESTART, "*");
+        settle();
+
+        assertThat(states("r")).containsExactly("RUNNING", "WAITING RELATED_MACHINE", "WAITING RELATED_MACHINE");
+        assertThat(requests().find("r").parts().getLast().obstacle().message().code())
+                .isEqualTo("RESTARTS_FIRST");
+        assertThat(work()).containsExactly("dc-1 null restart", "dc-2 null restart", "dc-3 null restart");
     }
 
-    private List<String> states(String id) {
-        return requests().find(id).parts().stream()
-                .map(part -> part.state()
-                        + (part.obstacle() == null ? "" : " " + part.obstacle().code()))
-                .toList();
-    }
+    @Test
+    void theRestartOfAFirstWithdrawsTheLostRestartOfAMachineAfterIt() {
+        create("'order': [{'first': ['sql-*'], 'then': ['app-*']}]");
+        servers("app", 1);
+        servers("sql", 1);
+        settle();
+        submit("app", RESTART, "app-1");
+        settle();
+        switchOff("app-1");
+        settle(SOAK);
+        assertThat(open()).containsExactly("app-1 null restart");
 
-    private MachineRequests requests() {
-        return new MachineRequests(fleet.context());
+        submit("sql", RESTART, "sql-1");
+        settle();
+
+        assertThat(open()).isEmpty();
+        assertThat(states("sql")).containsExactly("WAITING WITHDRAWN_COMMAND");
+        settle(SOAK);
+        assertThat(open()).containsExactly("sql-1 null restart");
     }
 }

@@ -3,9 +3,11 @@ package io.hotfleet.planner.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.planner.NodeReport.Outcome;
 import io.hotfleet.planner.OtherOffer;
+import io.hotfleet.planner.RequestAction;
 import io.hotfleet.planner.ahead.PlanScope;
 import io.hotfleet.planner.ahead.RunAhead;
 import io.hotfleet.planner.memory.StateCopy;
@@ -21,6 +23,7 @@ class OtherUpdatesTest extends FleetStory {
     private static final String NET = "KB9000777";
     private static final String WITH_RESTART = "'otherUpdates': 'with-restart'";
     private static final String INSTALL = "'otherUpdates': 'install'";
+    private static final MaintenanceWindow SUNDAY = MaintenanceWindow.parse("sunday 02:00 4 UTC");
     private static final String SHARED = " " + BASELINE + "+" + NET + " restart";
     private static final String OWN = " " + NET + " restart";
 
@@ -230,6 +233,92 @@ class OtherUpdatesTest extends FleetStory {
                 .containsExactly(null, null, "HOLD");
         assertThat(plan.timed().getLast().start())
                 .isEqualTo(plan.timed().getFirst().end().plus(Duration.ofHours(1)));
+    }
+
+    @Test
+    void signalsAreComparedFromTheHotpatchButCrashesCountFromTheOtherUpdate() {
+        create(INSTALL);
+        servers("s", 1);
+        work();
+        List<WatchedMachines.Machine> before = WatchedMachines.of(fleet.context(), rollout(FEBRUARY));
+        settle(Duration.ofDays(3));
+
+        offer("s-1");
+        assertThat(work()).containsExactly("s-1" + OWN);
+
+        assertThat(WatchedMachines.of(fleet.context(), rollout(FEBRUARY)))
+                .hasSize(1)
+                .isEqualTo(before);
+        settle(Duration.ofDays(6));
+        crash("s-1");
+        settle();
+        assertThat(counts(FEBRUARY).unhealthy()).isOne();
+    }
+
+    @Test
+    void aSharedRestartDoesNotBeginInTheLastHourOfItsWindow() {
+        inJanuary();
+        window = MaintenanceWindow.parse("wednesday 11:00 2 UTC");
+        start(1, WITH_RESTART);
+        assertThat(status(JANUARY)).isEqualTo("RUNNING WINDOW");
+
+        settle(Duration.ofDays(7).minusHours(1));
+
+        assertThat(open()).containsExactly("s-1" + SHARED);
+    }
+
+    @Test
+    void expeditingShortensTheSoak() {
+        installed = HOTPATCH;
+        start(2, INSTALL, RINGS);
+        work();
+
+        steer(FEBRUARY).expedite(10, 0);
+        assertThat(work()).isEmpty();
+        settle(Duration.ofMinutes(10));
+
+        assertThat(work()).containsExactly(ring(1).getFirst() + OWN);
+    }
+
+    @Test
+    void expeditingRestartsNoHotpatchedMachineOutsideItsWindow() {
+        window = SUNDAY;
+        start(1, INSTALL);
+
+        steer(FEBRUARY).expedite(0, 600);
+
+        assertThat(work()).containsExactly("s-1 " + HOTPATCH);
+    }
+
+    @Test
+    void aRequestInstallsTheConfirmedUpdatesOutsideWindowAndRing() {
+        window = SUNDAY;
+        start(2, INSTALL, RINGS);
+        String late = ring(1).getFirst();
+
+        submit("r", RequestAction.UPDATE, late);
+        fleet.offer(number(late), List.of(new OtherOffer(NET, true), new OtherOffer("KB9000778", true)));
+
+        assertThat(work()).containsExactly(late + " " + HOTPATCH, late + OWN);
+        assertThat(states("r")).containsExactly("DONE");
+    }
+
+    @Test
+    void aRequestWaitsForAPauseAndForTheFirstMachine() {
+        window = SUNDAY;
+        installed = HOTPATCH;
+        start(2, INSTALL);
+        steer(FEBRUARY).pause();
+        submit("r", RequestAction.UPDATE, "*");
+        settle();
+        assertThat(states("r")).containsOnly("WAITING ROLLOUT_HALTED");
+
+        steer(FEBRUARY).resume();
+        settle();
+
+        assertThat(states("r")).containsExactly("RUNNING", "WAITING OTHER_UPDATE");
+        assertThat(slot("s-1", "agent")).isEqualTo("GRANTED");
+        assertThat(work()).containsExactly("s-1" + OWN, "s-2" + OWN);
     }
 
     private void start(int servers, String... settings) {

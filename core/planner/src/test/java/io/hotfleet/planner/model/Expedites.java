@@ -64,7 +64,7 @@ final class Expedites {
 
     int clusterSoak(Command command) {
         int usual = world.policy.clusterSoakMinutes();
-        return rollouts(command)
+        return (command.isForOthers() ? Stream.of(world.machine(command.machine()).has.rollout) : rollouts(command))
                 .filter(restartsUntil::containsKey)
                 .mapToInt(id -> soak(id, usual))
                 .min()

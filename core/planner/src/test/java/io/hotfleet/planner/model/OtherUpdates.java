@@ -10,6 +10,7 @@ import io.hotfleet.planner.NodeReport.Outcome;
 import io.hotfleet.planner.OtherOffer;
 import io.hotfleet.planner.OtherResult;
 import io.hotfleet.planner.OtherResult.OtherOutcome;
+import io.hotfleet.planner.RequestAction;
 import io.hotfleet.planner.live.OtherOffers;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -228,7 +229,7 @@ final class OtherUpdates {
                     machine,
                     kb);
             if (command.isForOthers()) {
-                checkOwnCommand(machine, other);
+                checkOwnCommand(machine, other, world.requests.covers(command, RequestAction.UPDATE));
             }
         }
         if (command.action() == Command.Action.INSTALL && command.restart() && !command.isForOthers()) {
@@ -242,7 +243,7 @@ final class OtherUpdates {
         }
     }
 
-    private void checkOwnCommand(Machine machine, Other other) {
+    private void checkOwnCommand(Machine machine, Other other, boolean requested) {
         check(
                 world.vendor
                         .newest(update -> !update.isOutOfBand() && update.appears <= other.lacking.get(machine))
@@ -252,11 +253,16 @@ final class OtherUpdates {
                 machine,
                 other.kb);
         for (Machine earlier : world.machines) {
-            if (earlier.ring < machine.ring && !earlier.irregular && !other.failed.contains(earlier)) {
+            if (!requested && earlier.ring < machine.ring && !earlier.irregular && !other.failed.contains(earlier)) {
                 check(!isOwed(earlier, other), "earlier rings get an other update first", earlier, machine, other.kb);
                 check(
                         other.having.getOrDefault(earlier, 0L)
-                                        + world.policy.rings().get(earlier.ring).soakMinutes()
+                                        + world.expedites.soak(
+                                                machine.has.rollout,
+                                                world.policy
+                                                        .rings()
+                                                        .get(earlier.ring)
+                                                        .soakMinutes())
                                 <= world.now,
                         "earlier rings soak with an other update",
                         earlier,

@@ -99,22 +99,22 @@ final class Requests {
                                 && world.now < wish.request().expires()
                                 && Stream.of(actions).anyMatch(wish::is)
                                 && wish.steps()
-                                        .contains(new RequestStep(command.action(), command.kb(), command.restart())));
+                                        .contains(new RequestStep(command.action(), command.kb(), command.restart()))
+                                && (!command.isForOthers()
+                                        || wish.steps().stream()
+                                                .map(RequestStep::kb)
+                                                .toList()
+                                                .containsAll(command.others())));
     }
 
     /// For a fleet that has come to rest: a request has ended, has a command, or says what it waits for.
-    void checkShown(List<Command> feed) {
+    void checkShown() {
         for (MachineRequest request : made) {
             for (Part part : call(all -> all.find(request.id())).parts()) {
                 if (part.state() == RequestState.WAITING) {
                     Machine machine = named(part);
                     check(world.now < request.expires(), "a request expires", request.id(), machine);
-                    boolean takesTurns = world.needs(machine).findAny().isPresent() && !feed.isEmpty();
-                    check(
-                            part.obstacle() != null || takesTurns,
-                            "a request waits only for a reason",
-                            request.id(),
-                            machine);
+                    check(part.obstacle() != null, "a request waits only for a reason", request.id(), machine);
                 } else if (part.state() == RequestState.DONE) {
                     check(
                             wishes.stream()

@@ -8,6 +8,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs the rollout engine in memory against seeded histories of everything that operators, machines and the vendor
 /// can do ([Event]). The [Oracle] checks safety after every round and every slot request, and [Recovery] checks
@@ -37,6 +39,13 @@ class RolloutModelTest {
             History shortest = failing.get().shortened(MemoryFleetUnderTest::new);
             throw shortest.error(shortest.run(MemoryFleetUnderTest::new));
         }
+    }
+
+    /// These have found faults. They show them only until a kind of event is added.
+    @ParameterizedTest
+    @ValueSource(longs = {259, 2591, 2759})
+    void aRareHistoryBreaksNoRule(long seed) {
+        assertThat(History.of(seed).run(MemoryFleetUnderTest::new).failure()).isNull();
     }
 
     @Test

@@ -141,8 +141,7 @@ final class Simulation {
         round();
         List<Command> before = round();
         world.rollouts().forEach(new HarmOracle(world)::checkShown);
-        world.requests.checkShown(before);
-        int rings = world.fleet.with(in -> in.topology().revision());
+        world.requests.checkShown();
         world.log("a new leader wakes all units");
         world.restartService();
         world.fleet.with(in -> {
@@ -150,10 +149,6 @@ final class Simulation {
             return null;
         });
         List<Command> after = round();
-        if (rings != world.fleet.with(in -> in.topology().revision())) {
-            // It also looks for missing pilots, which is otherwise done once a month. Those were not due before.
-            return;
-        }
         for (Command command : after) {
             Machine machine = world.machine(command.machine());
             boolean pauses =

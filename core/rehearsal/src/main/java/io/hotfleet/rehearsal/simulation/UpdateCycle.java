@@ -3,6 +3,7 @@ package io.hotfleet.rehearsal.simulation;
 import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.Assumptions.Span;
 import io.hotfleet.node.kernel.Randoms;
+import io.hotfleet.planner.Command;
 
 /// How long the parts of one node's cycle take: drain, install, restart.
 ///
@@ -33,10 +34,11 @@ public record UpdateCycle(int drainSeconds, int installSeconds, int downSeconds)
         return new UpdateCycle(drain, install, down);
     }
 
-    /// Further updates before the same restart take as long as a hotpatch.
     UpdateCycle plusOtherUpdates(Assumptions assumptions) {
         return new UpdateCycle(
-                drainSeconds, installSeconds + assumptions.hotpatchInstall().seconds(), downSeconds);
+                drainSeconds,
+                installSeconds + Command.furtherInstall(assumptions).seconds(),
+                downSeconds);
     }
 
     /// The minute at which the cycle that began at `atMinute` has ended: rounded up, and later than its start.
