@@ -26,6 +26,8 @@ servers:                        # the 24 servers without VBS get the cumulative 
   - {name: "dc-[2-4]", roles: [domain-controller], vbs: configured}
   - {name: "app-[04-27]"}
   - {name: "legacy-[03-19]", vbs: configured}
+neverTogether:
+  - {name: dcs, kind: domain-controllers, machines: [dc-1, dc-2, dc-3, dc-4]}
 policy:
   deadline: 3d
   hotpatchWindow: ignore

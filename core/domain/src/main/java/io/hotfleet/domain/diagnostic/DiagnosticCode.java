@@ -366,6 +366,8 @@ public enum DiagnosticCode {
             "The role {role} has no pilot, so its machines get updates that no earlier ring has tried on this role: {machines}"),
     PLAN_UPDATE_WITHOUT_PILOT(
             WARNING, "{kb} has no pilot on {product}, so it reaches ring {ring} untested: {machines}"),
+    PLAN_EXPECTED_UPDATE_WITHOUT_PILOT(
+            WARNING, "An expected update has no pilot on {product}, so it reaches ring {ring} untested: {machines}"),
     DEADLINE_MISSED(WARNING, "These machines miss a deadline of the policy: {machines}"),
     DEADLINE_BEFORE_RESTART(
             WARNING,

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.ahead;
 
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.fleet.Policy;
@@ -115,15 +116,14 @@ final class PlanWarnings {
             if (entries.stream().allMatch(entry -> ring(entry) >= mainRing)
                     && onPilots.stream().noneMatch(had -> contains(had, update, plan))) {
                 String first = entries.getFirst().ring();
-                found.add(Diagnostic.of(
-                                DiagnosticCode.PLAN_UPDATE_WITHOUT_PILOT,
-                                Objects.requireNonNull(update.kb()),
-                                update.product(),
-                                first)
-                        .about(entries.stream()
-                                .filter(entry -> entry.ring().equals(first))
-                                .map(Entry::name)
-                                .toList()));
+                String kb = Objects.requireNonNull(update.kb());
+                Diagnostic untested = kb.startsWith(Release.FORECAST_PREFIX)
+                        ? Diagnostic.of(DiagnosticCode.PLAN_EXPECTED_UPDATE_WITHOUT_PILOT, update.product(), first)
+                        : Diagnostic.of(DiagnosticCode.PLAN_UPDATE_WITHOUT_PILOT, kb, update.product(), first);
+                found.add(untested.about(entries.stream()
+                        .filter(entry -> entry.ring().equals(first))
+                        .map(Entry::name)
+                        .toList()));
             }
         });
     }
