@@ -63,8 +63,15 @@ final class Findings {
             }
         }
         lines.add("");
-        lines.add("%d passed, %d failed, %d skipped."
-                .formatted(count(Result.PASS), count(Result.FAIL), count(Result.SKIPPED)));
+        long warnings = findings.stream()
+                .filter(finding -> finding.result() == Result.WARNING)
+                .count();
+        lines.add("%d passed%s, %d failed, %d skipped."
+                .formatted(
+                        count(Result.PASS),
+                        warnings == 0 ? "" : " (" + warnings + " with a warning)",
+                        count(Result.FAIL),
+                        count(Result.SKIPPED)));
         return lines;
     }
 

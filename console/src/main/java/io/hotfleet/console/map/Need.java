@@ -36,6 +36,7 @@ public record Need(Matter matter, Object value, @Nullable RolloutView rollout) {
         PAUSED(""),
         UNATTENDED("/summary#other-updates"),
         UNKNOWN_OFFERS("/summary"),
+        NOT_IMPORTED("/summary"),
         MESSAGES("/messages"),
         SELF_TEST("/agents?agent=self-test-failed"),
         NO_AGENT("/agents#download");
@@ -77,6 +78,7 @@ public record Need(Matter matter, Object value, @Nullable RolloutView rollout) {
             needs.add(new Need(Matter.OFFLINE, census.count(MachineState.OFFLINE), null));
             needs.add(new Need(Matter.NO_AGENT, map.simulated() ? 0 : census.count(MachineState.NO_AGENT), null));
             needs.add(new Need(Matter.UNATTENDED, census.unattended(), null));
+            needs.add(new Need(Matter.NOT_IMPORTED, String.join(", ", census.notImported()), null));
             needs.add(new Need(Matter.UNKNOWN_OFFERS, String.join(", ", census.unknownOffers()), null));
         }
         needs.add(new Need(Matter.MESSAGES, map.failingMessageTargets(), null));

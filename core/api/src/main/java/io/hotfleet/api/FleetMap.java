@@ -50,8 +50,10 @@ public record FleetMap(
     /// @param rings those that have machines, in the order in which they open
     /// @param unknownOffers up to 20 KBs that machines are offered and that the catalogue lacks
     /// @param unattended machines that lack a security update which Hotfleet will not install
+    /// @param notImported the products of the fleet whose latest update the catalogue lacks
     @Schema(name = "MapCensus")
-    public record Census(boolean complete, List<Ring> rings, List<String> unknownOffers, int unattended) {
+    public record Census(
+            boolean complete, List<Ring> rings, List<String> unknownOffers, int unattended, List<String> notImported) {
 
         public int count(MachineState state) {
             return rings.stream()

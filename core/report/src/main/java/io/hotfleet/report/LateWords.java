@@ -40,7 +40,7 @@ public final class LateWords {
         return tr(
                         "%s for %s, due %s: %s.",
                         update, group.product(), time(group.due(), zone) + exploited, cause(group) + reason)
-                + (group.installed() == null ? "" : " " + tr("Installed by %s.", time(group.installed(), zone)));
+                + (group.installed() == null ? "" : " " + tr("Expected by %s.", time(group.installed(), zone)));
     }
 
     /// The names, up to a limit.
@@ -88,6 +88,7 @@ public final class LateWords {
             case TURN -> tr("still installing, or waiting for cluster peers or related servers");
             case HELD -> tr("held back");
             case NOT_OFFERED -> tr("the policy or the update source withholds it");
+            case NOT_IMPORTED -> tr("it has not been imported into the catalogue");
             case NEXT_RESTART -> tr("waiting for the next update with a restart");
             case INSTALLED_UNKNOWN -> tr("it is unknown whether it is installed");
             case BEFORE_START -> tr("missing since before the rehearsal");

@@ -66,6 +66,11 @@ record MonthlySummary(MonthlyReport report, ZoneId zone) {
                 sentences,
                 tr("Servers whose CVEs are unknown, because their update is unknown or its CVEs were not imported"),
                 one -> one.cvesClosed() == null);
+        note(
+                sentences,
+                tr("Servers whose open CVEs are not counted, because the catalogue lacks their update"),
+                one -> one.state() == MonthlyState.MISSING
+                        && one.missing().windows().isEmpty());
         if (report.recordedSince() != null) {
             sentences.add(tr(
                     "Approvers, exceptions and dates of registration are incomplete before the upgrade of %s.",

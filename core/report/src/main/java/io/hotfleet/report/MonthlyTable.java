@@ -83,8 +83,8 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
                         Column.text(tr("Server")),
                         new Column(tr("Ring"), Section.Align.LEFT, true),
                         Column.text(tr("Result")),
-                        Column.text(tr("Update")),
-                        Column.wrapped(tr("Patched at")),
+                        Column.text(tr("Last update")),
+                        Column.wrapped(tr("Patched since")),
                         Column.number(tr("Days exposed")),
                         Column.number(tr("Days, other updates")),
                         Column.number(tr("Restarts")),
@@ -170,7 +170,7 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
                         Column.text(tr("Exploited (CISA)")),
                         Column.wrapped(tr("Closed by")),
                         Column.number(tr("Closed on servers")),
-                        Column.number(tr("Open on servers"))),
+                        Column.number(tr("Known open on servers"))),
                 groups.sorted(Comparator.comparing(
                                 group -> !Boolean.TRUE.equals(group.getFirst().exploited())))
                         .map(group -> {
@@ -230,7 +230,10 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
 
     private static String missing(MonthlyMissing missing) {
         return Stream.of(
-                        Stream.of(String.join(tr(" or "), missing.windows())),
+                        Stream.of(
+                                missing.since() != null && missing.windows().isEmpty()
+                                        ? tr("an update that the catalogue lacks")
+                                        : String.join(tr(" or "), missing.windows())),
                         missing.outOfBand().stream().map(kb -> tr("%s (out of band)", kb)),
                         missing.others().stream())
                 .flatMap(Function.identity())

@@ -88,6 +88,10 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
         List<Diagnostic> diagnostics = Assessment.sorted(Stream.of(
                         declared.assessment().diagnostics(),
                         result.ringWarnings(),
+                        InstallerWarnings.notImported(
+                                declared.fleet(),
+                                simulation == null ? catalogue : catalogue.overlaid(simulation.releases()),
+                                result.at()),
                         InstallerWarnings.of(declared, result.policy()))
                 .flatMap(List::stream)
                 .toList());

@@ -1,12 +1,17 @@
 package io.hotfleet.apply;
 
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.CatalogueAge;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -37,5 +42,17 @@ final class InstallerWarnings {
             warnings.add(Diagnostic.of(DiagnosticCode.AZURE_MAY_PATCH).about(patched));
         }
         return warnings;
+    }
+
+    /// A rollout exists only for what the catalogue has, so nothing else would show that these machines wait.
+    static List<Diagnostic> notImported(Fleet fleet, Catalogue catalogue, Instant at) {
+        Map<String, List<String>> names = fleet.machines().stream()
+                .collect(Collectors.groupingBy(
+                        machine -> machine.facts().shownProduct(),
+                        Collectors.mapping(Machine::name, Collectors.toList())));
+        return CatalogueAge.lacking(catalogue, names.keySet(), at).stream()
+                .map(product -> Diagnostic.of(DiagnosticCode.LATEST_UPDATE_NOT_IMPORTED, product)
+                        .about(names.getOrDefault(product, List.of())))
+                .toList();
     }
 }

@@ -133,6 +133,22 @@ class ApplyWarningsTest {
                 .containsExactlyInAnyOrder("vm", "unsure");
     }
 
+    @Test
+    void machinesWhoseLatestUpdateIsNotInTheCatalogueAreNamed() {
+        Fleet fleet = FleetReader.read(
+                List.of(
+                        yaml(
+                                "servers: [a, {name: b, product: windows-server-2019}, {name: c, product: windows-server-2022, edition: standard}]")));
+        Catalogue catalogue = VendorFiles.shipped().catalogue();
+
+        assertThat(InstallerWarnings.notImported(fleet, catalogue, Instant.parse("2026-12-27T00:00:00Z")))
+                .flatMap(Diagnostic::machines)
+                .containsExactly("b");
+        assertThat(InstallerWarnings.notImported(fleet, catalogue, Instant.parse("2027-01-13T00:00:00Z")))
+                .flatMap(Diagnostic::machines)
+                .containsExactlyInAnyOrder("a", "b", "c");
+    }
+
     private static List<Diagnostic> installerWarnings(Source... files) {
         DeclaredFleet declared = DeclaredFleet.real(
                 FleetReader.read(List.of(files)), VendorFiles.shipped().catalogue(), NOW);

@@ -199,7 +199,10 @@ final class SecurityDocument {
                     ? WindowsLine.product(Integer.parseInt(build.group(1)), server)
                     : null;
             if (product == null || !kb.matches() || fix.kind().contains("Servicing Stack")) {
-                passedOver.merge("of other products", 1, Integer::sum);
+                passedOver.merge(
+                        server && kb.matches() && !build.matches() ? "without a fixed build" : "of other products",
+                        1,
+                        Integer::sum);
                 continue;
             }
             listCves(fix, product, "KB" + kb.group(1), cves);

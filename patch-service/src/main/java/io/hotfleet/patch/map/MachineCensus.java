@@ -55,6 +55,7 @@ final class MachineCensus {
     private Map<Integer, Boolean> slots = Map.of();
 
     private List<Object> basis = List.of();
+    private List<String> notImported = List.of();
     private int fleet;
 
     /// Units that are taken in rotation, so that busy ones with low numbers cannot starve the others.
@@ -98,6 +99,7 @@ final class MachineCensus {
         UnitReader reader = new UnitReader(context, context.gates(rollouts));
         MachineStates judge = new MachineStates(reader, rollouts);
         notice(in, context, judge);
+        notImported = judge.notImported();
 
         BitSet due = new BitSet();
         changed.moveTo(due, doubtful.units.isEmpty() ? unitsMax : unitsMax / 2);
@@ -134,6 +136,7 @@ final class MachineCensus {
                 context.plan().definition(),
                 context.plan().published(),
                 context.plan().blocks(),
+                judge.notImported(),
                 judge.versions());
         if (!now.equals(basis)) {
             int size = in.row().machines() + 1;
@@ -203,7 +206,8 @@ final class MachineCensus {
                         .sorted()
                         .limit(OFFERS_MAX)
                         .toList(),
-                unattended.size()));
+                unattended.size(),
+                notImported));
     }
 
     private static final class RingSum {

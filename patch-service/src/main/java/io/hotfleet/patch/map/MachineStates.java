@@ -1,6 +1,8 @@
 package io.hotfleet.patch.map;
 
 import io.hotfleet.api.MachineState;
+import io.hotfleet.domain.catalog.CatalogueAge;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.rollout.Concerns;
 import io.hotfleet.planner.Command;
 import io.hotfleet.planner.Evidence;
@@ -22,12 +24,15 @@ import org.jspecify.annotations.Nullable;
 final class MachineStates {
     private final UnitReader reader;
     private final List<Shown> shown;
+    private final List<String> notImported;
 
     /// @param current whether it is active, or no later month has replaced it
     private record Shown(Rollout rollout, @Nullable Offer offer, boolean current) {}
 
     MachineStates(UnitReader reader, List<Rollout> all) {
         this.reader = reader;
+        this.notImported = CatalogueAge.lacking(
+                reader.plan().catalogue(), reader.in().topology().products(), Minutes.instant(reader.minute()));
         this.shown = all.stream()
                 .filter(rollout -> Concerns.isRecent(rollout, reader.minute())
                         || rollout.isCurrent(reader.plan(), reader.minute()))
@@ -36,6 +41,11 @@ final class MachineStates {
                         rollout.offer(reader.plan()).orElse(null),
                         !rollout.state().ended() || rollout.isCurrent(reader.plan(), reader.minute())))
                 .toList();
+    }
+
+    /// The products whose latest update the catalogue lacks.
+    List<String> notImported() {
+        return notImported;
     }
 
     /// Changes whenever a rollout may have changed the states of machines that have not reported.
@@ -143,6 +153,6 @@ final class MachineStates {
         if (left) {
             return MachineState.NOT_UPDATED;
         }
-        return done ? MachineState.DONE : MachineState.WAITING;
+        return done && !notImported.contains(member.product()) ? MachineState.DONE : MachineState.WAITING;
     }
 }

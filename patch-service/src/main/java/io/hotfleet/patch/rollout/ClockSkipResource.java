@@ -26,6 +26,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Instant;
+import java.util.List;
 import java.util.OptionalLong;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -111,7 +112,8 @@ class ClockSkipResource {
         KnownFleet known = in.known();
         boolean waiting = work.getBoolean(2);
         long soakEnds = Minutes.NEVER;
-        for (Rollout rollout : new RolloutTables(in.sql(), in.fleet()).all().get()) {
+        List<Rollout> rollouts = new RolloutTables(in.sql(), in.fleet()).all().get();
+        for (Rollout rollout : rollouts) {
             RolloutGates.Entry gate = rollout.gate(known.plan().definition().policy());
             boolean active = gate.status() == RolloutGates.Status.ACTIVE;
             long next = rollout.rings().nextSoakEnd(known.plan().definition().policy(), minute);
@@ -136,6 +138,7 @@ class ClockSkipResource {
         // A request that would only expire waits for a person, as a pause does.
         OptionalLong expiry = new RequestTables(in.sql(), in.fleet()).nextExpiry(minute);
         paused |= expiry.isPresent() && expiry.getAsLong() <= Math.min(due, soakEnds);
+        paused |= expiry.isEmpty() && allAwaitApproval(rollouts);
         if (known.plan().definition().policy().holdsOnFindings()
                 && due > minute + SIGNAL_MINUTES
                 && due < Minutes.NEVER) {
@@ -143,5 +146,15 @@ class ClockSkipResource {
             due--;
         }
         return new ClockSkip(minute, paused, work.getBoolean(0), waiting, due, soakEnds, release);
+    }
+
+    /// Skipping from one window to the next would let deadlines pass before a person can approve.
+    private static boolean allAwaitApproval(List<Rollout> rollouts) {
+        List<Rollout> open =
+                rollouts.stream().filter(rollout -> !rollout.state().ended()).toList();
+        return !open.isEmpty()
+                && open.stream()
+                        .allMatch(rollout ->
+                                rollout.waiting() != null && rollout.waiting().code() == WaitCode.APPROVAL);
     }
 }

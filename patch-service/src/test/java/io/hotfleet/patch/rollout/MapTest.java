@@ -55,6 +55,10 @@ class MapTest extends OwnCatalogueTest {
         settle(Duration.ofDays(28));
         fleet.commands().forEach(fleet::done);
         assertThat(tiles()).containsOnly("DONE");
+
+        settle(Duration.ofDays(28));
+        assertThat(tiles()).as("April has not been imported").containsOnly("WAITING");
+        assertThat(map().at("/census/notImported")).hasSize(1);
     }
 
     @Test

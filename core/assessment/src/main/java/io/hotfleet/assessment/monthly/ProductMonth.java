@@ -66,6 +66,7 @@ final class ProductMonth {
                 .flatMap(row -> deadlines.of(row).stream())
                 .map(Deadlines.Due::at)
                 .min(Comparator.naturalOrder())
+                .or(() -> deadlines.ofUnknown(period.start()).map(Deadlines.Due::at))
                 .orElse(null);
     }
 
@@ -110,7 +111,16 @@ final class ProductMonth {
                 .sorted(Comparator.comparing((Release row) -> !fits(row, has))
                         .thenComparing(row -> !row.patchesInMemory()))
                 .flatMap(row -> deadlines.of(row).map(its -> new Lateness.Owed(row.kb(), its.at())).stream())
-                .min(Comparator.comparing(Lateness.Owed::due));
+                .min(Comparator.comparing(Lateness.Owed::due))
+                .or(() -> uncatalogued(has));
+    }
+
+    /// The month stands for the KB of an update that is known to exist, but has not been imported.
+    private Optional<Lateness.Owed> uncatalogued(Release has) {
+        return regular.isEmpty() && judge(has.kb()) == MonthlyState.MISSING
+                ? Optional.ofNullable(due)
+                        .map(at -> new Lateness.Owed(period.month().toString(), at))
+                : Optional.empty();
     }
 
     Optional<Lateness.Owed> owed(String other, Instant released) {

@@ -87,6 +87,35 @@ class MonthAssessorTest {
     }
 
     @Test
+    void anUpdateThatWasNotImportedHasADeadlineToo() {
+        PatchMonth december = NOVEMBER.next();
+        MonthlyMachine line = new MonthAssessor(
+                        december,
+                        december.start().plus(Duration.ofDays(19)),
+                        CATALOGUE,
+                        Policy.DEFAULT.with(PolicySetting.DEADLINE, 14 * 1_440),
+                        row -> false,
+                        List.of())
+                .add(new MachineLog(
+                        "a",
+                        null,
+                        null,
+                        "windows-server-2019",
+                        "KB5131085",
+                        true,
+                        null,
+                        null,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        true,
+                        hold -> false));
+
+        assertThat(line.state()).isEqualTo(MonthlyState.MISSING);
+        assertThat(line.exposure().late()).isTrue();
+    }
+
+    @Test
     void onlyUpdatesThatFitTheMachineAreMissing() {
         assertThat(assessor.add(log("oct")).missing().windows())
                 .containsExactlyInAnyOrder(KBS.get("hot"), KBS.get("lcu"));

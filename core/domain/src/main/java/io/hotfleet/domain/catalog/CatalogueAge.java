@@ -3,6 +3,8 @@ package io.hotfleet.domain.catalog;
 import io.hotfleet.domain.time.PatchTuesday;
 import java.time.Instant;
 import java.time.YearMonth;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,5 +26,12 @@ public final class CatalogueAge {
                 .filter(end -> end.hasPassed(PatchTuesday.of(last.getValue().plusMonths(1))))
                 .isPresent());
         return behind;
+    }
+
+    /// Those of some products whose latest Patch Tuesday the catalogue lacks.
+    public static List<String> lacking(Catalogue catalogue, Collection<String> products, Instant now) {
+        Map<String, YearMonth> lastMonths = new TreeMap<>();
+        products.forEach(product -> catalogue.newestMonth(product).ifPresent(month -> lastMonths.put(product, month)));
+        return List.copyOf(behind(lastMonths, now).keySet());
     }
 }

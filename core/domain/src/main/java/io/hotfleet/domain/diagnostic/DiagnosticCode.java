@@ -417,6 +417,9 @@ public enum DiagnosticCode {
             WARNING,
             "{kb} is available only from {channels}. These machines are not known to use that source, so it must be"
                     + " installed manually: {machines}"),
+    LATEST_UPDATE_NOT_IMPORTED(
+            WARNING,
+            "The catalogue lacks the latest update of {product}. Until `hotfleet import --online` adds it, it is not installed on: {machines}"),
     OTHER_UPDATES_NOT_INSTALLED(
             WARNING,
             "Nobody installs the security updates of .NET: Hotfleet only lists them, and automatic updates should be off."

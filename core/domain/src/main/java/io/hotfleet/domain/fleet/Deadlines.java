@@ -60,6 +60,11 @@ public record Deadlines(Policy policy, Catalogue catalogue) {
                         .toList());
     }
 
+    /// For a month whose update the catalogue lacks, so that its CVEs are unknown.
+    public Optional<Due> ofUnknown(Instant released) {
+        return due(released, List.of());
+    }
+
     /// The time for an exploited CVE begins when it is both listed by CISA and fixed.
     private Optional<Due> due(Instant released, Collection<String> cves) {
         List<Due> all = new ArrayList<>();

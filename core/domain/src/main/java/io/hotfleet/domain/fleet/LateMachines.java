@@ -36,6 +36,8 @@ public record LateMachines(
         TURN,
         HELD,
         NOT_OFFERED,
+        /// The update has been released, but the catalogue lacks it.
+        NOT_IMPORTED,
         /// By `otherUpdates: with-restart`.
         NEXT_RESTART,
         /// They may have the update.

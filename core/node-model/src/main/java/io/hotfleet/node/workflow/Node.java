@@ -47,6 +47,7 @@ public final class Node {
     public static final String CRASH = "stop error";
 
     static final int RETRIES_MAX = 3;
+    private static final long CRASH_AFTER_BOOT_SECONDS = 300;
     private static final int STEPS_MAX = 10_000;
 
     private final NodeSettings settings;
@@ -123,7 +124,10 @@ public final class Node {
             if (state instanceof Timed timed && timed.dueSeconds() == due) {
                 move(timed, due);
             }
-            if (crashSeconds == due) {
+            if (crashSeconds == due && state instanceof Restarting down && down.dueSeconds() != NodeState.NEVER) {
+                // The hotpatch is applied again at boot, so a restart only postpones the crash.
+                crashSeconds = down.dueSeconds() + CRASH_AFTER_BOOT_SECONDS;
+            } else if (crashSeconds == due) {
                 crashSeconds = NodeState.NEVER;
                 if (updateFaults().stream()
                                 .anyMatch(fault ->

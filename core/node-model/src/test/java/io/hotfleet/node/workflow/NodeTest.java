@@ -201,6 +201,28 @@ class NodeTest {
     }
 
     @Test
+    void aRestartForDotNetOnlyPostponesTheCrash() {
+        Node faulty = new Node(
+                new NodeSettings(
+                        Samples.setup(1),
+                        Withdrawal.UNINSTALL,
+                        Assumptions.DEFAULTS,
+                        List.of(UpdateFault.parse("", FIRST.kb()))),
+                Samples.fresh(),
+                new Vbs(ON, true),
+                0);
+        faulty.accept(new NodeInput.Entitled(NodeState.NEVER), 0);
+        faulty.accept(new NodeInput.Offered(new Offer.Hotpatch(FIRST, SignatureCheck.INTACT)), 0);
+        faulty.advance(300);
+        long crash = faulty.journal().updates().getFirst().atSeconds() + UpdateFault.DEFAULT_DELAY.toSeconds();
+
+        faulty.accept(new NodeInput.OthersOffered(List.of("KB5000001")), crash - 1);
+        faulty.advance(LATER);
+
+        assertThat(faulty.journal().events()).extracting(Event::text).containsOnlyOnce(Node.CRASH);
+    }
+
+    @Test
     void aFaultyHotpatchCrashesTheNodeOnceUnlessItIsWithdrawnFirst() {
         NodeSettings settings = new NodeSettings(
                 Samples.setup(1),

@@ -222,6 +222,12 @@ public final class DeadlineWatch {
             boolean replaced = RunAhead.patchTuesday(obligation.month().plusMonths(1)) <= start.minute();
             return replaced ? Optional.empty() : Optional.of(new Delay(LateCause.INSTALLED_UNKNOWN, null));
         }
+        if (past
+                && start.plan().catalogue().releases(member.product()).stream()
+                        .anyMatch(row -> row.month().equals(obligation.month()) && ExpectedReleases.isPlaceholder(row))
+                && obligation.released() >= start.plan().start()) {
+            return Optional.of(new Delay(LateCause.NOT_IMPORTED, null));
+        }
         return Optional.of(
                 obligation.released() < start.plan().start()
                         ? new Delay(LateCause.BEFORE_START, null)

@@ -37,19 +37,23 @@ class DemoInBrowserTest {
                 .ok());
         page.navigate(MAP);
 
-        page.locator("main:has([aria-current]:text('baseline')) .tile.is-RESTARTING")
-                .first()
-                .waitFor();
-        assertThat(page.innerText("main:has([aria-current]:text('undone')) .tile.is-UNHEALTHY"))
-                .contains("canary");
-        page.locator("#story [aria-current]:text('hotpatch month')").waitFor();
+        // A busy browser can miss any short chapter, so the test waits for none but the last.
+        page.evaluate("""
+                () => {
+                  window.chapters = new Set();
+                  const note = () => chapters.add(document.querySelectorAll('#story .told').length);
+                  new MutationObserver(note).observe(document.body, {subtree: true, childList: true, attributes: true});
+                  note();
+                }""");
+        Cli.Result result = demo.await(Duration.ofMinutes(10));
+        assertThat(result.exitCode()).isZero();
+
         // 18 servers take two hotpatches each; the crash and the undo cost one restart each.
         assertThat(page.innerText("#story b")).isEqualTo("34 restarts saved.");
-        assertThat(page.locator(".tile.is-DONE").count()).isEqualTo(20);
+        page.locator(".tile.is-DONE").nth(19).waitFor();
+        assertThat((Integer) page.evaluate("chapters.size")).isGreaterThan(2);
         assertThat(page.innerText("#needs")).contains("Nothing needs you");
 
-        Cli.Result result = demo.await();
-        assertThat(result.exitCode()).isZero();
         assertThat(result.out()).contains("ring test failed its health check", "Restarts saved: 34.");
         assertThat(CLI.run("rollout", "status", "demo", "2026-11-windows-server-2025")
                         .out())

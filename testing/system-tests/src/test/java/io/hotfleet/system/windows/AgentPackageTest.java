@@ -102,7 +102,9 @@ class AgentPackageTest {
         JsonNode facts = fleet.licensing("GET", "/machines/web-1", null).path("facts");
         assertThat(Json.differences(Json.parse("{\"vbs\": \"off\", \"arc\": \"connected\", \"cores\": 8}"), facts))
                 .isEmpty();
-        assertThat(server.log()).contains("Sent the changed facts: vbs\n").doesNotContain("WARN");
+        assertThat(server.log())
+                .contains("Sent the changed facts: vbs\n", "WARN  The offered updates cannot be listed")
+                .containsOnlyOnce("WARN");
         assertThat(fleet.patch("GET", "/inventory", null).findValuesAsText("check"))
                 .contains("Update search");
         assertThat(fleet.network().requests("/agent HTTP")).hasSize(2);
