@@ -49,7 +49,8 @@ public record OtherRules(FleetPlan plan, RingGate gates) {
                 || node.marks().has(Mark.Kind.SKIPPED, carrier.skippedAs())
                 || gates.of(carrier)
                         .filter(rollout -> rollout.id().equals(carrier.rollout())
-                                && rollout.status() != RolloutGates.Status.ABORTED)
+                                && rollout.status() != RolloutGates.Status.ABORTED
+                                && !(rollout.status() == RolloutGates.Status.FINISHED && isReplaced(carrier)))
                         .isEmpty()) {
             return List.of();
         }
@@ -60,6 +61,14 @@ public record OtherRules(FleetPlan plan, RingGate gates) {
                 .filter(entry -> !entry.isGivenUp() && entry.since() + EARLY_MINUTES < nextMonth)
                 .sorted(Comparator.comparing(entry -> !entry.mayRestart()))
                 .toList();
+    }
+
+    /// A finished rollout is not watched for long once a later month has begun, so it could not stop a bad update.
+    private boolean isReplaced(Offer carrier) {
+        return plan.offers(carrier.product()).reversed().stream()
+                .takeWhile(offer -> offer.appears() > carrier.appears())
+                .anyMatch(offer ->
+                        offer instanceof Offer.Regular && gates.of(offer).isPresent());
     }
 
     /// Empty while the machine's Windows update is unknown.

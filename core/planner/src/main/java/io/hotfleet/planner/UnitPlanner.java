@@ -21,6 +21,7 @@ import java.util.Set;
 /// thread-safe.
 public final class UnitPlanner {
     private static final int SECONDS_A_MINUTE = 60;
+    private static final int DEFERRAL_MINUTES_MAX = 60;
     private static final Action[] IN_ORDER = {Action.FIX, Action.UNINSTALL, Action.INSTALL};
 
     private final FleetPlan plan;
@@ -108,7 +109,10 @@ public final class UnitPlanner {
     /// Ignores related machines that are merely busy. They matter only once the unit's window is open.
     private Decision decideOutOfTurn(UnitSnapshot snapshot, long minute) {
         Decision usual = decideAmong(snapshot, minute, Among.ALL);
-        if (usual instanceof Wait wait && exemptions.arePossible() && !isExternal()) {
+        if (usual instanceof Wait wait
+                && exemptions.arePossible()
+                && !isExternal()
+                && !risksWindow(snapshot, wait, minute)) {
             usual = sooner(wait, decideAmong(snapshot, minute, Among.EXEMPT));
         }
         if (!snapshot.hasRequests()) {
@@ -119,7 +123,17 @@ public final class UnitPlanner {
             // Only a unit that is held is woken when the obstacle ends.
             return new Hold(snapshot.after(usual, 0).state().due(), hold.code(), hold.message());
         }
+        if (usual instanceof Wait wait && requested instanceof Wait) {
+            return sooner(wait, requested);
+        }
         return requested instanceof Act ? requested : usual;
+    }
+
+    /// If a command is given back once more, the pause after it must not take the window from the unit's other work.
+    private static boolean risksWindow(UnitSnapshot snapshot, Wait usual, long minute) {
+        return snapshot.state().deferrals() > 0
+                && usual.code() == WaitCode.WINDOW
+                && usual.until() - minute <= DEFERRAL_MINUTES_MAX;
     }
 
     /// A restart that waits for the window must not keep the unit's hotpatches waiting.
@@ -158,7 +172,10 @@ public final class UnitPlanner {
                 Optional<Mark> deferral = node.marks().isEmpty()
                         ? Optional.empty()
                         : node.marks().of(Mark.Kind.DEFERRED).findAny();
-                if (deferral.isEmpty()) {
+                // A removal keeps its precedence unless it was itself given back.
+                if (deferral.isEmpty()
+                        || (work.action() == Action.UNINSTALL
+                                && !deferral.get().subject().equals(work.kb()))) {
                     return timed(snapshot, work, minute);
                 }
                 // Nodes that gave their command back go last and take turns, so that none starves its cluster.

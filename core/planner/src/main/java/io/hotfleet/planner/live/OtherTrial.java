@@ -10,6 +10,7 @@ import io.hotfleet.planner.OtherGate.Closed;
 import io.hotfleet.planner.WaitCode;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,7 +35,7 @@ final class OtherTrial {
     private final Policy policy;
     private final int lastPilotRing;
     private final Map<Share, Integer> shares = new HashMap<>();
-    private Summary summary = new Summary(Minutes.NEVER, null, null, Stage.NONE, Stage.NONE.ring, Map.of());
+    private Summary summary = new Summary(Minutes.NEVER, null, List.of(), Stage.NONE, Stage.NONE.ring, Map.of());
 
     enum Kind {
         OWED,
@@ -65,13 +66,14 @@ final class OtherTrial {
     /// All that decisions depend on. It changes only a few times, and each change wakes units.
     ///
     /// @param proven when the first healthy machine installed it; 0 if that is a pilot, and NEVER if there is none
+    /// @param trying the last two, because one may be the machine that asks, whose command was just withdrawn
     /// @param owed the first stage with a machine that is OWED the update
     /// @param owedRing the first ring with one that is OWED it or STUCK
     /// @param completed the last installation of each stage before `owed`
     private record Summary(
             long proven,
             @Nullable Share trouble,
-            @Nullable Share trying,
+            List<Share> trying,
             Stage owed,
             int owedRing,
             Map<Stage, Long> completed) {}
@@ -112,7 +114,9 @@ final class OtherTrial {
         summary = new Summary(
                 proven,
                 proven < Minutes.NEVER ? null : trouble,
-                proven < Minutes.NEVER ? null : all(Kind.TRYING).max(order).orElse(null),
+                proven < Minutes.NEVER
+                        ? List.of()
+                        : all(Kind.TRYING).sorted(order.reversed()).limit(2).toList(),
                 owed,
                 all(Kind.STUCK).mapToInt(share -> share.stage.ring).reduce(owed.ring, Math::min),
                 all(Kind.HEALTHY)
@@ -157,8 +161,11 @@ final class OtherTrial {
                             WaitText.OTHER_UPDATE_FAILED.of(kb, trouble.machine, trouble.rollout)),
                     Minutes.NEVER);
         }
-        Share first = summary.trying;
-        return first == null || first.machine.equals(machine)
+        Share first = summary.trying.stream()
+                .filter(share -> !share.machine.equals(machine))
+                .findFirst()
+                .orElse(null);
+        return first == null
                 ? null
                 : new Closed(
                         new Obstacle(WaitCode.OTHER_UPDATE, WaitText.OTHER_UPDATE_TRIED.of(first.machine, kb)),
