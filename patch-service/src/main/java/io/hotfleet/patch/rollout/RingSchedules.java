@@ -41,7 +41,7 @@ final class RingSchedules {
         return new RingSchedule(Minutes.instant(minute), rings);
     }
 
-    private static long opens(Rollout rollout, Policy policy, int ring, long minute) {
+    static long opens(Rollout rollout, Policy policy, int ring, long minute) {
         RingState state = rollout.rings();
         if (ring < state.opened().size()) {
             return state.opened().get(ring);
