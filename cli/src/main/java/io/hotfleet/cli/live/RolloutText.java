@@ -131,7 +131,7 @@ final class RolloutText {
                 Terminal.line("To remove the hotpatch with a restart, run 'hotfleet rollout undo %s %s'."
                         .formatted(rollout.fleet(), rollout.id()));
                 Terminal.line(
-                        "In the last or only ring, the policy undoes it only after at least three machines have crashed.");
+                        "Only `onFailure: undo` does that automatically, and in the last ring only after three crashes.");
             }
             Terminal.line("If the update is not the cause, run 'hotfleet rollout accept %s %s'."
                     .formatted(rollout.fleet(), rollout.id()));

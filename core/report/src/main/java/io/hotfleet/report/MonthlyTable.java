@@ -168,7 +168,7 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
                 List.of(
                         Column.wrapped("CVE"),
                         Column.text(tr("Exploited (CISA)")),
-                        Column.wrapped(tr("Closed by")),
+                        Column.wrapped(tr("Fix contained in")),
                         Column.number(tr("Closed on servers")),
                         Column.number(tr("Known open on servers"))),
                 groups.sorted(Comparator.comparing(

@@ -7,6 +7,7 @@ import static io.hotfleet.system.live.LiveStack.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.CommandBlock;
 import io.hotfleet.system.stack.Json;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `hotfleet apply`, as a user runs it on the local stack.
+@BesideSharedStack
 class ApplyTest {
 
     @RegisterExtension
