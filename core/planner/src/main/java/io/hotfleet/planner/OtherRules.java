@@ -39,7 +39,7 @@ public record OtherRules(FleetPlan plan, RingGate gates) {
 
     /// Those that are to get a command of their own in the carrier. An update waits for the Windows update of the month
     /// in which it was first offered, because that may restart the machine anyway. Those that may restart come
-    // first.
+    /// first.
     public List<Entry> owed(Node node, Member member) {
         List<Entry> wanted = plan.definition().policy().otherUpdates() == Policy.OtherUpdates.INSTALL
                 ? wanted(node, member)
