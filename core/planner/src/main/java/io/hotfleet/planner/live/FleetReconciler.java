@@ -331,8 +331,9 @@ public final class FleetReconciler {
         Rollout now = rollout.with(rollout.rings().following(progress, minute));
         while (upToDate && mayOpenMore(reader, now, progress, now.rings().soakEnds(policy()))) {
             holds.wakeRing(now.rings().open(), minute);
-            if (batches.closed(now.rings()).openUnits() > 0) {
-                // Its remaining batches open too. An operator has excused their machines.
+            RolloutProgress.Ring closed = batches.closed(now.rings());
+            if (closed.done() < closed.machines()) {
+                // Its remaining batches open too. Their machines were excused, or found the update superseded.
                 holds.wakeRing(now.rings().open() - 1, minute);
             }
             if (now.rings().open() == in.pilotRing(now.key().product()) + 1) {

@@ -42,7 +42,7 @@ final class Oracle {
     }
 
     void afterRound(List<Command> feed) {
-        rings.observe();
+        rings.afterRound();
         checkMachines();
         world.rollouts().forEach(this::observe);
         for (Command command : feed) {

@@ -22,6 +22,9 @@ final class RingOracle {
     /// Those that were ever in a state in which the next batch need not wait for them.
     private final Set<Machine> obstructed = new HashSet<>();
 
+    /// A round stores the rings. Until then, a further change can take a machine's move back.
+    private final Map<Machine, Integer> stored = new HashMap<>();
+
     private Policy policy;
     private int revision = -1;
 
@@ -30,6 +33,11 @@ final class RingOracle {
 
     RingOracle(World world) {
         this.world = world;
+    }
+
+    void afterRound() {
+        observe();
+        world.machines.forEach(machine -> stored.put(machine, machine.ring));
     }
 
     void observe() {
@@ -74,6 +82,7 @@ final class RingOracle {
                                 || world.policy.rings().get(ring).perRole() != null);
                 check(
                         needed
+                                || stored.getOrDefault(machine, -1) == ring
                                 || !world.policy.orders().isEmpty()
                                 || !policy.orders().isEmpty(),
                         "a machine keeps its ring",
