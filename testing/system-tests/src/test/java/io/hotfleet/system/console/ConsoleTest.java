@@ -226,9 +226,8 @@ class ConsoleTest {
 
     @Test
     void aTimeIsPrintedOnceInTheViewersZone() {
-        Page tokyo = visitor.signedOut(
-                new NewContextOptions().setTimezoneId("Asia/Tokyo").setLocale("en-GB"));
-        tokyo.context().addCookies(page.context().cookies());
+        Page tokyo = visitor.signedIn(
+                "operator", new NewContextOptions().setTimezoneId("Asia/Tokyo").setLocale("en-GB"));
 
         tokyo.navigate("/fleets/steered/rollouts");
         tokyo.navigate(tokyo.getAttribute("tbody th a", "href"));

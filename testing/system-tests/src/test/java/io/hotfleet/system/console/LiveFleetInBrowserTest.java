@@ -75,7 +75,7 @@ class LiveFleetInBrowserTest {
         page.navigate("/fleets/ringed/machines/" + pilot);
 
         assertThat(page.innerText("[aria-label='Update history'] tbody"))
-                .contains("KB5050009", "with a restart", "Baseline", "1,260", "660");
+                .contains("KB5050009", "with a restart", "Baseline", "21 minutes", "11 minutes");
         assertThat(page.locator("#seen time").count()).isOne();
         assertThat(Visitor.download(page, "Download CSV")).contains("KB5050009", "RESTARTED");
         assertThat(visitor.barriers(page, "history")).isEmpty();
