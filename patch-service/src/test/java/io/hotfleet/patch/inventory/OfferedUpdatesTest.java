@@ -47,7 +47,7 @@ class OfferedUpdatesTest extends LiveTest {
 
     @Test
     void onlySecurityUpdatesOfWindowsAndDotNetAreCommanded() {
-        start("{\"otherUpdates\": \"install\", \"excludeOtherUpdates\": [\"KB5000002\"]}");
+        start("{\"outOfBand\": \"none\", \"otherUpdates\": \"install\", \"excludeOtherUpdates\": [\"KB5000002\"]}");
 
         offer(
                 DOTNET,

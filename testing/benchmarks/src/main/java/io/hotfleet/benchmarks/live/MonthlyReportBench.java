@@ -2,6 +2,7 @@ package io.hotfleet.benchmarks.live;
 
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
+import io.hotfleet.stack.Setting;
 import io.hotfleet.stack.client.ServiceClient;
 import io.hotfleet.stack.process.Program;
 import io.hotfleet.stack.supervisor.RunningStack;
@@ -83,7 +84,12 @@ public final class MonthlyReportBench {
                 file + ".csv");
         for (int run = 1; run <= RUNS; run++) {
             long start = System.nanoTime();
-            new Program("hotfleet report", command, Map.of(), file).run(_ -> {});
+            new Program(
+                            "hotfleet report",
+                            command,
+                            Map.of(Setting.HOTFLEET_HOME.name(), home.folder().toString(), "HOTFLEET_NO_BUILD", "1"),
+                            file)
+                    .run(_ -> {});
             System.out.printf(
                     "run %d: %.1f s for text, HTML, Excel and CSV together%n", run, (System.nanoTime() - start) / 1e9);
         }
