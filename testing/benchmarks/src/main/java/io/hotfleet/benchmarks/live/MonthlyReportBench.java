@@ -2,7 +2,6 @@ package io.hotfleet.benchmarks.live;
 
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
-import io.hotfleet.stack.Setting;
 import io.hotfleet.stack.client.ServiceClient;
 import io.hotfleet.stack.process.Program;
 import io.hotfleet.stack.supervisor.RunningStack;
@@ -10,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -84,12 +82,7 @@ public final class MonthlyReportBench {
                 file + ".csv");
         for (int run = 1; run <= RUNS; run++) {
             long start = System.nanoTime();
-            new Program(
-                            "hotfleet report",
-                            command,
-                            Map.of(Setting.HOTFLEET_HOME.name(), home.folder().toString(), "HOTFLEET_NO_BUILD", "1"),
-                            file)
-                    .run(_ -> {});
+            new Program("hotfleet report", command, System.getenv(), file).run(_ -> {});
             System.out.printf(
                     "run %d: %.1f s for text, HTML, Excel and CSV together%n", run, (System.nanoTime() - start) / 1e9);
         }
