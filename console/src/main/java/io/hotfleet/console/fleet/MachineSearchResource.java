@@ -6,6 +6,7 @@ import io.hotfleet.console.page.Address;
 import io.hotfleet.console.page.Trouble;
 import io.hotfleet.rest.Page;
 import io.quarkus.qute.TemplateInstance;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -37,6 +38,7 @@ class MachineSearchResource {
 
     public record Matches(String fleet, MachinePage page) {}
 
+    @RegisterForReflection(registerFullHierarchy = true)
     record MachineSearch(@Nullable String search, Page<FleetView> fleets, List<Matches> found)
             implements TemplateInstance {}
 

@@ -3,6 +3,7 @@ package io.hotfleet.console.fleet;
 import io.hotfleet.report.ActualsReport;
 import io.hotfleet.report.Chart;
 import io.hotfleet.report.ComplianceReport;
+import io.hotfleet.report.CveReport;
 import io.hotfleet.report.HtmlReport;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.quarkus.runtime.annotations.RegisterResources;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @RegisterResources(globs = {"*.json", "schema/*"})
 @RegisterForReflection(
-        targets = {ActualsReport.class, Chart.class, ComplianceReport.class, HtmlReport.Tile.class},
+        targets = {CveReport.class, ActualsReport.class, Chart.class, ComplianceReport.class, HtmlReport.Tile.class},
         registerFullHierarchy = true)
 final class ReportRegistrations {
     private ReportRegistrations() {}

@@ -90,7 +90,7 @@ public record FleetMap(
     /// The plan of the next 24 hours, in machines.
     ///
     /// @param conditional whether some of it depends on an approval, or on a release that is only expected
-    /// @param first the earliest few entries, those with a restart before the others
+    /// @param earliest the first few entries, those with a restart before the others
     @Schema(name = "MapTonight")
-    public record Tonight(int restarting, int withoutRestart, boolean conditional, List<UpdatePlan.Entry> first) {}
+    public record Tonight(int restarting, int withoutRestart, boolean conditional, List<UpdatePlan.Entry> earliest) {}
 }

@@ -5,6 +5,7 @@ import io.hotfleet.report.ActualsReport;
 import io.hotfleet.report.Chart;
 import io.hotfleet.report.CheckReport;
 import io.hotfleet.report.ComplianceReport;
+import io.hotfleet.report.CveReport;
 import io.hotfleet.report.HtmlReport;
 import io.hotfleet.report.MonthlyReport;
 import io.hotfleet.report.Report;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.NullMarked;
             Section.class,
             Sentence.class,
             MonthlyReport.class,
+            CveReport.class,
             UpdatePlan.class
         },
         registerFullHierarchy = true)

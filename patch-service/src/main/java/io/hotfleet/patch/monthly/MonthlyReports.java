@@ -7,6 +7,7 @@ import io.hotfleet.patch.fleet.FleetNotFound;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.planner.store.FleetRecords;
+import io.hotfleet.report.CveReport;
 import io.hotfleet.report.MonthlyReport;
 import io.hotfleet.report.MonthlyReport.ReportedMonth;
 import io.hotfleet.rest.FleetId;
@@ -33,7 +34,9 @@ import java.util.zip.GZIPOutputStream;
 /// Computes reports, and stores each once it is final. The first instance that stores a month wins, and all serve
 /// its bytes. All methods block.
 @Singleton
-@RegisterForReflection(targets = MonthlyReport.class, registerFullHierarchy = true)
+@RegisterForReflection(
+        targets = {MonthlyReport.class, CveReport.class},
+        registerFullHierarchy = true)
 final class MonthlyReports {
     private static final Duration WAIT_MAX = Duration.ofMinutes(1);
     private static final String STORE =

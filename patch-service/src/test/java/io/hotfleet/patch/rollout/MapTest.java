@@ -88,7 +88,7 @@ class MapTest extends OwnCatalogueTest {
         JsonNode tonight = map().get("tonight");
         assertThat(tonight.get("restarting").asInt()).isOne();
         assertThat(tonight.get("withoutRestart").asInt()).isEqualTo(2);
-        assertThat(tonight.at("/first/0/name").asText()).isEqualTo("c");
+        assertThat(tonight.at("/earliest/0/name").asText()).isEqualTo("c");
 
         Api.post(fleet.path("/pause"), "{}").ok();
         assertThat(map().at("/tonight/restarting").asInt(-1)).isZero();

@@ -48,7 +48,7 @@ class DemoInBrowserTest {
         Cli.Result result = demo.await(Duration.ofMinutes(10));
         assertThat(result.exitCode()).isZero();
 
-        // 18 servers take two hotpatches each; the crash and the undo cost one restart each.
+        // 18 servers need no restart in two months; the crash and the undo cost one restart each.
         assertThat(page.innerText("#story b")).isEqualTo("34 restarts saved.");
         page.locator(".tile.is-DONE").nth(19).waitFor();
         assertThat((Integer) page.evaluate("chapters.size")).isGreaterThan(2);

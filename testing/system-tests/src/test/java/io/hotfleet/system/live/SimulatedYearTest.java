@@ -43,6 +43,7 @@ class SimulatedYearTest {
     /// Reports round to a tenth of a day.
     private static final Offset<Double> DAYS = Offset.offset(0.05 + REPORT_DELAY_MAX.toMinutes() / 1_440.0);
 
+    private final String token = SharedStack.token(SharedStack.CLI);
     private final Catalogue catalogue = VendorFiles.shipped().catalogue();
 
     @AfterEach
@@ -58,8 +59,8 @@ class SimulatedYearTest {
                 servers:
                   - {name: pilot-2019, product: windows-server-2019}
                   - {name: broad-2019, product: windows-server-2019}
-                  - {name: pilot-2022, product: windows-server-2022-azure-edition}
-                  - {name: broad-2022, product: windows-server-2022-azure-edition}
+                  - {name: pilot-2022, product: windows-server-2022, edition: standard}
+                  - {name: broad-2022, product: windows-server-2022, edition: standard}
                   - {name: pilot-2025}
                   - {name: broad-2025}
                 policy:
@@ -74,12 +75,12 @@ class SimulatedYearTest {
                 .pollInterval(Duration.ofSeconds(2))
                 .until(() -> get(LiveStack.PATCH, "/rollouts?state=FINISHED&month=" + LAST)
                         .findValuesAsText("product")
-                        .containsAll(List.of("windows-server-2022-azure-edition", "windows-server-2025")));
+                        .containsAll(List.of("windows-server-2022", "windows-server-2025")));
 
         for (String version : VERSIONS) {
-            String product = "windows-server-" + version + (version.equals("2022") ? "-azure-edition" : "");
+            String product = "windows-server-" + version;
             for (String name : List.of("pilot-" + version, "broad-" + version)) {
-                NodeLogs node = new NodeLogs(SimulatedYearTest::get, name);
+                NodeLogs node = new NodeLogs(this::get, name);
                 List<Update> log = node.verifiedUpdates();
                 assertThat(log)
                         .as(name)
@@ -153,8 +154,8 @@ class SimulatedYearTest {
                 .toList();
     }
 
-    private static JsonNode get(String service, String below) {
-        return new Api(SharedStack.url(service), SharedStack.token(SharedStack.CLI), null).get("fleets/year" + below);
+    private JsonNode get(String service, String below) {
+        return new Api(SharedStack.url(service), token, null).get("fleets/year" + below);
     }
 
     private static void succeed(String... arguments) {
