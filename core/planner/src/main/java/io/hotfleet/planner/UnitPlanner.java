@@ -193,7 +193,8 @@ public final class UnitPlanner {
             return held == null ? new Rest(next) : new Hold(next, held.code(), held.message());
         }
         Obstacle missing = held == null ? works.missing(snapshot, minute) : held;
-        return missing == null || retry < Minutes.NEVER
+        // An approval wakes only the units that are held.
+        return missing == null || (retry < Minutes.NEVER && missing.code() != WaitCode.APPROVAL)
                 ? new Rest(next)
                 : new Hold(next, missing.code(), missing.message());
     }

@@ -8,6 +8,7 @@ import io.hotfleet.planner.Command;
 import io.hotfleet.planner.Decision;
 import io.hotfleet.planner.Dependencies;
 import io.hotfleet.planner.Mark;
+import io.hotfleet.planner.Node;
 import io.hotfleet.planner.NodeReport;
 import io.hotfleet.planner.NodeReport.Outcome;
 import io.hotfleet.planner.Obstacle;
@@ -72,6 +73,10 @@ final class LiveDecisions {
     private final Set<Integer> busy = new HashSet<>();
     private final WindowCache windows = new WindowCache();
     private boolean more;
+
+    /// An updated machine that is down has lost the restart that explained it. Nothing begins until that is counted.
+    private boolean uncountedOutage;
+
     private @Nullable Boolean verdictOverdue;
 
     LiveDecisions(LiveContext in, long notBefore, WorkingSet units, LivenessCheck liveness, OtherTrials trials) {
@@ -124,6 +129,10 @@ final class LiveDecisions {
         // The fence of a withdrawn restart can be an objection to the command of a related machine.
         while (withdrawn.addAll(withdraw(planner))) {
             planner = planner(rollouts);
+        }
+        if (uncountedOutage) {
+            write();
+            return new RoundResult(commands, withdrawn, List.of(), true);
         }
         for (UnitSnapshot unit : inHand()) {
             if (unit.state().due() <= minute && !liveness.postpones(unit.unit())) {
@@ -252,7 +261,12 @@ final class LiveDecisions {
         Withdrawals.Result result = withdrawals.withdraw(requests, minute);
         busy.addAll(result.busy());
         for (int number : result.withdrawn()) {
-            units.put(units.of(in.topology().unit(number)).withdrawn(minute));
+            UnitSnapshot unit = units.of(in.topology().unit(number));
+            Node node = unit.node(unit.state().open().machine());
+            uncountedOutage |= unit.state().open().restart()
+                    && !node.online()
+                    && node.marks().changedAt(node.kb()) > 0;
+            units.put(unit.withdrawn(minute));
         }
         return result.withdrawn().stream()
                 .sorted()

@@ -14,6 +14,7 @@ import io.hotfleet.planner.Restraints;
 import io.hotfleet.planner.Unit;
 import io.hotfleet.planner.UnitSnapshot;
 import io.hotfleet.planner.WaitCode;
+import io.hotfleet.planner.rollout.HarmLimits;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.scheduler.WorkingSet;
 import io.hotfleet.planner.state.LiveState;
@@ -190,14 +191,34 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
                 state.slots().besides(asking.stream().map(Unit::number).toList());
         Map<Integer, UnitSnapshot> snapshots = in.load(numbers);
         List<Integer> unseen = silent.get();
+        List<Rollout> rollouts = stored.get();
+        // A new policy wakes every unit, and its limits apply before the next round.
+        boolean outdated = unjudged.getAsBoolean()
+                || (snapshots.values().stream().anyMatch(unit -> unit.state().due() <= in.minute())
+                        && rollouts.stream().anyMatch(this::runsBeyondLimits));
         return new SlotRules(
                 in.model(),
                 snapshots,
                 restraints.get(),
-                in.gates(unjudged.getAsBoolean() ? judged(stored.get()) : stored.get()),
+                in.gates(outdated ? judged(rollouts) : rollouts),
                 Set.copyOf(unseen),
                 Set.copyOf(state.liveness().neverSeen(unseen).get()),
                 elsewhere.getAsInt());
+    }
+
+    private boolean runsBeyondLimits(Rollout rollout) {
+        return !rollout.state().ended()
+                && !rollout.state().halted()
+                && !rollout.failedHealthCheck()
+                && in.state()
+                        .rollouts()
+                        .kept(rollout.key().id())
+                        .filter(counts -> new HarmLimits(in.policy(), rollout, in.minute())
+                                        .exceeded(counts)
+                                        .isPresent()
+                                || counts.breach(in.policy().failureGate(), rollout.accepted())
+                                        .isPresent())
+                        .isPresent();
     }
 
     /// The rollouts as the next round will find them: whoever has reported harm may ask for the next machine's

@@ -43,7 +43,11 @@ class RolloutModelTest {
 
     /// These have found faults. They show them only until a kind of event is added.
     @ParameterizedTest
-    @ValueSource(longs = {259, 2591, 2759, 6133, 10_023, 15_503, 15_941, 20_747, 28_751, 33_274, 35_738, 36_931})
+    @ValueSource(
+            longs = {
+                259, 2591, 2759, 6133, 10_023, 15_503, 15_941, 20_747, 28_751, 33_274, 35_738, 36_931, 42_197, 49_652,
+                61_310
+            })
     void aRareHistoryBreaksNoRule(long seed) {
         assertThat(History.of(seed).run(MemoryFleetUnderTest::new).failure()).isNull();
     }
