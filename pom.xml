@@ -612,8 +612,9 @@
           <configuration>
             <!-- a module's tests are over before the optimising compiler has paid for itself -->
             <!-- With the default sizes, loading and compiling classes causes full collections; so too in .mvn/jvm.config. -->
+            <!-- Bytecode is verified when the packaged programs are tested. -->
             <!-- Huge pages save page faults. Only Linux has the option, and a kernel may have them switched off. -->
-            <argLine>@{argLine} -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler-level} -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=256m -XX:SweeperThreshold=80 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -Djunit.jupiter.execution.timeout.default=${test.timeout} -Djunit.jupiter.execution.timeout.threaddump.enabled=true</argLine>
+            <argLine>@{argLine} -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler-level} -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=256m -XX:SweeperThreshold=80 -XX:+UnlockDiagnosticVMOptions -XX:-PrintWarnings -XX:-BytecodeVerificationRemote -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -Djunit.jupiter.execution.timeout.default=${test.timeout} -Djunit.jupiter.execution.timeout.threaddump.enabled=true</argLine>
             <systemPropertyVariables>
               <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
               <maven.home>${maven.home}</maven.home>

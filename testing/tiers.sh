@@ -2,7 +2,7 @@
 # The test tiers behind `./hotfleet test`. The profiles tier-* in pom.xml select their tests.
 
 readonly LONG_PARTS=(scenarios kills floods requests seeds fuzz)
-readonly LONG_SIZES=(-Dhotfleet.kills=100 -Dhotfleet.servers=20 -Dhotfleet.generated.random=200 -Dhotfleet.gate.runs=1000 -Dhotfleet.all-seeds=true)
+readonly LONG_SIZES=(-Dhotfleet.kills=100 -Dhotfleet.servers=20 -Dhotfleet.generated.random=200 -Dhotfleet.body-kib=8192 -Dhotfleet.gate.runs=1000 -Dhotfleet.all-seeds=true)
 # By default Jazzer measures coverage only in the test's own module, because the others are jars.
 readonly FUZZED='-Djazzer.instrument=io.hotfleet.inventory.**,io.hotfleet.assessment.**,io.hotfleet.windows.**,io.hotfleet.publication.**'
 readonly ERROR_LINES=12 ERROR_COLUMNS=500

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -134,6 +135,7 @@ class DescriptionTest {
     }
 
     @Test
+    @Tag("requests")
     void noBodyBreaksTheService() {
         HostileBodies.requireThatAllAreRefused();
         HostileBodies.requireThatNoneFails();

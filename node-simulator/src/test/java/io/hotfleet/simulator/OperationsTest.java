@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.is;
 import io.hotfleet.fixtures.ApiDescription;
 import io.hotfleet.fixtures.HostileBodies;
 import io.quarkus.test.junit.QuarkusTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What those see who run the service.
@@ -53,6 +54,7 @@ class OperationsTest {
     }
 
     @Test
+    @Tag("requests")
     void noBodyBreaksTheService() {
         HostileBodies.requireThatAllAreRefused();
         HostileBodies.requireThatNoneFails();
