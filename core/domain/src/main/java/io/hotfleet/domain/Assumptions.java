@@ -72,6 +72,11 @@ public record Assumptions(
                 : seconds;
     }
 
+    /// How long all the updates after `kb` take. They replace files, as a cumulative update does.
+    public Span furtherInstall() {
+        return cumulativeInstall;
+    }
+
     public int interruptionSeconds(String roleType) {
         return roleInterruptionSeconds.getOrDefault(roleType, INTERRUPTIONS.getOrDefault(roleType, 0));
     }

@@ -64,15 +64,10 @@ public record Command(
         return kb == null ? WaitText.RESTART_FOR_FIXES.of() : Message.verbatim(kb);
     }
 
-    /// How long all the updates after `kb` take. They replace files, as a cumulative update does.
-    public static Assumptions.Span furtherInstall(Assumptions assumed) {
-        return assumed.cumulativeInstall();
-    }
-
     /// The minute by which even a slow machine has carried it out.
     public long expectedEnd(Assumptions assumed) {
         long seconds = assumed.longestSeconds(assumed.cumulativeInstall(), restart, drainRoles)
-                + (others.isEmpty() ? 0 : furtherInstall(assumed).longestSeconds());
+                + (others.isEmpty() ? 0 : assumed.furtherInstall().longestSeconds());
         return at + Math.ceilDiv(seconds, SECONDS_A_MINUTE);
     }
 

@@ -193,7 +193,7 @@ public final class UnitPlanner {
             return held == null ? new Rest(next) : new Hold(next, held.code(), held.message());
         }
         Obstacle missing = held == null ? works.missing(snapshot, minute) : held;
-        // An approval wakes only the units that are held.
+        // A missing approval is shown at once, so that it can be given before the retry.
         return missing == null || (retry < Minutes.NEVER && missing.code() != WaitCode.APPROVAL)
                 ? new Rest(next)
                 : new Hold(next, missing.code(), missing.message());
@@ -284,11 +284,15 @@ public final class UnitPlanner {
                 return Optional.of(new Obstacle(
                         WaitCode.RETRY, WaitText.RETRY_DUE.of(Minutes.instant(work.retryAt(node, minute)))));
             }
-            if (plan.definition().policy().clusterSoakMinutes() > 0 && soaked(snapshot, work) > minute) {
+            // The node whose turn comes first may have a longer soak, if only this one's update is expedited.
+            long soaked = decideAmong(snapshot, minute, Among.REQUESTED) instanceof Wait first
+                            && first.code() == WaitCode.CLUSTER_SOAK
+                    ? Math.max(first.until(), soaked(snapshot, work))
+                    : soaked(snapshot, work);
+            if (plan.definition().policy().clusterSoakMinutes() > 0 && soaked > minute) {
                 return Optional.of(new Obstacle(
                         WaitCode.CLUSTER_SOAK,
-                        WaitText.CLUSTER_SOAK_UNTIL.of(
-                                snapshot.unit().name(), Minutes.instant(soaked(snapshot, work)))));
+                        WaitText.CLUSTER_SOAK_UNTIL.of(snapshot.unit().name(), Minutes.instant(soaked))));
             }
             return work.restart() ? related.refusal(snapshot.unit(), member, minute) : Optional.empty();
         }
@@ -463,9 +467,7 @@ public final class UnitPlanner {
                     : assumed.cumulativeInstall();
         }
         return assumed.longestSeconds(install, work.restart(), drained(unit, work.member()))
-                + (work.furtherKbs().isEmpty()
-                        ? 0
-                        : Command.furtherInstall(assumed).longestSeconds());
+                + (work.furtherKbs().isEmpty() ? 0 : assumed.furtherInstall().longestSeconds());
     }
 
     /// A cluster of one node has nowhere to move its roles to.

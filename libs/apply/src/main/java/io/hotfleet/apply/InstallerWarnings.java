@@ -1,11 +1,15 @@
 package io.hotfleet.apply;
 
+import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.CatalogueAge;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.fleet.ClusteredRole;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.Window;
+import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import java.time.Instant;
@@ -27,6 +31,9 @@ final class InstallerWarnings {
         if (policy.installer() != Policy.Installer.EXTERNAL && !policy.installsOtherUpdates()) {
             warnings.add(Diagnostic.of(DiagnosticCode.OTHER_UPDATES_NOT_INSTALLED));
         }
+        if (policy.installsOtherUpdates() && policy.otherUpdates() == Policy.OtherUpdates.WITH_RESTART) {
+            warnings.addAll(shortWindows(declared.fleet()));
+        }
         // The bypass flag of a VM's export is what the portal calls Customer Managed Schedules.
         Set<String> scheduled = declared.assessment().diagnostics().stream()
                 .filter(diagnostic -> diagnostic.code() == DiagnosticCode.SAFETY_CHECKS_BYPASSED)
@@ -42,6 +49,39 @@ final class InstallerWarnings {
             warnings.add(Diagnostic.of(DiagnosticCode.AZURE_MAY_PATCH).about(patched));
         }
         return warnings;
+    }
+
+    private static List<Diagnostic> shortWindows(Fleet fleet) {
+        Map<String, Cluster> clusters =
+                fleet.clusters().stream().collect(Collectors.toMap(Cluster::name, cluster -> cluster));
+        Assumptions assumed = fleet.assumptions();
+        List<String> names = new ArrayList<>();
+        long longest = 0;
+        for (Machine machine : fleet.machines()) {
+            Cluster cluster = clusters.get(machine.cluster());
+            Window window = cluster == null ? machine.window() : cluster.window();
+            long seconds = assumed.longestSeconds(
+                            assumed.cumulativeInstall(), true, cluster == null ? 0 : rolesPerNode(cluster))
+                    + assumed.furtherInstall().longestSeconds();
+            if (window != null && seconds > window.schedule().seconds()) {
+                names.add(machine.name());
+                longest = Math.max(longest, seconds);
+            }
+        }
+        return names.isEmpty()
+                ? List.of()
+                : List.of(Diagnostic.of(DiagnosticCode.WINDOW_OMITS_OTHER_UPDATES, Math.ceilDiv(longest, 60))
+                        .about(names));
+    }
+
+    private static int rolesPerNode(Cluster cluster) {
+        return cluster.nodes().size() < 2 || cluster.clusteredRoles() == null
+                ? 0
+                : Math.ceilDiv(
+                        cluster.clusteredRoles().stream()
+                                .mapToInt(ClusteredRole::count)
+                                .sum(),
+                        cluster.nodes().size());
     }
 
     /// A rollout exists only for what the catalogue has, so nothing else would show that these machines wait.

@@ -117,6 +117,21 @@ class ApplyWarningsTest {
     }
 
     @Test
+    void windowsThatLeaveNoTimeForDotNetAreNamed() {
+        String servers = """
+                servers: [any, {name: short, window: {day: saturday, start: "22:00", hours: 1}},
+                  {name: long, window: {day: saturday, start: "22:00", hours: 2}}]
+                clusters: [{name: c, nodes: [c1, c2], window: {day: sunday, start: "22:00", hours: 1}}]
+                """;
+
+        assertThat(installerWarnings(yaml(servers + "policy: {otherUpdates: with-restart}")))
+                .flatMap(Diagnostic::machines)
+                .containsExactlyInAnyOrder("short", "c1", "c2");
+        assertThat(installerWarnings(yaml(servers + "policy: {otherUpdates: install}")))
+                .isEmpty();
+    }
+
+    @Test
     void virtualMachinesThatAzureMayPatchAreNamed() {
         Source fleet = yaml("""
                 policy: {otherUpdates: install}

@@ -83,7 +83,7 @@ class ApprovalResource {
             @PathParam("fleet") FleetId fleet, @PathParam("rollout") String rollout, @NotNull ApprovalBody body) {
         return fleets.change(fleet, in -> {
             requireOffered(in, rollout);
-            new HoldTables(in.sql(), in.fleet()).wake(in.minute());
+            new HoldTables(in.sql(), in.fleet()).wakeAll(in.minute());
             return in.sql()
                     .list(
                             APPROVE,
@@ -107,7 +107,7 @@ class ApprovalResource {
             if (in.sql().rows(WITHDRAW, in.fleet(), rollout).rowCount() == 0) {
                 requireOffered(in, rollout);
             }
-            new HoldTables(in.sql(), in.fleet()).wake(in.minute());
+            new HoldTables(in.sql(), in.fleet()).wakeAll(in.minute());
         });
     }
 

@@ -424,6 +424,9 @@ public enum DiagnosticCode {
             WARNING,
             "Nobody installs the security updates of .NET: Hotfleet only lists them, and automatic updates should be off."
                     + " Under `policy`, add the line `otherUpdates: with-restart`."),
+    WINDOW_OMITS_OTHER_UPDATES(
+            WARNING,
+            "With `otherUpdates: with-restart`, the security updates of .NET are never installed if the window is too short for them and the Windows update together. Lengthen it to {minutes} minutes, or set `otherUpdates: install`, for: {machines}"),
     AZURE_MAY_PATCH(
             WARNING,
             "Azure updates and restarts a VM in the patch mode AutomaticByPlatform, and ignores slots, rings and blocks."

@@ -82,9 +82,7 @@ final class PunctualAgents {
         int drain = command.drainRoles() * assumed.drainPerRole().seconds();
         int install = command.action() == Command.Action.FIX
                 ? 0
-                : (command.others().isEmpty()
-                                ? 0
-                                : Command.furtherInstall(assumed).seconds())
+                : (command.others().isEmpty() ? 0 : assumed.furtherInstall().seconds())
                         + (command.contents() == Command.Contents.HOTPATCH
                                         ? assumed.hotpatchInstall()
                                         : assumed.cumulativeInstall())

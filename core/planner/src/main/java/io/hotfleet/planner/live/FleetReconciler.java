@@ -332,8 +332,8 @@ public final class FleetReconciler {
         while (upToDate && mayOpenMore(reader, now, progress, now.rings().soakEnds(policy()))) {
             holds.wakeRing(now.rings().open(), minute);
             RolloutProgress.Ring closed = batches.closed(now.rings());
-            if (closed.done() < closed.machines()) {
-                // Its remaining batches open too. Their machines were excused, or found the update superseded.
+            if (closed.done() < closed.machines() || closed.openUnits() > 0) {
+                // Its remaining batches open too. Their machines were excused, superseded, or owed other updates.
                 holds.wakeRing(now.rings().open() - 1, minute);
             }
             if (now.rings().open() == in.pilotRing(now.key().product()) + 1) {

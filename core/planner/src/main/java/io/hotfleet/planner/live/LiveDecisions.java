@@ -287,7 +287,7 @@ final class LiveDecisions {
         UnitSnapshot now = snapshot;
         for (int i = 0; i < Scheduler.DECISIONS_MAX && isUndecided(now.state()); i++) {
             long at = Math.max(now.state().next(), notBefore);
-            Decision decision = awaitVerdict(liveness.vet(now, planner.decide(now, at), in.topology()));
+            Decision decision = awaitVerdict(liveness.vet(now, planner.decide(now, at), in.topology()), at);
             UnitSnapshot after = now.after(decision, start.cursor() + commands.size() + 1);
             if (decision instanceof Decision.Act) {
                 if (at < minute
@@ -312,14 +312,17 @@ final class LiveDecisions {
         return now.overtaken();
     }
 
-    private Decision awaitVerdict(Decision decision) {
+    /// A decision for an earlier minute is taken again for this one, in which a removal may come first.
+    private Decision awaitVerdict(Decision decision, long at) {
         if (!(decision instanceof Decision.Act act) || act.command().action() != Command.Action.INSTALL) {
             return decision;
         }
         if (verdictOverdue == null) {
             verdictOverdue = new HealthGate(in).isOverdue();
         }
-        return verdictOverdue ? new Decision.Wait(minute + 1, HealthGate.OVERDUE.code()) : decision;
+        return verdictOverdue
+                ? new Decision.Wait(at < minute ? minute : minute + 1, HealthGate.OVERDUE.code())
+                : decision;
     }
 
     /// From when the unit's open command is withdrawn unless it has been started.

@@ -18,7 +18,6 @@ import io.hotfleet.planner.rollout.HarmLimits;
 import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutProgress;
-import io.hotfleet.planner.rollout.RolloutState;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,8 +45,7 @@ record RolloutUndo(LiveContext in) {
         in.state().rollouts().block(rollout.key().id(), kb, block, in.real());
         Message reason = withSuccessors(
                 RolloutReason.UNDONE_BY.of(kb, by, why), rollout.key().product(), kb);
-        Rollout now =
-                rollout.with(new RolloutState.Undoing(reason), in.minute()).waitingFor(null);
+        Rollout now = rollout.undoing(reason, in.minute());
         in.state().rollouts().write(now);
         in.state().rollouts().remark(now, new Remark(block.by(), block.reason()));
         return now;

@@ -162,12 +162,12 @@ public final class InMemoryLiveFleet {
 
     public void approve(RolloutId rollout) {
         state.restraints().approved().add(rollout.value());
-        state.restraints().wake(minute());
+        state.restraints().wakeAll(minute());
     }
 
     public void revokeApproval(RolloutId rollout) {
         state.restraints().approved().remove(rollout.value());
-        state.restraints().wake(minute());
+        state.restraints().wakeAll(minute());
     }
 
     public void block(String kb, Blocks.Block block) {

@@ -18,7 +18,8 @@ import java.util.Optional;
 /// @param version count of the changes of its state
 /// @param accepted failures of each ring that somebody resumed in spite of
 /// @param waiting as the leader last found it; null unless it is running, held, or has failed its health check
-/// @param reopened the minute in which it last ran again after it had finished; 0 if it never has
+/// @param reopened the minute in which it last ran again after it had finished; 0 if it never has, or
+///     [#UNDONE_AFTER_FINISHING]
 public record Rollout(
         Key key,
         long appeared,
@@ -32,6 +33,9 @@ public record Rollout(
         long reopened,
         Findings findings) {
     private static final int[] NONE = {};
+
+    /// Shows that it has finished once. The minute is too early to make any evidence count as accepted.
+    private static final long UNDONE_AFTER_FINISHING = 1;
 
     /// @param kb null for a month
     public record Key(RolloutId id, String product, YearMonth month, String kb) {
@@ -101,6 +105,21 @@ public record Rollout(
         return now.equals(findings)
                 ? this
                 : new Rollout(key, appeared, state, started, changed, version, accepted, rings, waiting, reopened, now);
+    }
+
+    public Rollout undoing(Message reason, long minute) {
+        return new Rollout(
+                key,
+                appeared,
+                new RolloutState.Undoing(reason),
+                started,
+                minute,
+                version + 1,
+                accepted,
+                rings,
+                null,
+                state instanceof RolloutState.Finished ? Math.max(reopened, UNDONE_AFTER_FINISHING) : reopened,
+                findings);
     }
 
     public Rollout reopening(long minute) {

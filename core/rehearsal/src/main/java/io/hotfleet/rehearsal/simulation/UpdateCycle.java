@@ -3,7 +3,6 @@ package io.hotfleet.rehearsal.simulation;
 import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.Assumptions.Span;
 import io.hotfleet.node.kernel.Randoms;
-import io.hotfleet.planner.Command;
 
 /// How long the parts of one node's cycle take: drain, install, restart.
 ///
@@ -36,9 +35,7 @@ public record UpdateCycle(int drainSeconds, int installSeconds, int downSeconds)
 
     UpdateCycle plusOtherUpdates(Assumptions assumptions) {
         return new UpdateCycle(
-                drainSeconds,
-                installSeconds + Command.furtherInstall(assumptions).seconds(),
-                downSeconds);
+                drainSeconds, installSeconds + assumptions.furtherInstall().seconds(), downSeconds);
     }
 
     /// The minute at which the cycle that began at `atMinute` has ended: rounded up, and later than its start.
