@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class MonthlyCsv {
     private static final String HEADER =
             "month,final,name,cluster,ring,product,state,kb,confirmed,patchedAt,daysExposed,atMost,due,late,restarts,installed,"
-                    + "missing,missingSince,missingOutOfBand,missingOthers,searched,cvesClosed,approvers,references,tickets,exceptions,joined,left,otherDaysExposed,overdue\r\n";
+                    + "missing,missingSince,missingOutOfBand,missingOthers,searched,cvesClosed,approvers,references,tickets,exceptions,joined,left,otherDaysExposed,overdue,lapseMinutes\r\n";
 
     private MonthlyCsv() {}
 
@@ -66,7 +66,8 @@ final class MonthlyCsv {
                             one.joined(),
                             one.left(),
                             exposure.otherDays(),
-                            joined(exposure.overdue().stream()))
+                            joined(exposure.overdue().stream()),
+                            exposure.lapseMinutes())
                     .map(value -> CsvField.of(Objects.toString(value, "")))
                     .collect(Collectors.joining(",", "", "\r\n")));
         }

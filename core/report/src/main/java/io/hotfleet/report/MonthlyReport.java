@@ -76,6 +76,7 @@ public record MonthlyReport(
     /// @param late whether it lacked any security update after its deadline; null if unknown or without a deadline
     /// @param otherDays of this month without one of the other security updates; null if unknown
     /// @param overdue the updates whose deadlines it missed
+    /// @param lapseMinutes without an earlier update that was removed after its deadline; null if there were none
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record MonthlyExposure(
             @Nullable Instant patchedAt,
@@ -84,7 +85,8 @@ public record MonthlyReport(
             @Nullable Instant due,
             @Nullable Boolean late,
             @Nullable Double otherDays,
-            List<String> overdue) {}
+            List<String> overdue,
+            @Nullable Long lapseMinutes) {}
 
     /// @param windows the month's updates, of which one suffices
     /// @param since the first month whose update it lacks
@@ -109,7 +111,9 @@ public record MonthlyReport(
         FAILED,
         /// The agent found another update than expected, for example after a snapshot was restored.
         FOUND,
-        RESTARTED
+        RESTARTED,
+        STOP_ERROR,
+        POWER_LOSS
     }
 
     /// An approval, a ticket or an exception. Ring, cluster, role and machine narrow it.

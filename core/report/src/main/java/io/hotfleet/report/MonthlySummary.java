@@ -53,6 +53,10 @@ record MonthlySummary(MonthlyReport report, ZoneId zone) {
                 sentences,
                 tr("Servers that may have missed the deadline"),
                 one -> one.exposure().late() == null && one.exposure().due() != null);
+        note(
+                sentences,
+                tr("Servers that lost an earlier update through a removal"),
+                one -> one.exposure().lapseMinutes() != null);
         note(sentences, tr("Servers that lack other security updates"), one -> !one.missing()
                 .others()
                 .isEmpty());

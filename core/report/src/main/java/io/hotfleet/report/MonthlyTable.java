@@ -139,6 +139,8 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
                                             case FAILED -> tr("failed");
                                             case FOUND -> tr("found on the server");
                                             case RESTARTED -> tr("restarted");
+                                            case STOP_ERROR -> tr("crashed (stop error)");
+                                            case POWER_LOSS -> tr("lost power");
                                         },
                                         event.kb(),
                                         yesNo(event.restart()),
@@ -243,6 +245,7 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
 
     private static String notes(MonthlyMachine one, YearMonth month, boolean firstMonth) {
         YearMonth since = one.missing().since();
+        Long lapse = one.exposure().lapseMinutes();
         return Stream.of(
                         Boolean.TRUE.equals(one.exposure().late())
                                 ? tr(
@@ -252,6 +255,9 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
                         one.exposure().late() == null && one.exposure().due() != null
                                 ? tr("deadline may have been missed")
                                 : null,
+                        lapse == null
+                                ? null
+                                : tr("a removal left it without an earlier update for %s min", Words.count(lapse)),
                         since != null && since.isBefore(month)
                                 ? tr("behind since %s", Words.period(since.toString(), since.toString()))
                                 : null,

@@ -46,7 +46,7 @@ class MonthlyDocumentTest {
                             MonthlyState.PATCHED,
                             "KB5131077",
                             true,
-                            new MonthlyExposure(AT, 4.1, false, null, null, null, List.of()),
+                            new MonthlyExposure(AT, 4.1, false, null, null, null, List.of(), 30L),
                             0,
                             List.of(new MonthlyEvent(AT, MonthlyEventKind.INSTALLED, "KB5131077", false, true)),
                             new MonthlyMissing(List.of(), null, List.of(), List.of(), false),
@@ -62,7 +62,7 @@ class MonthlyDocumentTest {
                             MonthlyState.MISSING,
                             "KB5122871",
                             true,
-                            new MonthlyExposure(null, 28.0, false, AT, true, 28.0, List.of("KB5000001")),
+                            new MonthlyExposure(null, 28.0, false, AT, true, 28.0, List.of("KB5000001"), null),
                             0,
                             List.of(),
                             new MonthlyMissing(
@@ -116,7 +116,8 @@ class MonthlyDocumentTest {
                         "KB5131080, KB5000001",
                         "deadline missed for KB5000001; behind since October 2026; exception 1",
                         "app-1",
-                        "14 Nov 2026, 22:04 CET");
+                        "14 Nov 2026, 22:04 CET",
+                        "without an earlier update for 30 min");
         assertThat(text(Format.TEXT, Language.DE)).contains("Patchbericht für contoso", "4,1");
     }
 
@@ -124,7 +125,7 @@ class MonthlyDocumentTest {
     void csvRepeatsTheApprovalAndTheExceptionsInEachRow() {
         assertThat(text(Format.CSV, Language.DE).lines())
                 .hasSize(3)
-                .allMatch(line -> line.split(",", -1).length == 30)
+                .allMatch(line -> line.split(",", -1).length == 31)
                 .last()
                 .asString()
                 .contains("change-board,'=CHG1001,,Hold: close (sql) by dba from %s until %s: <script>year-end"

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class MachineLogs {
     /// Only rows that history pruning keeps: outcomes up to FAILED, and changes of the update.
     private static final String HISTORY = """
-            select machine, at, outcome, command is not null as commanded, kb, removed, down_seconds, kb_before, kb_after
+            select machine, at, outcome, command is not null as commanded, kb, removed, down_seconds, kb_before, kb_after, state
             from history where fleet = $1 and at >= $2 and (kb_after is not null or outcome <= $4 and at < $3)
             order by machine, seq""";
     private static final String OTHERS =
@@ -130,10 +130,19 @@ final class MachineLogs {
             if (!restart) {
                 return;
             }
-            kind = MonthlyEventKind.RESTARTED;
+            kind = commanded ? MonthlyEventKind.RESTARTED : cause(row);
             kb = null;
         }
         of(events, row).add(new MonthlyEvent(at, kind, kb, restart, commanded));
+    }
+
+    /// The history stores a restart's cause as the fixed words of `NodeReport.detail`.
+    private static MonthlyEventKind cause(Row row) {
+        return switch (Objects.toString(row.getString("state"), "")) {
+            case "stop error" -> MonthlyEventKind.STOP_ERROR;
+            case "power loss" -> MonthlyEventKind.POWER_LOSS;
+            default -> MonthlyEventKind.RESTARTED;
+        };
     }
 
     /// One that had a command of its own is in the history too, with its restart.

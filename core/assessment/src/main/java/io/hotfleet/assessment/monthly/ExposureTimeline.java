@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// the time between an undo and its fix.
 final class ExposureTimeline {
     private static final double MINUTES_PER_TENTH_DAY = 144;
+    private static final Duration LAPSE_MAX = Duration.ofDays(1);
 
     private final ProductMonth month;
     private @Nullable String kb;
@@ -19,6 +20,9 @@ final class ExposureTimeline {
     private final Lateness lateness = new Lateness();
     private Duration exposed = Duration.ZERO;
     private boolean atMost;
+    /// The update before `kb`; null unless that change was observed.
+    private @Nullable String previous;
+    private Duration lapsed = Duration.ZERO;
     /// Whether it was registered with the update, at an unknown time after the release.
     private final boolean undated;
 
@@ -33,7 +37,7 @@ final class ExposureTimeline {
     void follow(MachineLog.Change change) {
         MonthlyState next = month.state(change.after(), state);
         Instant at = change.at().isAfter(position) ? change.at() : position;
-        month.owedWith(kb).ifPresent(owed -> lateness.lacked(owed, change.observed() ? at : position, at));
+        month.owedWith(kb).ifPresent(owed -> judge(owed, change, at));
         if (state != MonthlyState.PATCHED) {
             exposed = exposed.plus(Duration.between(position, at));
             boolean certain = next == MonthlyState.MISSING || (state == MonthlyState.MISSING && change.observed());
@@ -41,9 +45,24 @@ final class ExposureTimeline {
             atMost |= !certain;
             patchedAt = at;
         }
+        previous = change.observed() ? kb : null;
         kb = change.after();
         state = next;
         position = at;
+    }
+
+    /// Removing a hotpatch returns a machine to its baseline, so it loses earlier months' fixes too. That lapse is
+    /// always reported, but misses no deadline if they are soon reinstalled.
+    private void judge(Lateness.Owed owed, MachineLog.Change change, Instant at) {
+        Instant certainly = change.observed() ? at : position;
+        if (position.isAfter(owed.due()) && month.coversEarlier(previous, owed)) {
+            lapsed = lapsed.plus(Duration.between(position, at));
+            if (lapsed.compareTo(LAPSE_MAX) <= 0 && month.coversEarlier(change.after(), owed)) {
+                month.owedWith(previous).ifPresent(neverHad -> lateness.lacked(neverHad, certainly, at));
+                return;
+            }
+        }
+        lateness.lacked(owed, certainly, at);
     }
 
     @Nullable
@@ -69,7 +88,8 @@ final class ExposureTimeline {
                 lateness.firstMissed().orElse(month.due()),
                 month.hasDeadline() ? lateness.late() : null,
                 searched || !others.gaps().isEmpty() ? days(others.exposed()) : null,
-                lateness.overdue());
+                lateness.overdue(),
+                lapsed.isZero() ? null : lapsed.toMinutes());
     }
 
     private static double days(Duration time) {

@@ -104,6 +104,14 @@ final class ProductMonth {
         return release(kb).flatMap(has -> owedWith.computeIfAbsent(has.kb(), unused -> firstOwed(has)));
     }
 
+    /// Whether `owed` was due before the month's update, and a machine with `kb` has its fixes.
+    boolean coversEarlier(@Nullable String kb, Lateness.Owed owed) {
+        return due != null
+                && owed.due().isBefore(due)
+                && release(kb).isPresent()
+                && owedWith(kb).map(next -> next.due().isAfter(owed.due())).orElse(true);
+    }
+
     private Optional<Lateness.Owed> firstOwed(Release has) {
         return catalogue.releases(product).stream()
                 .filter(row -> row.releaseDate() != null && row.appears().isAfter(has.appears()))

@@ -86,6 +86,23 @@ class MonthAssessorTest {
                 .containsExactly(state, days, atMost, late, cves);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "hot 29=dec 30=oct 31=hot, false, 1440",
+        "hot 29=dec 30=oct 32=hot, true,  2880",
+        "hot 29=dec 37=oct,        true,  1440",
+        "hot 29=dec 30~oct 31=hot, true,",
+        "oct 29=dec 30=oct 31=hot, true,  1440"
+    })
+    void anEarlierUpdateThatIsReinstalledWithinADayMissesNoDeadline(String story, boolean late, Long minutes) {
+        Policy policy = Policy.DEFAULT.with(PolicySetting.DEADLINE, 14 * 1_440);
+        MonthlyMachine line =
+                new MonthAssessor(NOVEMBER.next(), day(38), CATALOGUE, policy, row -> false, List.of()).add(log(story));
+
+        assertThat(line.exposure().late()).isEqualTo(late);
+        assertThat(line.exposure().lapseMinutes()).isEqualTo(minutes);
+    }
+
     @Test
     void anUpdateThatWasNotImportedHasADeadlineToo() {
         PatchMonth december = NOVEMBER.next();
