@@ -101,7 +101,10 @@ final class ApplyCommand implements Callable<Integer> {
         if (!simulate && (from != null || releases != null || !faulty.isEmpty())) {
             throw Failure.badInput("--from, --faulty and --releases require --simulate");
         }
-        faulty.forEach(fault -> UpdateFault.parse("--faulty", fault));
+        List<UpdateFault> faults = faulty.stream()
+                .map(fault -> UpdateFault.parse("--faulty", fault))
+                .distinct()
+                .toList();
         List<InputFile> inputs = columns.files(files);
         InputFile overlay = releases == null ? null : InputFile.of(releases);
         Map<String, @Nullable Object> fields = new LinkedHashMap<>(
@@ -121,7 +124,19 @@ final class ApplyCommand implements Callable<Integer> {
                     simulate || (services.has(Service.SIMULATOR) && (!services.has(Service.PATCH) || isLarge(inputs)));
             OutputFile.of("-").write(needsSimulator ? apply.apply(Service.SIMULATOR) : real(apply, services));
         }
+        if (!json && !dryRun) {
+            faults.forEach(fault -> System.out.println(confirmation(fault)));
+        }
         return 0;
+    }
+
+    private static String confirmation(UpdateFault fault) {
+        return "Simulated fault: %s, %d min after a machine%s installs %s."
+                .formatted(
+                        fault.kind().word(),
+                        fault.delay().toMinutes(),
+                        fault.role() == null ? "" : " with the role " + fault.role(),
+                        fault.kb());
     }
 
     /// In earlier releases, only node-simulator has the operation.

@@ -3,14 +3,19 @@ package io.hotfleet.cli.doctor;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.api.FleetOverview;
 import io.hotfleet.api.FleetView;
+import io.hotfleet.api.SecurityCounts;
 import io.hotfleet.cli.connection.JsonApi;
 import io.hotfleet.cli.connection.Responses;
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.CatalogueAge;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.stack.Failure;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Warns of each real fleet whose security updates nobody installs.
-record OtherUpdatesCheck(JsonApi patch) {
+record OtherUpdatesCheck(JsonApi patch, Supplier<Catalogue> catalogue) {
     private static final String CHECK = "other-updates";
 
     List<Finding> run() {
@@ -18,40 +23,60 @@ record OtherUpdatesCheck(JsonApi patch) {
             return patch.list("fleets").stream()
                     .map(item -> Responses.read(item, FleetView.class))
                     .filter(fleet -> fleet.live() && !fleet.simulated())
-                    .map(fleet -> check(fleet.fleet()))
+                    .flatMap(fleet -> check(fleet.fleet()).stream())
                     .toList();
         } catch (Failure e) {
             return List.of(Finding.skipped(CHECK, "The fleets could not be listed. " + Finding.sentence(e), ""));
         }
     }
 
-    private Finding check(String fleet) {
+    private List<Finding> check(String fleet) {
         String path = "fleets/" + JsonApi.encode(fleet);
+        List<Finding> findings = new ArrayList<>();
         try {
             // The policy is not bound, because a later service may have settings that this version would reject.
             JsonNode policy = patch.get(path).at("/definition/policy");
             if (policy.path("installer").asText().equalsIgnoreCase(Policy.Installer.EXTERNAL.name())) {
-                return Finding.skipped(CHECK, fleet + ": another tool installs the updates.", "");
+                return List.of(Finding.skipped(CHECK, fleet + ": another tool installs the updates.", ""));
             }
             String report = Policy.OtherUpdates.REPORT.name();
             if (policy.path("otherUpdates").asText(report).equalsIgnoreCase(report)) {
-                return Finding.warning(
+                findings.add(Finding.warning(
                         CHECK,
                         fleet + ": nobody installs the security updates of .NET; Hotfleet only lists them.",
-                        "Set `otherUpdates: with-restart` in the fleet's policy.");
+                        "Set `otherUpdates: with-restart` in the fleet's policy."));
             }
-            long unattended = Responses.read(patch.get(path + "/overview"), FleetOverview.class)
-                    .security()
-                    .unattended();
-            return unattended == 0
-                    ? Finding.pass(CHECK, fleet + ": Hotfleet installs the security updates of Windows and .NET.")
-                    : Finding.warning(
-                            CHECK,
-                            "%s: security updates that Hotfleet does not install are missing on %d of its machines."
-                                    .formatted(fleet, unattended),
-                            "'hotfleet fleet show %s' lists them.".formatted(fleet));
+            FleetOverview overview = Responses.read(patch.get(path + "/overview"), FleetOverview.class);
+            if (overview.security().unattended() > 0) {
+                findings.add(unattended(fleet, overview.security()));
+            }
+            findings.addAll(notImported(overview, catalogue.get()));
         } catch (Failure e) {
-            return Finding.skipped(CHECK, fleet + " could not be read. " + Finding.sentence(e), "");
+            findings.add(Finding.skipped(CHECK, fleet + " could not be read. " + Finding.sentence(e), ""));
         }
+        return findings.isEmpty()
+                ? List.of(Finding.pass(CHECK, fleet + ": Hotfleet installs the security updates of Windows and .NET."))
+                : findings;
+    }
+
+    private static Finding unattended(String fleet, SecurityCounts security) {
+        return Finding.warning(
+                CHECK,
+                "%s: security updates that Hotfleet does not install are missing on %d of its machines."
+                        .formatted(fleet, security.unattended()),
+                "'hotfleet fleet show %s' lists them.".formatted(fleet));
+    }
+
+    static List<Finding> notImported(FleetOverview fleet, Catalogue catalogue) {
+        List<String> products = fleet.installed().stream()
+                .map(FleetOverview.InstalledCount::product)
+                .toList();
+        return CatalogueAge.lacking(catalogue, products, fleet.at()).stream()
+                .map(product -> Finding.warning(
+                        CHECK,
+                        "%s: the catalogue lacks the latest update of %s, so Hotfleet cannot install it."
+                                .formatted(fleet.fleet(), product),
+                        "Run 'hotfleet import --online'."))
+                .toList();
     }
 }

@@ -54,7 +54,7 @@ record ServiceCheck(Connection connection, ClockCheck clock) {
             return findings;
         }
         findings.addAll(new TicketCheck(connection.api(Service.PATCH)).run());
-        findings.addAll(new OtherUpdatesCheck(connection.api(Service.PATCH)).run());
+        findings.addAll(new OtherUpdatesCheck(connection.api(Service.PATCH), this::releases).run());
         if (withCatalogue) {
             findings.addAll(catalogue(now));
         }
@@ -121,14 +121,17 @@ record ServiceCheck(Connection connection, ClockCheck clock) {
                 connection.client(service).request(path).timeout(TIMEOUT).build(), BodyHandlers.discarding());
     }
 
+    private Catalogue releases() {
+        return Catalogue.of(new DeployedVendorData(connection::client)
+                .read(List.of(Section.RELEASES))
+                .rows(Section.RELEASES));
+    }
+
     private List<Finding> catalogue(Instant now) {
         try {
-            Catalogue catalogue = Catalogue.of(new DeployedVendorData(connection::client)
-                    .read(List.of(Section.RELEASES))
-                    .rows(Section.RELEASES));
             return CatalogueCheck.run(
                     CATALOGUE,
-                    catalogue,
+                    releases(),
                     now,
                     "Run 'hotfleet import --online' for this deployment, or set hotfleet.releases.import-every.");
         } catch (Failure e) {
