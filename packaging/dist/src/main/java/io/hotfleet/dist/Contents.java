@@ -52,7 +52,7 @@ record Contents(Path checkout) {
 
     /// The manual and the examples, with every file that a page links to, so that the links work in a package.
     FileTree manual() throws IOException {
-        FileTree tree = sources("README.md", "CHANGELOG.md", "SECURITY.md", "docs", "examples");
+        FileTree tree = sources("README.md", "CHANGELOG.md", "SECURITY.md", "docs", "examples", "testing/contract");
         int before;
         do {
             before = tree.entries().size();

@@ -15,6 +15,7 @@ class ContentsTest {
                         "core/inventory/src/main/resources/schema/fleet.schema.json",
                         "k8s/chart/values.yaml",
                         "testing/contract/README.md",
+                        "testing/contract/patch/live-reports.json",
                         "testing/system-tests/src/test/resources/keycloak-realm.json")
                 .noneMatch(path -> path.endsWith("pom.xml"));
     }
