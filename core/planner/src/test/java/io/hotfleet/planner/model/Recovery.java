@@ -151,6 +151,8 @@ final class Recovery {
     }
 
     private void takeWaysOut() {
+        // An undo may have given a cumulative update its own rollout since.
+        operator.approveAll();
         boolean namesUnhealthyPeer = world.rollouts().stream()
                 .anyMatch(rollout ->
                         rollout.waiting() != null && rollout.waiting().code() == WaitCode.UNHEALTHY_PEER);

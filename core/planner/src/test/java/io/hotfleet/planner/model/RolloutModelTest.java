@@ -46,7 +46,7 @@ class RolloutModelTest {
     @ValueSource(
             longs = {
                 259, 2591, 2759, 6133, 10_023, 15_503, 15_941, 20_747, 28_751, 33_274, 35_738, 36_931, 42_197, 49_652,
-                61_310, 63_961, 65_854, 67_139, 69_846, 72_792, 75_092
+                61_310, 63_961, 65_854, 67_139, 69_846, 72_792, 75_092, 94_702
             })
     void aRareHistoryBreaksNoRule(long seed) {
         assertThat(History.of(seed).run(MemoryFleetUnderTest::new).failure()).isNull();
