@@ -5,7 +5,6 @@ import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.Expedite;
 import io.hotfleet.planner.Obstacle;
-import io.hotfleet.planner.OtherGate;
 import io.hotfleet.planner.OtherGate.Closed;
 import io.hotfleet.planner.WaitCode;
 import java.util.Comparator;
@@ -133,7 +132,7 @@ final class OtherTrial {
                 || policy.rings().get(stage.ring).batchPercent() != null;
     }
 
-    /// See [OtherGate#check].
+    /// See [io.hotfleet.planner.OtherGate#check].
     @Nullable
     Closed check(
             Stage stage,
