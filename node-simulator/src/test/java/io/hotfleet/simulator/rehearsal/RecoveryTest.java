@@ -87,7 +87,7 @@ class RecoveryTest {
         restart();
         state(id, "QUEUED");
         gate.countDown();
-        replays.look();
+        lookUntilAttempt(id, 2);
 
         assertThat(events(id)).contains("event: end", "\"state\":\"DONE\"");
         assertThat(report(id)).isEqualTo(report(undisturbed));
@@ -104,7 +104,7 @@ class RecoveryTest {
         change(id, "plays = '{%s}'".formatted(left));
 
         gate.countDown();
-        replays.look();
+        lookUntilAttempt(id, 2);
         events(id);
 
         await().atMost(LIMIT).until(() -> !fleets.ids().contains(left));
@@ -152,7 +152,7 @@ class RecoveryTest {
 
         for (int plays = 1; plays <= 3; plays++) {
             restart();
-            replays.look();
+            lookUntilAttempt(id, plays + 1);
         }
 
         assertThat(events(id)).contains("\"state\":\"FAILED\"", "this happened 3 times, which is the limit");
@@ -167,7 +167,7 @@ class RecoveryTest {
         String id = beginAndHold(large);
 
         restart();
-        replays.look();
+        lookUntilAttempt(id, 2);
 
         assertThat(events(id)).contains("\"state\":\"FAILED\"", "larger than 1024 bytes when compressed");
     }
@@ -208,6 +208,14 @@ class RecoveryTest {
 
     private void awaitNobodyPlays() {
         await("nobody plays a rehearsal").atMost(LIMIT).pollInterval(POLL).until(() -> ownership.held().length == 0);
+    }
+
+    /// A statement of the interrupted run may still hold the row, which a look then skips.
+    private void lookUntilAttempt(String id, int attempt) {
+        await().atMost(LIMIT).pollInterval(POLL).until(() -> {
+            replays.look();
+            return Integer.parseInt(stored(id, "attempt")) == attempt;
+        });
     }
 
     private void look() {
