@@ -228,7 +228,9 @@ class RecoveryTest {
 
     private String beginAndHold(String fleet) {
         fleets.holdRuns(gate);
-        return begin(fleet);
+        String id = begin(fleet);
+        await().atMost(LIMIT).pollInterval(POLL).until(() -> stored(id, "state").equals("RUNNING"));
+        return id;
     }
 
     private static String begin(String fleet) {
