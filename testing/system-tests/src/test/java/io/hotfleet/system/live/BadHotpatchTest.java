@@ -140,6 +140,7 @@ class BadHotpatchTest {
         NodeLogs.assertThatTheReportsAgree(fleet, ALL);
         JsonNode report = fleet.get(PATCH, "/monthly-reports/2026-11");
         assertThat(report.path("exceptions").findValuesAsText("kind")).contains("BLOCK", "ROLLOUT_UNDONE", "HOLD");
+        assertThat(report.path("machines").findValuesAsText("kind")).contains("STOP_ERROR");
         assertThat(report.path("machines")).hasSameSizeAs(ALL).allSatisfy(line -> assertThat(
                         line.at("/exposure/days").asDouble())
                 .isCloseTo(
