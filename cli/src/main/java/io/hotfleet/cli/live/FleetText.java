@@ -6,6 +6,8 @@ import io.hotfleet.api.MissingMachines;
 import io.hotfleet.domain.apply.FleetPause;
 import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.domain.fleet.FleetProblem;
+import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.ProblemText;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -83,7 +85,11 @@ final class FleetText {
             if (problem.machineCount() > 0) {
                 Terminal.field("  Machines", Terminal.message(problem.who()));
             }
-            Terminal.field("  Cause", Terminal.message(problem.cause().words()));
+            Message cause = problem.cause().words();
+            if (cause.is(ProblemText.CAUSE_GIVEN) && cause.arguments().getFirst() instanceof Message reason) {
+                cause = reason;
+            }
+            Terminal.field("  Cause", Terminal.message(cause));
             Terminal.field("  Remedy", Terminal.message(problem.remedy().words()));
         }
     }

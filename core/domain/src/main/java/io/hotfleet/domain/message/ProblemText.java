@@ -116,8 +116,8 @@ public enum ProblemText implements MessageCode {
             "An update is due, but an agent in report-only mode installs nothing.",
             "Ein Update ist fällig, aber ein Agent im Modus ReportOnly installiert nichts."),
     CAUSE_MONTH_MISSING(
-            "The catalogue lacks the updates of {0} for {1}, so no rollout can begin.",
-            "Im Katalog fehlen die Updates von {0} für {1}, daher kann kein Rollout beginnen."),
+            "The catalogue lacks the updates of {0} for {1}, so their rollout cannot begin.",
+            "Im Katalog fehlen die Updates von {0} für {1}, daher kann deren Rollout nicht beginnen."),
     CAUSE_UNKNOWN_RELEASE(
             "The update source offers {0}, which the catalogue lacks.",
             "Die Updatequelle bietet {0} an, das im Katalog fehlt."),
@@ -159,14 +159,20 @@ public enum ProblemText implements MessageCode {
 
     // Remedies
     DO_RESUME(
-            "No further machine gets the update until an operator resumes the rollout. Resume it only after a false alarm. If the update is at fault, block it.",
-            "Kein weiterer Computer erhält das Update, bis ein Operator den Rollout fortsetzt. Setzen Sie ihn nur nach einem Fehlalarm fort. Wenn das Update die Ursache ist, sperren Sie es."),
-    DO_ALL_PRODUCTS(
-            "'hotfleet rollout {0} {1} --all-products' covers the month's other products too.",
-            "„hotfleet rollout {0} {1} --all-products“ gilt auch für die anderen Produkte des Monats."),
+            "No further machine gets the update until an operator resumes the rollout. If the update is at fault, block it with 'hotfleet release block'. Use 'hotfleet rollout resume' only after a false alarm.",
+            "Kein weiterer Computer erhält das Update, bis ein Operator den Rollout fortsetzt. Wenn das Update die Ursache ist, sperren Sie es mit „hotfleet release block“. Verwenden Sie „hotfleet rollout resume“ nur nach einem Fehlalarm."),
+    DO_END_PAUSE(
+            "When the pause is no longer needed, end it with 'hotfleet rollout resume'.",
+            "Beenden Sie die Pause mit „hotfleet rollout resume“, sobald sie nicht mehr nötig ist."),
+    DO_PAUSE_MONTH(
+            "To pause the month's other products, run 'hotfleet rollout pause FLEET {0} --all-products'.",
+            "Die anderen Produkte des Monats halten Sie mit „hotfleet rollout pause FLOTTE {0} --all-products“ an."),
+    DO_APPROVE_MONTH(
+            "Approve it on its page, or all products of the month with 'hotfleet rollout approve FLEET {0} --all-products --reference TICKET'.",
+            "Genehmigen Sie ihn auf seiner Seite oder alle Produkte des Monats mit „hotfleet rollout approve FLOTTE {0} --all-products --reference TICKET“."),
     DO_APPROVE(
-            "Approve it on its page, or with 'hotfleet rollout approve'.",
-            "Genehmigen Sie ihn auf seiner Seite oder mit „hotfleet rollout approve“."),
+            "Approve it on its page, or with 'hotfleet rollout approve FLEET {0} --reference TICKET'.",
+            "Genehmigen Sie ihn auf seiner Seite oder mit „hotfleet rollout approve FLOTTE {0} --reference TICKET“."),
     DO_BLOCK_OR_ACCEPT(
             "If the update is the cause, block it; the page of the rollout shows how to remove it. Otherwise, accept the machines in the rollout.",
             "Wenn das Update die Ursache ist, sperren Sie es; die Seite des Rollouts zeigt, wie Sie es entfernen. Andernfalls akzeptieren Sie die Computer im Rollout."),
@@ -222,6 +228,9 @@ public enum ProblemText implements MessageCode {
     DO_READ_PLAN(
             "See what the machines wait for with 'hotfleet plan', or update them with 'hotfleet machine update'.",
             "„hotfleet plan“ zeigt, worauf die Computer warten; „hotfleet machine update“ aktualisiert sie sofort."),
+    DO_IMPORT_MONTH(
+            "Import the releases with 'hotfleet import --online', or from saved pages with 'hotfleet import FILE'.",
+            "Importieren Sie die Releases mit „hotfleet import --online“ oder aus gespeicherten Seiten mit „hotfleet import DATEI“."),
     DO_IMPORT(
             "Import the releases with 'hotfleet import --online', or an out-of-band hotpatch from a file.",
             "Importieren Sie die Releases mit „hotfleet import --online“, einen außerplanmäßigen Hotpatch aus einer Datei."),

@@ -263,7 +263,7 @@ public final class Problems {
                                 ProblemKind.MONTH_MISSING,
                                 month.toString(),
                                 ProblemText.CAUSE_MONTH_MISSING.of(month, products),
-                                ProblemText.DO_IMPORT.of())
+                                ProblemText.DO_IMPORT_MONTH.of())
                         .from(Minutes.of(Release.appears(PatchTuesday.of(month))))));
         return found;
     }

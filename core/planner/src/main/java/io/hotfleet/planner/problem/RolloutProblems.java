@@ -49,7 +49,11 @@ record RolloutProblems(LiveView in, Rollout rollout) {
                             ProblemKind.APPROVAL,
                             "",
                             ProblemText.CAUSE_APPROVAL.of(lacking),
-                            withMonth(ProblemText.DO_APPROVE, "approve"))
+                            sharesItsMonth()
+                                    ? ProblemText.DO_APPROVE_MONTH.of(
+                                            rollout.key().month())
+                                    : ProblemText.DO_APPROVE.of(
+                                            rollout.key().id().value()))
                     .from(rollout.started()));
         }
         if (!state.undoes() && MachineConcern.isRecent(rollout, in.minute())) {
@@ -70,22 +74,23 @@ record RolloutProblems(LiveView in, Rollout rollout) {
                         ProblemKind.STOPPED,
                         id,
                         ProblemText.CAUSE_GIVEN.of(rollout.state().message()),
-                        withMonth(ProblemText.DO_RESUME, "pause")));
+                        sharesItsMonth()
+                                ? CommonText.SPACED.of(
+                                        ProblemText.DO_RESUME.of(),
+                                        ProblemText.DO_PAUSE_MONTH.of(
+                                                rollout.key().month()))
+                                : ProblemText.DO_RESUME.of()));
             case PAUSED ->
-                Optional.of(
-                        Problem.of(ProblemKind.PAUSED, id, ProblemText.CAUSE_PAUSED.of(), ProblemText.DO_RESUME.of()));
+                Optional.of(Problem.of(
+                        ProblemKind.PAUSED, id, ProblemText.CAUSE_PAUSED.of(), ProblemText.DO_END_PAUSE.of()));
             case HELD -> held(waiting);
             case UNDOING -> held(waiting).filter(problem -> problem.kind() == ProblemKind.HELD);
             case RUNNING, FINISHED, ABORTED, UNDONE -> Optional.empty();
         };
     }
 
-    private Message withMonth(ProblemText remedy, String action) {
-        return rollout.key().kb() == null && in.topology().products().size() > 1
-                ? CommonText.SPACED.of(
-                        remedy.of(),
-                        ProblemText.DO_ALL_PRODUCTS.of(action, rollout.key().month()))
-                : remedy.of();
+    private boolean sharesItsMonth() {
+        return rollout.key().kb() == null && in.topology().products().size() > 1;
     }
 
     private Optional<Problem> held(Waiting waiting) {

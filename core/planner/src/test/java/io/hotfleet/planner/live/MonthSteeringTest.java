@@ -9,6 +9,8 @@ import io.hotfleet.domain.track.Standing;
 import io.hotfleet.planner.action.Approvals;
 import io.hotfleet.planner.action.MonthSteering;
 import io.hotfleet.planner.machine.NodeReport;
+import io.hotfleet.planner.problem.ProblemKind;
+import io.hotfleet.planner.problem.Problems;
 import io.hotfleet.planner.rollout.MonthDecision.MonthAction;
 import io.hotfleet.planner.rollout.MonthDecision.MonthNote;
 import io.hotfleet.planner.topology.MachineSpec;
@@ -72,6 +74,27 @@ class MonthSteeringTest extends FleetStory {
         assertThat(decide(MonthAction.RESUME)).contains(FEBRUARY + " MONTH_ENDED");
         work();
         assertThatThrownBy(() -> decide(MonthAction.PAUSE)).hasMessageContaining("have ended");
+    }
+
+    @Test
+    void aRemedyNamesTheCommandThatFitsItsProblem() {
+        threeProducts(APPROVAL);
+        work();
+        assertThat(remedies(ProblemKind.APPROVAL))
+                .isNotEmpty()
+                .allMatch(remedy -> remedy.contains("rollout approve FLEET 2025-02 --all-products --reference TICKET"));
+
+        decide(MonthAction.PAUSE);
+        assertThat(remedies(ProblemKind.PAUSED))
+                .isNotEmpty()
+                .allMatch(remedy -> remedy.contains("rollout resume") && !remedy.contains("false alarm"));
+    }
+
+    private List<String> remedies(ProblemKind kind) {
+        return Problems.of(fleet.context()).stream()
+                .filter(problem -> problem.kind() == kind)
+                .map(problem -> problem.remedy().toString())
+                .toList();
     }
 
     private void threeProducts(String policy) {
