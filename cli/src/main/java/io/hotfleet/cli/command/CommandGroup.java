@@ -17,6 +17,7 @@ import io.hotfleet.stack.Installation;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -27,6 +28,19 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 /// The subcommands of `hotfleet`, grouped and ordered as the help lists them.
 @NullMarked
 record CommandGroup(String heading, List<Class<?>> commands) {
+    /// The help lists these first, in the order in which a new user needs them, and not again in their groups.
+    private static final CommandGroup FIRST = new CommandGroup(
+            "Commands to begin with",
+            List.of(
+                    DemoCommand.class,
+                    InitCommand.class,
+                    CheckCommand.class,
+                    RehearseCommand.class,
+                    PlanCommand.class,
+                    UpCommand.class,
+                    ApplyCommand.class,
+                    RolloutCommand.class));
+
     private static final List<CommandGroup> GROUPS = List.of(
             new CommandGroup(
                     "Commands for inventory and fleet files",
@@ -111,11 +125,13 @@ record CommandGroup(String heading, List<Class<?>> commands) {
     private static String render(Help help) {
         Map<String, Help> visible = help.subcommands();
         StringBuilder text = new StringBuilder();
-        for (CommandGroup group : GROUPS) {
+        for (CommandGroup group :
+                Stream.concat(Stream.of(FIRST), GROUPS.stream()).toList()) {
             text.append("%n%s:%n".formatted(group.heading()));
             for (Class<?> command : group.commands()) {
                 Help described = visible.get(name(command));
-                if (described != null) {
+                if (described != null
+                        && (group.equals(FIRST) || !FIRST.commands().contains(command))) {
                     text.append("  %-12s %s%n".formatted(name(command), firstSentence(described)));
                 }
             }

@@ -36,6 +36,26 @@ class HelpTest {
                 .contains("Commands for live fleets:", "\n  check ", "\n  up ");
     }
 
+    @Test
+    void helpBeginsWithEightCommandsAndListsEachCommandOnce() {
+        List<String> groups = Stream.of(run("help").out().split("\n\n", -1))
+                .filter(part -> part.startsWith("Commands"))
+                .toList();
+
+        assertThat(names(groups.getFirst()))
+                .containsExactly("demo", "init", "check", "rehearse", "plan", "up", "apply", "rollout");
+        assertThat(names(String.join("\n", groups)))
+                .doesNotHaveDuplicates()
+                .containsAll(ALL.getHelp().subcommands().keySet());
+    }
+
+    private static List<String> names(String group) {
+        return group.lines()
+                .filter(line -> line.matches("  \\w.*"))
+                .map(line -> line.strip().split(" ", 2)[0])
+                .toList();
+    }
+
     @ParameterizedTest
     @MethodSource("commands")
     void helpCommandEqualsTheHelpOption(String command) {
