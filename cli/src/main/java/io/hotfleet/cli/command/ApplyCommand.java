@@ -2,6 +2,7 @@ package io.hotfleet.cli.command;
 
 import io.hotfleet.cli.connection.Connection;
 import io.hotfleet.cli.connection.ConnectionOptions;
+import io.hotfleet.cli.output.DetailsOption;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.cli.vendor.DeployedVendorData;
 import io.hotfleet.domain.fleet.UpdateFault;
@@ -93,6 +94,9 @@ final class ApplyCommand implements Callable<Integer> {
     private boolean json;
 
     @Mixin
+    private DetailsOption details = new DetailsOption();
+
+    @Mixin
     private ColumnOption columns = new ColumnOption();
 
     @Mixin
@@ -132,7 +136,8 @@ final class ApplyCommand implements Callable<Integer> {
             new DeployedVendorData(services::client).warnIfOutOfDate();
             boolean needsSimulator =
                     simulate || (services.has(Service.SIMULATOR) && (!services.has(Service.PATCH) || isLarge(inputs)));
-            OutputFile.of("-").write(needsSimulator ? apply.apply(Service.SIMULATOR) : real(apply, services));
+            (json ? OutputFile.of("-") : details.text())
+                    .write(needsSimulator ? apply.apply(Service.SIMULATOR) : real(apply, services));
         }
         if (!json && !dryRun) {
             faults.forEach(fault -> System.out.println(confirmation(fault)));

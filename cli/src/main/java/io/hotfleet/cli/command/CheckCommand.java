@@ -1,5 +1,6 @@
 package io.hotfleet.cli.command;
 
+import io.hotfleet.cli.output.DetailsOption;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.cli.output.ReportOutputs;
 import io.hotfleet.cli.output.ReportOutputs.Form;
@@ -39,6 +40,9 @@ final class CheckCommand implements Callable<Integer> {
     private String script;
 
     @Mixin
+    private DetailsOption details = new DetailsOption();
+
+    @Mixin
     private ServerOption server;
 
     @Mixin
@@ -47,7 +51,7 @@ final class CheckCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         server.check();
-        Map<String, OutputFile> wanted = check.outputs(new Form(Format.SCRIPT_TYPE, script));
+        Map<String, OutputFile> wanted = details.applyTo(check.outputs(new Form(Format.SCRIPT_TYPE, script)));
         List<InputFile> files = columns.files(fleet);
         ReportOutputs.requireApart(wanted, files);
         check.writeCheck(files, wanted, server);

@@ -3,6 +3,7 @@ package io.hotfleet.cli.command;
 import io.hotfleet.assessment.Assessments;
 import io.hotfleet.cli.connection.ConnectionOptions;
 import io.hotfleet.cli.live.LivePlan;
+import io.hotfleet.cli.output.DetailsOption;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.cli.output.ReportOutputs;
 import io.hotfleet.cli.vendor.LocalVendorData;
@@ -76,6 +77,9 @@ final class PlanCommand implements Runnable {
     private ReportOutputs outputs = new ReportOutputs();
 
     @Mixin
+    private DetailsOption details = new DetailsOption();
+
+    @Mixin
     private LanguageOption language = new LanguageOption();
 
     @Mixin
@@ -90,7 +94,7 @@ final class PlanCommand implements Runnable {
             throw Failure.badInput("name either the files of a fleet, or a live fleet with --fleet");
         }
         Language words = language.language();
-        Map<String, OutputFile> wanted = outputs.checked();
+        Map<String, OutputFile> wanted = details.applyTo(outputs.checked());
         ReportOutputs.write(wanted, PlanReport.of(fleet == null ? ofFiles(wanted) : ofLiveFleet(fleet), words));
     }
 

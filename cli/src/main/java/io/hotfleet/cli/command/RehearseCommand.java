@@ -1,5 +1,6 @@
 package io.hotfleet.cli.command;
 
+import io.hotfleet.cli.output.DetailsOption;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.cli.output.ReportOutputs;
 import io.hotfleet.domain.time.ComingYear;
@@ -101,6 +102,9 @@ final class RehearseCommand implements Callable<Integer> {
     @Mixin
     private ReportOutputs outputs;
 
+    @Mixin
+    private DetailsOption details = new DetailsOption();
+
     @Option(
             names = "--lang",
             paramLabel = "LANGUAGE",
@@ -122,7 +126,7 @@ final class RehearseCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         server.check();
-        Map<String, OutputFile> wanted = outputs.checked();
+        Map<String, OutputFile> wanted = detail ? outputs.checked() : details.applyTo(outputs.checked());
         RehearsalRequest request = request();
         if (!next && from == null && to == null && faulty == null && Messages.onTerminal()) {
             Messages.print("this rehearses 2025; add --next for the coming twelve months");

@@ -1,6 +1,7 @@
 package io.hotfleet.cli.live;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotfleet.cli.output.DetailsOption;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.TimeText;
 import io.hotfleet.stack.Failure;
@@ -98,10 +99,7 @@ final class Terminal {
         }
     }
 
-    /// Java 22 to 24 have a console even if the output is redirected.
-    @SuppressWarnings("SystemConsoleNull")
     private static boolean isReadByPerson() {
-        int java = Runtime.version().feature();
-        return Messages.onTerminal() && (java < 22 || java > 24) && System.console() != null;
+        return Messages.onTerminal() && DetailsOption.isTerminal();
     }
 }

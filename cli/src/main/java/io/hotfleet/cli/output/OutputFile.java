@@ -1,10 +1,12 @@
 package io.hotfleet.cli.output;
 
+import io.hotfleet.report.section.Fold;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.OperatingSystem;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -14,12 +16,17 @@ import java.nio.file.attribute.PosixFilePermissions;
 /// Where a report goes; looked at before anything is started.
 ///
 /// @param path null for standard output
-public record OutputFile(String shown, Path path) {
+/// @param folded whether standard output gets a text only up to its [Fold]
+public record OutputFile(String shown, Path path, boolean folded) {
+    static OutputFile firstScreen() {
+        return new OutputFile("-", null, true);
+    }
+
     /// @param name of a file, or `-` for standard output
     /// @throws Failure if nothing can be written there
     public static OutputFile of(String name) {
         if (name.equals("-")) {
-            return new OutputFile(name, null);
+            return new OutputFile(name, null, false);
         }
         Path path = Path.of(name).toAbsolutePath();
         if (Files.isDirectory(path)) {
@@ -29,7 +36,7 @@ public record OutputFile(String shown, Path path) {
             throw Failure.badInput("%s cannot be written: %s does not exist or is not a writable folder"
                     .formatted(name, path.getParent()));
         }
-        return new OutputFile(name, path);
+        return new OutputFile(name, path, false);
     }
 
     public boolean standardOutput() {
@@ -48,7 +55,12 @@ public record OutputFile(String shown, Path path) {
     public void write(InputStream content) {
         try (content) {
             if (standardOutput()) {
-                content.transferTo(System.out);
+                if (folded) {
+                    System.out.writeBytes(Fold.firstScreen(new String(content.readAllBytes(), StandardCharsets.UTF_8))
+                            .getBytes(StandardCharsets.UTF_8));
+                } else {
+                    content.transferTo(System.out);
+                }
                 System.out.flush();
                 return;
             }

@@ -118,8 +118,9 @@ public final class Assessment {
                     .toList());
         }
         for (int machine = 0; machine < groups.length; machine++) {
+            boolean needsUpgrade = needsUpgrade(machine);
             for (WorkItemBuilder item : byStanding.get(groups[machine])) {
-                item.add(fleet.provenance().target(fleet.machines().get(machine).name()));
+                item.add(fleet.provenance().target(fleet.machines().get(machine).name()), needsUpgrade);
             }
         }
         Stream<WorkItem> remedies = byTodo.values().stream()
@@ -129,6 +130,11 @@ public final class Assessment {
                         .thenComparing(WorkItem::remedy)
                         .thenComparing(item -> item.steps().toString()));
         return Stream.concat(collection().stream(), remedies).toList();
+    }
+
+    private boolean needsUpgrade(int machine) {
+        return standings.get(groups[machine]).gates().stream()
+                .anyMatch(gate -> gate.remedy() == Remedy.UPGRADE_TO_SERVER_2025);
     }
 
     /// One item for all machines with a question that the collector answers.
@@ -145,6 +151,11 @@ public final class Assessment {
                 .filter(machine -> questions[groups[machine]] > 0)
                 .mapToObj(machine -> fleet.machines().get(machine).name())
                 .toList();
+        List<String> withoutUpgrade = IntStream.range(0, groups.length)
+                .filter(machine -> questions[groups[machine]] > 0 && !needsUpgrade(machine))
+                .mapToObj(machine -> fleet.machines().get(machine).name())
+                .toList();
+        int afterUpgrade = names.size() - withoutUpgrade.size();
         List<Step> steps = Remedy.COLLECT_INVENTORY.steps(Route.NONE);
         return Optional.of(new WorkItem(
                 Remedy.COLLECT_INVENTORY.name(),
@@ -153,7 +164,11 @@ public final class Assessment {
                 names.stream().limit(NAMES_SHOWN_MAX).toList(),
                 Step.mainCommand(steps),
                 steps,
-                Map.of()));
+                Map.of(),
+                afterUpgrade == 0 ? null : afterUpgrade,
+                afterUpgrade == 0
+                        ? List.of()
+                        : withoutUpgrade.stream().limit(NAMES_SHOWN_MAX).toList()));
     }
 
     public FleetRings rings(long seed) {

@@ -1,6 +1,7 @@
 package io.hotfleet.assessment;
 
 import io.hotfleet.domain.eligibility.Finding;
+import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.domain.eligibility.Step;
 import io.hotfleet.domain.eligibility.Target;
 import io.hotfleet.report.rehearsal.Report.WorkItem;
@@ -17,20 +18,32 @@ final class WorkItemBuilder {
     private final List<String> names = new ArrayList<>();
     private final Map<String, String> resourceIds = new HashMap<>();
     private final Map<String, String> sharedValues = new HashMap<>();
+    private final List<String> namesWithoutUpgrade = new ArrayList<>();
     private int machines;
+    private int afterUpgrade;
 
     WorkItemBuilder(Finding finding) {
         this.finding = finding;
     }
 
-    void add(Target target) {
+    /// @param needsUpgrade whether the machine's Windows version cannot hotpatch
+    void add(Target target, boolean needsUpgrade) {
         if (machines++ == 0) {
             sharedValues.putAll(target.values());
         } else if (!sharedValues.isEmpty()) {
             sharedValues.entrySet().retainAll(target.values().entrySet());
         }
-        if (names.size() < Assessment.NAMES_SHOWN_MAX) {
-            names.add(target.machine());
+        name(target, names);
+        if (needsUpgrade && finding.remedy() != Remedy.UPGRADE_TO_SERVER_2025) {
+            afterUpgrade++;
+        } else {
+            name(target, namesWithoutUpgrade);
+        }
+    }
+
+    private void name(Target target, List<String> list) {
+        if (list.size() < Assessment.NAMES_SHOWN_MAX) {
+            list.add(target.machine());
             String id = target.resourceId();
             if (id != null) {
                 resourceIds.put(target.machine(), id);
@@ -47,6 +60,8 @@ final class WorkItemBuilder {
                 List.copyOf(names),
                 Step.mainCommand(steps),
                 steps,
-                resourceIds);
+                resourceIds,
+                afterUpgrade == 0 ? null : afterUpgrade,
+                afterUpgrade == 0 ? List.of() : List.copyOf(namesWithoutUpgrade));
     }
 }

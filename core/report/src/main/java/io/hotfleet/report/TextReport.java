@@ -10,11 +10,11 @@ import io.hotfleet.report.check.Explained;
 import io.hotfleet.report.check.Explanation;
 import io.hotfleet.report.rehearsal.ActualsReport;
 import io.hotfleet.report.rehearsal.ActualsSections;
-import io.hotfleet.report.rehearsal.FirstPage;
 import io.hotfleet.report.rehearsal.FleetSections;
 import io.hotfleet.report.rehearsal.Headline;
 import io.hotfleet.report.rehearsal.Outline;
 import io.hotfleet.report.rehearsal.Report;
+import io.hotfleet.report.section.Fold;
 import io.hotfleet.report.section.Section;
 import io.hotfleet.report.section.Section.Align;
 import io.hotfleet.report.section.Section.Block;
@@ -48,18 +48,20 @@ public final class TextReport {
     private TextReport() {}
 
     public static String render(Report report) {
-        List<Section> sections = Outline.of(report);
-        if (report.servers() > 0) {
-            sections.addFirst(new FirstPage(report).text());
-        }
+
         return page(
                 tr("Rehearsal of %s, %s", report.fleet(), Words.period(report.from(), report.to())),
                 FleetSections.alerted(report.diagnostics(), Headline.of(report)),
-                sections);
+                Outline.firstScreen(report),
+                Outline.details(report));
     }
 
     public static String renderCheck(CheckReport report) {
-        return page(CheckSections.title(report), CheckSections.headline(report), CheckSections.outline(report));
+        return page(
+                CheckSections.title(report),
+                CheckSections.headline(report),
+                CheckSections.firstScreen(report),
+                CheckSections.details(report));
     }
 
     public static String render(List<Explanation> explanations) {
@@ -87,17 +89,27 @@ public final class TextReport {
     }
 
     public static String page(String title, List<String> verdict, List<Section> sections) {
+        return page(title, verdict, sections, List.of());
+    }
+
+    /// @param details what follows the [Fold]
+    public static String page(String title, List<String> verdict, List<Section> firstScreen, List<Section> details) {
         TextReport page = new TextReport();
         page.heading(title, '=');
         verdict.forEach(sentence -> page.paragraph("", sentence));
-        for (Section section : sections) {
+        firstScreen.forEach(page::section);
+        if (!details.isEmpty()) {
             page.line("");
-            page.heading(section.title(), '-');
-            for (Block block : section.blocks()) {
-                page.block(block);
-            }
+            page.line(Fold.line());
+            details.forEach(page::section);
         }
         return page.text.toString();
+    }
+
+    private void section(Section section) {
+        line("");
+        heading(section.title(), '-');
+        section.blocks().forEach(this::block);
     }
 
     private void block(Block block) {

@@ -11,6 +11,8 @@ import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.TimeText;
 import io.hotfleet.domain.ring.RingMembers;
+import io.hotfleet.report.section.Fold;
+import io.hotfleet.report.section.WarningDigest;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -19,13 +21,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The result of `apply` for a terminal.
+/// The result of `apply` as text. Only warnings and later updates can move behind the [Fold]; risks and changes never
+// do.
 final class ApplyText {
 
     private static final int NAMES_SHOWN_MAX = 3;
+
+    /// More updates than this are cut to the first `NEXT_SHOWN`.
+    private static final int NEXT_MAX = 8;
+
+    private static final int NEXT_SHOWN = 4;
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
                     "EEE yyyy-MM-dd HH:mm 'UTC'", Locale.ENGLISH)
             .withZone(ZoneOffset.UTC);
@@ -74,18 +83,36 @@ final class ApplyText {
             lines.add("\nRings:");
             result.rings().forEach(ring -> lines.add("  " + ring(ring)));
         }
+        WarningDigest digest = WarningDigest.of(warnings, result.diagnostics());
         if (!warnings.isEmpty()) {
             lines.add(
                     result.created()
                             ? "\nWarnings:"
                             : "\nWarnings about these files only (the fleet may have stored facts that they omit, such as a"
                                     + " witness host):");
-            warnings.forEach(warning -> lines.add("  " + warning));
+            digest.lines().forEach(warning -> lines.add("  " + warning));
         }
         lines.add("");
-        lines.addAll(next(result));
+        List<NextUpdate> shown = IntStream.range(0, result.next().size())
+                .filter(index -> result.next().size() <= NEXT_MAX
+                        || index < NEXT_SHOWN
+                        || isAlwaysShown(result.next().get(index), result))
+                .mapToObj(result.next()::get)
+                .toList();
+        lines.addAll(next(result, shown));
         lines.add("");
         lines.add(state(result));
+        if (!digest.complete() || shown.size() < result.next().size()) {
+            lines.add("\n" + Fold.line());
+        }
+        if (!digest.complete()) {
+            lines.add("\nAll warnings:");
+            warnings.forEach(warning -> lines.add("  " + warning));
+        }
+        if (shown.size() < result.next().size()) {
+            lines.add("\nAll updates:");
+            lines.addAll(updates(result, result.next()));
+        }
         return String.join("\n", lines) + "\n";
     }
 
@@ -191,7 +218,17 @@ final class ApplyText {
         };
     }
 
-    private List<String> next(ApplyResult result) {
+    private static boolean isAlwaysShown(NextUpdate next, ApplyResult result) {
+        Instant notBefore = next.notBefore();
+        return next.uninstall() || notBefore == null || isAtOnce(notBefore, result);
+    }
+
+    /// The scheduler may have decided the present minute already, so the next one is also at once.
+    private static boolean isAtOnce(Instant time, ApplyResult result) {
+        return !time.isAfter(result.at().plusSeconds(60));
+    }
+
+    private List<String> next(ApplyResult result, List<NextUpdate> shown) {
 
         if (result.next().isEmpty()) {
             return List.of("No update in the catalogue is due. The next Patch Tuesday is %s."
@@ -199,12 +236,45 @@ final class ApplyText {
         }
         List<String> lines = new ArrayList<>();
         lines.add(result.paused() == null ? "Next:" : "Next, once the fleet is resumed:");
-        for (NextUpdate next : result.next()) {
+        lines.addAll(updates(result, shown));
+        List<NextUpdate> later =
+                result.next().stream().filter(next -> !shown.contains(next)).toList();
+        if (!later.isEmpty()) {
+            lines.add("  Later: %s, with %s"
+                    .formatted(
+                            counted(
+                                    later.stream()
+                                            .mapToInt(NextUpdate::machines)
+                                            .sum(),
+                                    "installation"),
+                            (later.stream().anyMatch(NextUpdate::mayRestart) ? "up to " : "")
+                                    + counted(
+                                            later.stream()
+                                                    .filter(next -> next.restart() || next.mayRestart())
+                                                    .mapToInt(NextUpdate::machines)
+                                                    .sum(),
+                                            "restart")));
+        }
+        if (result.next().stream().allMatch(next -> next.notBefore() == null)) {
+            return lines;
+        }
+        lines.add(
+                !result.wasPlanned()
+                        ? "These are the earliest times. Rings, approvals, holds and unhealthy machines can delay an update."
+                        : "These times assume approval, and that nothing fails."
+                                + (result.dryRun()
+                                        ? ""
+                                        : " For each machine's time: hotfleet plan --fleet " + result.fleet()));
+        return lines;
+    }
+
+    private List<String> updates(ApplyResult result, List<NextUpdate> updates) {
+        List<String> lines = new ArrayList<>();
+        for (NextUpdate next : updates) {
             Instant notBefore = next.notBefore();
-            // The scheduler may have decided the present minute already, so the next one is also at once.
             String when = notBefore == null
                     ? "held (%s)".formatted(next.waitCode())
-                    : notBefore.isAfter(result.at().plusSeconds(60)) ? "from " + time(notBefore) : "AT ONCE";
+                    : isAtOnce(notBefore, result) ? "AT ONCE" : "from " + time(notBefore);
             lines.add("  %s%s, %s: %s (%s)%s%s"
                     .formatted(
                             (next.uninstall() ? "Removal of " : "") + next.kb(),
@@ -221,16 +291,6 @@ final class ApplyText {
                                 : Message.beside(next.reason(), next.message()).text(Locale.ENGLISH, zone)));
             }
         }
-        if (result.next().stream().allMatch(next -> next.notBefore() == null)) {
-            return lines;
-        }
-        lines.add(
-                !result.wasPlanned()
-                        ? "These are the earliest times. Rings, approvals, holds and unhealthy machines can delay an update."
-                        : "These times assume approval, and that nothing fails."
-                                + (result.dryRun()
-                                        ? ""
-                                        : " For each machine's time: hotfleet plan --fleet " + result.fleet()));
         return lines;
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hotfleet.domain.apply.ApplyResult;
+import io.hotfleet.domain.apply.NextUpdate;
 import io.hotfleet.domain.apply.Review;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.diagnostic.Diagnostic;
@@ -12,12 +13,14 @@ import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.inventory.vendor.VendorFiles;
+import io.hotfleet.report.section.Fold;
 import io.hotfleet.rest.ProblemException;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +49,38 @@ class ApplyWarningsTest {
     void theWarningsOfAnExistingFleetAreSaidToDescribeOnlyTheFiles() {
         assertThat(text(true)).contains("Warnings:\n  a warning");
         assertThat(text(false)).contains("Warnings about these files only", "witness host):\n  a warning");
+    }
+
+    @Test
+    void theFirstScreenKeepsRemovalsAndHeldUpdatesAndTheDetailsHaveTheRest() {
+        Instant later = NOW.plusSeconds(3_600);
+        List<NextUpdate> next = new ArrayList<>();
+        for (int kb = 1; kb <= 9; kb++) {
+            next.add(new NextUpdate(
+                    "p", "KB" + kb, false, kb > 7, 2, List.of("a", "b"), later, null, null, null, null, null));
+        }
+        next.add(new NextUpdate("p", "KB20", true, true, 1, List.of("c"), later, null, null, null, null, null));
+        next.add(new NextUpdate("p", "KB21", false, false, 1, List.of("d"), null, "HOLD", null, null, null, null));
+        List<Diagnostic> diagnostics = List.of(
+                Diagnostic.of(DiagnosticCode.PLAN_ROLE_WITHOUT_PILOT, "erp").about("a"),
+                Diagnostic.of(DiagnosticCode.PLAN_ROLE_WITHOUT_PILOT, "wsus").about("b"),
+                Diagnostic.of(DiagnosticCode.LATEST_UPDATE_NOT_IMPORTED, "p").about("c"));
+
+        String text = text(true, next, diagnostics, Diagnostic.messages(diagnostics));
+
+        assertThat(Fold.firstScreen(text))
+                .containsSubsequence(
+                        "The catalogue lacks",
+                        "The role erp",
+                        "(and 1 more like this: wsus)",
+                        "KB4 ",
+                        "Removal of KB20",
+                        "KB21, held",
+                        "Later: 10 installations, with 4 restarts",
+                        "The fleet is running")
+                .doesNotContain("KB5 ", "The role wsus");
+        assertThat(text).contains("KB5 ", "KB9 ", "The role wsus");
+        assertThat(text(true)).doesNotContain(Fold.line());
     }
 
     @Test
@@ -197,6 +232,11 @@ class ApplyWarningsTest {
     }
 
     private static String text(boolean created) {
+        return text(created, List.of(), List.of(), List.of("a warning"));
+    }
+
+    private static String text(
+            boolean created, List<NextUpdate> next, List<Diagnostic> diagnostics, List<String> warnings) {
         return new ApplyText(null)
                 .render(new ApplyResult(
                         "f",
@@ -210,10 +250,10 @@ class ApplyWarningsTest {
                         0,
                         null,
                         List.of(),
-                        List.of(),
+                        next,
                         LocalDate.of(2027, 1, 12),
-                        List.of(),
-                        List.of("a warning"),
+                        diagnostics,
+                        warnings,
                         0,
                         List.of(),
                         Review.NONE));

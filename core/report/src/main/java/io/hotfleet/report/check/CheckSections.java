@@ -15,6 +15,7 @@ import io.hotfleet.report.section.Section.Column;
 import io.hotfleet.report.section.Section.Paragraph;
 import io.hotfleet.report.section.Section.Row;
 import io.hotfleet.report.section.Section.Table;
+import io.hotfleet.report.section.WarningDigest;
 import io.hotfleet.report.wording.CatalogueEnd;
 import io.hotfleet.report.wording.Words;
 import java.time.Instant;
@@ -57,9 +58,43 @@ public final class CheckSections {
         return sentences;
     }
 
-    public static List<Section> outline(CheckReport report) {
+    /// What follows the headline on a terminal.
+    public static List<Section> firstScreen(CheckReport report) {
+        List<Section> sections = new ArrayList<>(List.of(
+                gates(report),
+                WorkListSection.summary(report.workList()),
+                WarningDigest.of(report.warnings(), report.diagnostics()).section()));
+        if (report.servers() > 0) {
+            sections.add(Section.of("next", tr("Next step"), new Paragraph(next(report))));
+        }
+        return sections;
+    }
+
+    public static List<Section> details(CheckReport report) {
+        List<Section> sections = new ArrayList<>();
+        WorkListSection.details(report.workList()).ifPresent(sections::add);
+        sections.add(FleetSections.warnings(report.warnings(), report.diagnostics()));
+        sections.add(FleetSections.inputs(report.inputs(), report.inputMessages()));
+        return WarningDigest.of(report.warnings(), report.diagnostics()).inDetails(sections);
+    }
+
+    private static String next(CheckReport report) {
+        return WorkListSection.needed(report.workList()).stream()
+                .filter(item -> !WorkListSection.isUpgrade(item))
+                .findFirst()
+                .map(item ->
+                        tr("%s, then check again. The details have the steps.", WorkListSection.remedy(item.remedy())))
+                .orElseGet(() ->
+                        tr("See what the next twelve months bring with hotfleet rehearse --next and the same files."));
+    }
+
+    private static Section gates(CheckReport report) {
+        return FleetSections.gates(report.eligibility(), report.servers(), report.workList());
+    }
+
+    private static List<Section> outline(CheckReport report) {
         return List.of(
-                FleetSections.gates(report.eligibility(), report.servers()),
+                gates(report),
                 WorkListSection.of(report.workList()),
                 FleetSections.warnings(report.warnings(), report.diagnostics()),
                 FleetSections.inputs(report.inputs(), report.inputMessages()));
@@ -70,7 +105,7 @@ public final class CheckSections {
         List<Row> rows = report.machines().stream()
                 .sorted(Comparator.comparing(machine -> machine.status().equals("ELIGIBLE")))
                 .limit(PAGE_ROWS_MAX)
-                .map(machine -> new Row(cells(machine), false))
+                .map(machine -> new Row(pageCells(machine), false))
                 .toList();
         Table table = new Table("", titles(report).stream().map(Column::wrapped).toList(), rows);
         Section machines = rows.size() == report.machines().size()
@@ -100,16 +135,35 @@ public final class CheckSections {
                 report.hasRings() ? tr("Ring") : null);
     }
 
+    /// With every gate and remedy, for the workbook.
     public static List<String> cells(MachineLine machine) {
+        return cells(
+                machine,
+                tr(machine.status().toLowerCase(Locale.ROOT)),
+                String.join(", ", machine.gates()),
+                machine.remedies());
+    }
+
+    private static List<String> pageCells(MachineLine machine) {
+        return cells(
+                machine,
+                FleetSections.status(machine.status(), machine.remedies()),
+                FleetSections.gatesNotPassed(machine.gates(), machine.remedies()),
+                WorkListSection.needsUpgrade(machine.remedies())
+                        ? List.of(Remedy.UPGRADE_TO_SERVER_2025.name())
+                        : machine.remedies());
+    }
+
+    private static List<String> cells(MachineLine machine, String status, String gates, List<String> remedies) {
         return RingColumn.after(
                 List.of(
                         machine.name(),
                         Objects.toString(machine.cluster(), ""),
                         machine.product(),
                         Objects.toString(machine.build(), ""),
-                        tr(machine.status().toLowerCase(Locale.ROOT)),
-                        String.join(", ", machine.gates()),
-                        machine.remedies().stream().map(WorkListSection::remedy).collect(Collectors.joining("; "))),
+                        status,
+                        gates,
+                        remedies.stream().map(WorkListSection::remedy).collect(Collectors.joining("; "))),
                 machine.ring());
     }
 
@@ -141,7 +195,7 @@ public final class CheckSections {
         if (gained == 0) {
             return "";
         }
-        List<WorkItem> work = report.workList();
+        List<WorkItem> work = WorkListSection.needed(report.workList());
         String who = report.servers() == 1
                 ? tr("It can be after the work listed below")
                 : report.eligibility().eligible() == 0

@@ -9,7 +9,6 @@ import io.hotfleet.report.Document;
 import io.hotfleet.report.Format;
 import io.hotfleet.report.HtmlReport;
 import io.hotfleet.report.JsonReport;
-import io.hotfleet.report.TextReport;
 import io.hotfleet.report.section.CsvField;
 import io.hotfleet.report.section.Section;
 import io.hotfleet.report.wording.Language;
@@ -30,7 +29,6 @@ public final class PlanReport {
     private static final String CSV_HEADER =
             "name,cluster,ring,product,action,kb,restart,start,end,zone,localStart,localEnd,night,rollout,awaitsApproval,held,reason,others,missedDeadline,lateCause\r\n";
 
-    /// A terminal shows the nights and the first machines.
     private static final int TEXT_ROWS_MAX = 200;
     private static final int PAGE_ROWS_MAX = 2_000;
 
@@ -42,9 +40,7 @@ public final class PlanReport {
                 Map.of(
                         Format.JSON, () -> JsonReport.render(plan),
                         Format.CSV, () -> bytes(csv(plan)),
-                        Format.TEXT,
-                                () -> bytes(language.render(() ->
-                                        TextReport.page(words.title(), words.verdict(), words.outline(TEXT_ROWS_MAX)))),
+                        Format.TEXT, () -> bytes(language.render(() -> new PlanText(words).render(TEXT_ROWS_MAX))),
                         Format.HTML, () -> bytes(language.render(() -> page(words)))),
                 plan.warnings());
     }

@@ -2,6 +2,7 @@ package io.hotfleet.report.plan;
 
 import static io.hotfleet.report.wording.Language.tr;
 
+import io.hotfleet.domain.Product;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.fleet.UpdatePlan;
@@ -19,7 +20,6 @@ import io.hotfleet.report.wording.Language;
 import io.hotfleet.report.wording.Words;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// A plan in words and tables. Every time is in the zone of its machine.
+/// A plan in words and tables. A machine's times are in its own zone.
 @NullMarked
 record PlanSections(UpdatePlan plan) {
 
@@ -66,7 +66,7 @@ record PlanSections(UpdatePlan plan) {
                                 Words.counted(totals.machines(), "server"),
                                 Words.counted(totals.restarts(), "restart")));
         if (totals.held() > 0) {
-            sentences.add(tr("Held, without a time: %s.", Words.counted(totals.held(), "server")));
+            sentences.add(tr("Held, without a time: %s.", Words.servers(totals.held())));
         }
         if (!plan.problems().isEmpty()) {
             sentences.add(text(ProblemText.PROBLEMS_IN_PLAN.of(plan.problems().size())));
@@ -77,10 +77,10 @@ record PlanSections(UpdatePlan plan) {
         if (plan.paused()) {
             sentences.add(tr("The fleet is paused. These times apply if it is resumed now, with its agents running."));
         }
-        ZonedDateTime from = plan.from().atZone(ZoneOffset.UTC);
+        ZonedDateTime from = plan.from().atZone(zone());
         sentences.add(tr(
-                "The plan begins on %s at %s UTC. It assumes approval of every rollout, that nothing fails, and that each update takes its usual time.",
-                day(from.toLocalDate()), CLOCK.format(from)));
+                "The plan begins on %s at %s. It assumes approval of every rollout, that nothing fails, and that each update takes its usual time.",
+                day(from.toLocalDate()), CLOCK.format(from) + " " + zoneName()));
         List<String> unapproved = plan.machines().stream()
                 .filter(Entry::awaitsApproval)
                 .map(Entry::rollout)
@@ -100,7 +100,7 @@ record PlanSections(UpdatePlan plan) {
         if (plan.diagnostics().isEmpty() || !others.isEmpty()) {
             sections.add(FleetSections.warnings(Diagnostic.messages(others), others));
         }
-        LateWords.section(plan.late())
+        LateWords.section(plan.late(), zone())
                 .filter(unused -> !List.of().equals(plan.late()))
                 .ifPresent(sections::add);
         Column ring = Column.text(tr("Ring"));
@@ -135,16 +135,23 @@ record PlanSections(UpdatePlan plan) {
                 List.of(
                         Column.text(tr("Night")),
                         ring,
+                        Column.wrapped(tr("Product")),
                         update,
                         Column.number(tr("Servers")),
                         Column.number(tr("Restarts"))),
                 grouped(
                         entry -> entry.start() != null,
-                        entry ->
-                                Arrays.asList(entry.night(), entry.ring(), entry.action(), entry.kb(), entry.others())),
+                        entry -> Arrays.asList(
+                                entry.night(),
+                                entry.ring(),
+                                entry.product(),
+                                entry.action(),
+                                entry.kb(),
+                                entry.others())),
                 group -> Row.of(
                         day(Objects.requireNonNull(group.getFirst().night())),
                         group.getFirst().ring(),
+                        group.getFirst().product(),
                         update(group.getFirst()),
                         Words.count(group.size()),
                         Words.count(group.stream().filter(Entry::restart).count())));
@@ -212,7 +219,7 @@ record PlanSections(UpdatePlan plan) {
                         ? kb
                         : entry.kind() == Release.Kind.HOTPATCH
                                 ? tr("expected hotpatch")
-                                : entry.kind() == Release.Kind.BASELINE
+                                : entry.kind() == Release.Kind.BASELINE && !Product.SERVER_2022.is(entry.product())
                                         ? tr("expected baseline")
                                         : tr("expected cumulative");
         };
@@ -226,7 +233,7 @@ record PlanSections(UpdatePlan plan) {
         return TimeText.withWeekday(date, Language.locale());
     }
 
-    private Collection<List<Entry>> grouped(Predicate<Entry> which, Function<Entry, Object> key) {
+    Collection<List<Entry>> grouped(Predicate<Entry> which, Function<Entry, Object> key) {
         return plan.machines().stream()
                 .filter(which)
                 .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
@@ -234,15 +241,25 @@ record PlanSections(UpdatePlan plan) {
     }
 
     private static String names(List<Entry> group) {
-        String first = group.stream().limit(NAMES_MAX).map(Entry::name).collect(Collectors.joining(", "));
-        return group.size() <= NAMES_MAX ? first : tr("%s and %s more", first, Words.count(group.size() - NAMES_MAX));
+        return Words.names(group.stream().map(Entry::name).toList(), NAMES_MAX);
     }
 
-    private static String text(Message message) {
-        return Language.text(message, ZoneOffset.UTC);
+    /// The zone of the times that belong to no machine: the one that all machines share, or else UTC.
+    private ZoneId zone() {
+        return ZoneId.of(zoneName());
     }
 
-    private static String reason(Entry entry) {
+    private String zoneName() {
+        List<String> zones =
+                plan.machines().stream().map(Entry::zone).distinct().limit(2).toList();
+        return zones.size() == 1 ? zones.getFirst() : "UTC";
+    }
+
+    String text(Message message) {
+        return Language.text(message, zone());
+    }
+
+    static String reason(Entry entry) {
         Message why = entry.why();
         return why == null ? "" : Language.text(why, ZoneId.of(entry.zone()));
     }

@@ -109,20 +109,22 @@ public final class FirstPage {
     }
 
     /// What follows the headline in a terminal.
-    public Section text() {
-        Section section = Section.of("comparison", tr("Before and after"), new Paragraph(recommendation()));
+    public Optional<Section> text() {
         return isUnknown()
-                ? section
-                : section.with(List.of(new Table(
-                        "",
-                        List.of(
-                                Column.wrapped(""),
-                                Column.number(tr("Cumulative updates")),
-                                Column.number(afterName())),
-                        pairs().stream()
-                                .map(pair ->
-                                        Row.of(pair.name(), Words.decimal(pair.before()), Words.decimal(pair.after())))
-                                .toList())));
+                ? Optional.empty()
+                : Optional.of(Section.of(
+                        "comparison",
+                        tr("Before and after"),
+                        new Table(
+                                "",
+                                List.of(
+                                        Column.wrapped(""),
+                                        Column.number(tr("Cumulative updates")),
+                                        Column.number(afterName())),
+                                pairs().stream()
+                                        .map(pair -> Row.of(
+                                                pair.name(), Words.decimal(pair.before()), Words.decimal(pair.after())))
+                                        .toList())));
     }
 
     /// What follows the tiles on the page.
@@ -150,7 +152,7 @@ public final class FirstPage {
     }
 
     private Section work() {
-        List<Report.WorkItem> items = report.workList();
+        List<Report.WorkItem> items = WorkListSection.needed(report.workList());
         if (items.isEmpty()) {
             return Section.of("effort", tr("Work needed"), new Paragraph(tr("Nothing to do.")));
         }

@@ -3,6 +3,7 @@ package io.hotfleet.report.rehearsal;
 import static io.hotfleet.report.wording.Language.tr;
 
 import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.report.rehearsal.Report.Eligibility;
 import io.hotfleet.report.rehearsal.Report.MachineLine;
@@ -33,13 +34,18 @@ public final class FleetSections {
 
     private FleetSections() {}
 
-    public static Section gates(Eligibility eligibility, int servers) {
+    public static Section gates(Eligibility eligibility, int servers, List<Report.WorkItem> work) {
+        int older = work.stream()
+                .filter(WorkListSection::isUpgrade)
+                .mapToInt(Report.WorkItem::machines)
+                .sum();
         Paragraph counts = new Paragraph(tr(
-                "All gates passed: %s of %s. Blocked: %s. Unknown: %s.",
-                Words.count(eligibility.eligible()),
-                Words.counted(servers, "server"),
-                Words.count(eligibility.blocked()),
-                Words.count(eligibility.unknown())));
+                        "All gates passed: %s of %s. Blocked: %s. Unknown: %s.",
+                        Words.count(eligibility.eligible()),
+                        Words.counted(servers, "server"),
+                        Words.count(eligibility.blocked() - older),
+                        Words.count(eligibility.unknown()))
+                + (older == 0 ? "" : " " + tr("Windows version without hotpatches: %s.", Words.count(older))));
         Section section = Section.of("gates", tr("Eligibility"), counts);
         if (eligibility.byGate().isEmpty()) {
             return section;
@@ -81,8 +87,8 @@ public final class FleetSections {
                                         machine.name(),
                                         machine.cluster() == null ? "" : machine.cluster(),
                                         machine.product(),
-                                        tr(machine.status().toLowerCase(Locale.ROOT)),
-                                        String.join(", ", machine.gates()),
+                                        status(machine.status(), machine.remedies()),
+                                        gatesNotPassed(machine.gates(), machine.remedies()),
                                         StrategySections.triple(machine.restarts())),
                                 machine.ring()),
                         false))
@@ -97,6 +103,15 @@ public final class FleetSections {
         }
         blocks.add(new Table("", columns, rows));
         return section.with(blocks);
+    }
+
+    public static String status(String status, List<String> remedies) {
+        return WorkListSection.needsUpgrade(remedies) ? tr("cumulative only") : tr(status.toLowerCase(Locale.ROOT));
+    }
+
+    /// The other gates do not matter while the Windows version cannot hotpatch.
+    public static String gatesNotPassed(List<String> gates, List<String> remedies) {
+        return WorkListSection.needsUpgrade(remedies) ? Gate.EDITION.name() : String.join(", ", gates);
     }
 
     public static Section warnings(List<String> english, List<Diagnostic> diagnostics) {

@@ -8,6 +8,8 @@ import io.hotfleet.report.section.Section.Column;
 import io.hotfleet.report.section.Section.Paragraph;
 import io.hotfleet.report.section.Section.Row;
 import io.hotfleet.report.section.Section.Table;
+import io.hotfleet.report.section.WarningDigest;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,17 +29,39 @@ public final class Outline {
         return sections;
     }
 
+    /// What follows the headline on a terminal.
+    public static List<Section> firstScreen(Report report) {
+        List<Section> sections = new ArrayList<>();
+        if (report.servers() > 0) {
+            new FirstPage(report).text().ifPresent(sections::add);
+        }
+        sections.add(warnings(report).section());
+        if (report.servers() > 0) {
+            sections.add(Section.of("next", tr("Next step"), new Paragraph(new FirstPage(report).recommendation())));
+        }
+        return sections;
+    }
+
+    /// The sections of [#of] that add something to the first screen.
+    public static List<Section> details(Report report) {
+        return warnings(report).inDetails(of(report));
+    }
+
+    private static WarningDigest warnings(Report report) {
+        return WarningDigest.afterAlerts(report.warnings(), report.diagnostics());
+    }
+
     private static List<Section> figures(Report report) {
         List<Section> sections = new ArrayList<>(List.of(
                 StrategySections.strategies(report.strategies()),
                 StrategySections.savings(report),
-                FleetSections.gates(report.eligibility(), report.servers()),
+                FleetSections.gates(report.eligibility(), report.servers(), report.workList()),
                 WorkListSection.of(report.workList()),
                 StrategySections.clusters(report.clustersInDetail())));
         if (!report.groupsInDetail().isEmpty()) {
             sections.add(StrategySections.groups(report.groupsInDetail()));
         }
-        LateWords.section(report.late()).ifPresent(sections::add);
+        LateWords.section(report.late(), ZoneOffset.UTC).ifPresent(sections::add);
         sections.add(MonthSections.knowledge(report));
         sections.add(MonthSections.months(report));
         if (!MonthSections.forecastMonths(report).isEmpty()) {

@@ -132,7 +132,10 @@ public record Report(
     /// @param command see [Step#mainCommand]; absent where nothing can be run
     /// @param steps with the placeholders filled in that have one value for all machines; empty in a report of an
     ///     earlier version
-    /// @param resourceIds by name, for those of `names` whose Azure resource is known
+    /// @param resourceIds by name, for the named machines whose Azure resource is known
+    /// @param afterUpgrade how many of `machines` need it only once their Windows version can hotpatch; absent if
+    // none
+    /// @param namesWithoutUpgrade the first of the other machines, if `afterUpgrade` is present
     public record WorkItem(
             String remedy,
             boolean restart,
@@ -140,14 +143,36 @@ public record Report(
             List<String> names,
             @JsonInclude(JsonInclude.Include.NON_NULL) String command,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Step> steps,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> resourceIds) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> resourceIds,
+            @JsonInclude(JsonInclude.Include.NON_NULL) Integer afterUpgrade,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> namesWithoutUpgrade) {
         public WorkItem {
+            namesWithoutUpgrade = namesWithoutUpgrade == null ? List.of() : namesWithoutUpgrade;
             steps = steps == null ? List.of() : steps;
             resourceIds = resourceIds == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(resourceIds));
         }
 
         public WorkItem(String remedy, boolean restart, int machines, List<String> names, String command) {
             this(remedy, restart, machines, names, command, List.of(), Map.of());
+        }
+
+        public WorkItem(
+                String remedy,
+                boolean restart,
+                int machines,
+                List<String> names,
+                String command,
+                List<Step> steps,
+                Map<String, String> resourceIds) {
+            this(remedy, restart, machines, names, command, steps, resourceIds, null, List.of());
+        }
+
+        /// Without the machines that would need an upgrade first. It may be left with none.
+        public WorkItem withoutUpgrade() {
+            return afterUpgrade == null
+                    ? this
+                    : new WorkItem(
+                            remedy, restart, machines - afterUpgrade, namesWithoutUpgrade, command, steps, resourceIds);
         }
 
         /// The step's command for each of `names`, without duplicates; empty if it has none.

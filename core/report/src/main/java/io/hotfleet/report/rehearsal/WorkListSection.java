@@ -17,9 +17,10 @@ import io.hotfleet.report.section.Section.Table;
 import io.hotfleet.report.wording.Language;
 import io.hotfleet.report.wording.Words;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -28,11 +29,77 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class WorkListSection {
     private static final int NAMES_MAX = 10;
+    private static final int NAMES_BRIEF = 3;
+    private static final int SUMMARY_ROWS_MAX = 5;
 
     private WorkListSection() {}
 
     public static Section of(List<WorkItem> items) {
-        if (items.isEmpty()) {
+        List<List<WorkItem>> tasks = tasks(items);
+        return overview(tasks, tasks.size(), NAMES_MAX).with(instructions(tasks, NAMES_BRIEF));
+    }
+
+    /// The first rows of the table, for a terminal.
+    public static Section summary(List<WorkItem> items) {
+        return overview(tasks(items), SUMMARY_ROWS_MAX, NAMES_BRIEF);
+    }
+
+    /// What the [#summary] lacks.
+    public static Optional<Section> details(List<WorkItem> items) {
+        List<List<WorkItem>> tasks = tasks(items);
+        List<Block> blocks = new ArrayList<>();
+        if (tasks.size() > SUMMARY_ROWS_MAX
+                || tasks.stream().anyMatch(task -> details(task, NAMES_MAX).isEmpty())) {
+            blocks.addAll(overview(tasks, tasks.size(), NAMES_MAX).blocks());
+        }
+        blocks.addAll(instructions(tasks, NAMES_MAX));
+        return blocks.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Section("steps", tr("Steps of the work list"), blocks));
+    }
+
+    /// The work that is worth doing now. A machine whose Windows version cannot hotpatch needs only the upgrade, which
+    /// is optional and comes last. The collector replaces the remedies whose facts it reads.
+    public static List<WorkItem> needed(List<WorkItem> items) {
+        boolean collects = items.stream().anyMatch(item -> is(item, Remedy.COLLECT_INVENTORY));
+        return items.stream()
+                .map(WorkItem::withoutUpgrade)
+                .filter(item -> item.machines() > 0)
+                .filter(item -> !collects
+                        || Remedy.named(item.remedy())
+                                .filter(Remedy::isCollected)
+                                .isEmpty())
+                .sorted(Comparator.comparing((WorkItem item) -> !is(item, Remedy.COLLECT_INVENTORY))
+                        .thenComparing(WorkListSection::isUpgrade)
+                        .thenComparing(WorkItem::machines, Comparator.reverseOrder()))
+                .toList();
+    }
+
+    public static boolean isUpgrade(WorkItem item) {
+        return is(item, Remedy.UPGRADE_TO_SERVER_2025);
+    }
+
+    /// Whether a machine with these remedies has a Windows version that cannot hotpatch.
+    public static boolean needsUpgrade(List<String> remedies) {
+        return remedies.contains(Remedy.UPGRADE_TO_SERVER_2025.name());
+    }
+
+    private static boolean is(WorkItem item, Remedy remedy) {
+        return item.remedy().equals(remedy.name());
+    }
+
+    /// The needed items, joined where one export answers several questions about the same machines.
+    private static List<List<WorkItem>> tasks(List<WorkItem> items) {
+        return List.copyOf(needed(items).stream()
+                .collect(Collectors.groupingBy(
+                        item -> List.of(item.steps().isEmpty() ? item : item.steps(), item.names(), item.machines()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values());
+    }
+
+    private static Section overview(List<List<WorkItem>> tasks, int rowsMax, int namesMax) {
+        if (tasks.isEmpty()) {
             return Section.of("work", tr("Work list"), new Paragraph(tr("Nothing to do.")));
         }
         List<Column> columns = List.of(
@@ -40,25 +107,26 @@ public final class WorkListSection {
                 Column.text(tr("Restart")),
                 Column.number(tr("Servers")),
                 Column.wrapped(tr("Names")));
-        List<Row> rows = items.stream()
-                .map(item -> Row.of(
-                        remedy(item.remedy()), restart(item), Words.count(item.machines()), names(item, NAMES_MAX)))
+        List<Row> rows = tasks.stream()
+                .limit(rowsMax)
+                .map(task -> Row.of(
+                        title(task),
+                        restart(task.getFirst()),
+                        Words.count(task.getFirst().machines()),
+                        names(task.getFirst(), namesMax)))
                 .toList();
-        boolean collects = items.getFirst().remedy().equals(Remedy.COLLECT_INVENTORY.name());
-        // One export may answer several questions about the same machines.
-        Map<List<Object>, List<WorkItem>> alike = items.stream()
-                .filter(item -> !collects
-                        || Remedy.named(item.remedy())
-                                .filter(Remedy::isCollected)
-                                .isEmpty())
-                .collect(Collectors.groupingBy(
-                        item -> List.of(item.steps().isEmpty() ? item : item.steps(), item.names(), item.machines()),
-                        LinkedHashMap::new,
-                        Collectors.toList()));
-        return Section.of("work", tr("Work list"), new Table("", columns, rows))
-                .with(alike.values().stream()
-                        .flatMap(same -> details(same).stream())
-                        .toList());
+        String caption = rows.size() == tasks.size()
+                ? ""
+                : tr("The first %s of the %s items on the work list", rows.size(), tasks.size());
+        return Section.of("work", tr("Work list"), new Table(caption, columns, rows));
+    }
+
+    private static List<Block> instructions(List<List<WorkItem>> tasks, int namesMax) {
+        return tasks.stream().flatMap(task -> details(task, namesMax).stream()).toList();
+    }
+
+    private static String title(List<WorkItem> task) {
+        return task.stream().map(one -> remedy(one.remedy())).collect(Collectors.joining("; "));
     }
 
     /// The code itself if this version does not know it, so that a remedy of a newer service is still shown.
@@ -84,14 +152,14 @@ public final class WorkListSection {
         return blocks;
     }
 
-    private static List<Block> details(List<WorkItem> alike) {
+    private static List<Block> details(List<WorkItem> alike, int namesMax) {
         WorkItem item = alike.getFirst();
-        String title = alike.stream().map(one -> remedy(one.remedy())).collect(Collectors.joining("; "));
+
         String command = item.command();
         if (item.steps().isEmpty() && (command == null || command.isBlank())) {
             return List.of();
         }
-        List<Block> blocks = new ArrayList<>(List.of(new Heading(title + " (" + names(item, 3) + ")")));
+        List<Block> blocks = new ArrayList<>(List.of(new Heading(title(alike) + " (" + names(item, namesMax) + ")")));
         if (item.steps().isEmpty()) {
             blocks.add(new Command(tr("Command:"), command));
         }

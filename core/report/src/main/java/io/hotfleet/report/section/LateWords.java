@@ -10,7 +10,6 @@ import io.hotfleet.report.wording.Language;
 import io.hotfleet.report.wording.Words;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,8 +50,7 @@ public final class LateWords {
     }
 
     private static String names(List<String> all) {
-        String first = String.join(", ", all.subList(0, Math.min(all.size(), NAMES_MAX)));
-        return all.size() <= NAMES_MAX ? first : tr("%s and %s more", first, Words.count(all.size() - NAMES_MAX));
+        return Words.names(all, NAMES_MAX);
     }
 
     public static String verdict(List<LateMachines> late) {
@@ -60,11 +58,11 @@ public final class LateWords {
                 ? tr("No deadline is missed in this period.")
                 : tr(
                         "Not on time for a deadline: %s.",
-                        Words.counted(LateMachines.names(late).size(), "server"));
+                        Words.servers(LateMachines.names(late).size()));
     }
 
     /// @param late null if the policy has no deadline
-    public static Optional<Section> section(@Nullable List<LateMachines> late) {
+    public static Optional<Section> section(@Nullable List<LateMachines> late, ZoneId zone) {
         if (late == null) {
             return Optional.empty();
         }
@@ -72,8 +70,7 @@ public final class LateWords {
         if (!late.isEmpty()) {
             blocks.add(Section.Bullets.of(late.stream()
                     .limit(GROUPS_MAX)
-                    .map(group ->
-                            sentence(group, ZoneOffset.UTC) + " " + tr("Servers") + ": " + names(group.machines()))
+                    .map(group -> sentence(group, zone) + " " + tr("Servers") + ": " + names(group.machines()))
                     .toList()));
         }
         if (late.size() > GROUPS_MAX

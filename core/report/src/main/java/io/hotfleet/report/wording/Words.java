@@ -80,6 +80,17 @@ public final class Words {
         return count(number) + " " + tr(noun + (number == 1 ? "" : "s"));
     }
 
+    /// A number of servers on its own. In German, [#counted] has the case that follows a preposition.
+    public static String servers(long number) {
+        return number == 1 ? tr("1 server") : tr("%s servers", count(number));
+    }
+
+    /// For example `a, b and 3 more`.
+    public static String names(List<String> all, int shownMax) {
+        String first = String.join(", ", all.subList(0, Math.min(all.size(), shownMax)));
+        return all.size() <= shownMax ? first : tr("%s and %s more", first, count(all.size() - shownMax));
+    }
+
     public static String percent(long part, long whole) {
         BigDecimal share = BigDecimal.valueOf(part * 100).divide(BigDecimal.valueOf(whole), 1, RoundingMode.HALF_UP);
         return decimal(share) + NO_BREAK + "%";

@@ -1,0 +1,105 @@
+package io.hotfleet.cli.command;
+
+import static io.hotfleet.cli.command.InProcess.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hotfleet.report.section.Fold;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// What `check`, `rehearse` and `plan` say first about 80 servers, of which 38 can never be hotpatched.
+class FirstScreenTest {
+    private static final String DAY = "--at=2026-11-20";
+
+    @TempDir
+    Path folder;
+
+    @BeforeEach
+    void writeTheFleet() throws IOException {
+        Files.writeString(folder.resolve("fleet.yaml"), """
+                fleet: mixed
+                zone: Europe/Berlin
+                defaults: {window: "saturday 22:00 6h"}
+                servers:
+                  - {name: "old-[01-20]", product: windows-server-2019, firmware: unknown, vbs: unknown, roles: [erp]}
+                  - {name: "app-[01-18]", product: windows-server-2022, vbs: off, roles: [file-server]}
+                  - {name: "web-[01-38]", roles: [web-server]}
+                  - {name: "novbs-[1-2]", vbs: off}
+                  - {name: "test-[1-2]"}
+                policy:
+                  rings:
+                    - {name: test, machines: ["test-*"], soak: 1d}
+                    - {name: prod, share: 100%}
+                  deadline: 2d
+                """);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"check, --at=2026-11-20", "plan, --month=2027-01", "rehearse, --from=2026-01 --to=2026-02"})
+    void theAnswerAndTheNextStepFitOnOneScreen(String command, String options) {
+        String text = text(command, options.split(" ", -1));
+
+        assertThat(Fold.firstScreen(text))
+                .contains("\nNext step\n")
+                .endsWith(Fold.line() + "\n")
+                .isNotEqualTo(text);
+        assertThat(Fold.firstScreen(text).lines().count()).isLessThanOrEqualTo(45);
+        assertThat(text(command, (options + " --all").split(" ", -1))).isEqualTo(text);
+    }
+
+    @Test
+    void aVersionThatCannotHotpatchGetsOnlyTheUpgrade() {
+        assertThat(text("check", DAY))
+                .contains(
+                        "Blocked: 2. Unknown: 0. Windows version without hotpatches: 38.",
+                        "Enable VBS (novbs-1, novbs-2):")
+                .containsPattern("Upgrade to Windows Server 2025 +manual work +38 ")
+                .doesNotContain("Check the firmware", "Check whether VBS");
+        assertThat(text("check", DAY, "--html=-").replaceAll("<[^>]+>", " ").replaceAll("\\s+", " "))
+                .contains("cumulative only EDITION Upgrade to Windows Server 2025 ")
+                .doesNotContain("Check the firmware", "EDITION, ");
+        assertThat(text("rehearse", "--from=2026-01", "--to=2026-01", "--html=-", "--detail"))
+                .contains("Enable VBS (novbs-1, novbs-2)")
+                .doesNotContain("Check the firmware", "EDITION, ");
+
+        assertThat(text("check", DAY, "--csv=-")).contains("FIND_OUT_FIRMWARE");
+    }
+
+    @Test
+    void theCollectorReplacesTheChecksOfWhatItReads() throws IOException {
+        Path table = Files.writeString(
+                folder.resolve("list.csv"),
+                "name,os\na,Windows Server 2025 Standard\nb,Windows Server 2019 Standard\n");
+
+        assertThat(run("check", table.toString(), DAY).out())
+                .contains(
+                        "Collect the inventory (a):",
+                        "Upgrade to Windows Server 2025 (b):",
+                        "Collect the inventory, then check again.")
+                .doesNotContain("Check the firmware", "Check whether VBS", "Check the build");
+    }
+
+    @Test
+    void aPlanNamesTheProductAndTheLocalTime() {
+        assertThat(text("plan", "--month=2027-01"))
+                .contains("at 19:00 Europe/Berlin.")
+                .containsPattern("windows-server-2022 +expected cumulative +18 ")
+                .containsPattern("windows-server-2025 +expected baseline ");
+        assertThat(text("plan", "--month=2027-01", "--lang=de")).containsPattern(": 80 Server\\.");
+    }
+
+    private String text(String command, String... options) {
+        InProcess.Result result = run(
+                Stream.concat(Stream.of(command, folder.resolve("fleet.yaml").toString()), Stream.of(options))
+                        .toArray(String[]::new));
+        assertThat(result.exitCode()).as("%s", result.err()).isZero();
+        return result.out();
+    }
+}

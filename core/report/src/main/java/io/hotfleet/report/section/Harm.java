@@ -1,0 +1,83 @@
+package io.hotfleet.report.section;
+
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.Severity;
+import org.jspecify.annotations.NullMarked;
+
+/// What it costs to ignore a warning. The worst comes first.
+@NullMarked
+enum Harm {
+    /// Machines do not get a security update, or not in time.
+    UNPATCHED,
+    /// A protection is missing, so a restart or a bad update can stop a service.
+    UNPROTECTED,
+    /// The result lacks machines or rests on input that could not be read.
+    INCOMPLETE,
+    /// A warning without a code, whose harm is unknown.
+    UNRATED,
+    /// An update reaches machines without a fitting pilot.
+    UNTESTED,
+    OTHER,
+    NOTE;
+
+    /// Whether the first screen shows it, however many warnings there are.
+    boolean isAlwaysShown() {
+        return compareTo(UNTESTED) <= 0;
+    }
+
+    static Harm of(Diagnostic warning) {
+        return switch (warning.code()) {
+            case RINGS_LOSE_RELEASES,
+                    LATEST_UPDATE_NOT_IMPORTED,
+                    WINDOW_TOO_SHORT,
+                    FREEZE_SKIPS_RELEASE,
+                    PLAN_RING_OVERTAKEN,
+                    ROLLOUT_STALLED,
+                    DEADLINE_MISSED,
+                    DEADLINE_BEFORE_RESTART,
+                    OTHER_UPDATES_NOT_INSTALLED,
+                    WINDOW_OMITS_OTHER_UPDATES,
+                    KNOWN_ISSUE_HELD,
+                    OUT_OF_REACH,
+                    NO_CUMULATIVE,
+                    SERVICING_ENDED,
+                    SERVER_SERVICING_ENDED,
+                    NODE_STAYS_DOWN,
+                    CLUSTER_WITH_ONE_VOTE,
+                    STORAGE_POOL_WITHOUT_WITNESS,
+                    STATIC_QUORUM_WITHOUT_MARGIN -> UNPATCHED;
+            case PLAN_ONE_RING,
+                    AZURE_MAY_PATCH,
+                    DOMAIN_CONTROLLERS_NOT_GROUPED,
+                    GROUP_MEMBERS_EXCLUDED,
+                    PLAN_GROUP_AT_ONCE,
+                    SOAK_TOO_SHORT,
+                    PATTERN_MISSPELT,
+                    PATTERN_UNMATCHED,
+                    WINDOW_IN_UTC,
+                    WINDOW_UNREAD,
+                    WINDOW_COLUMN_UNREAD,
+                    NODE_NOT_UP,
+                    NODE_NOT_UP_WITHOUT_VOTE,
+                    NODES_EXCLUDED,
+                    CLUSTER_WITHOUT_NODES,
+                    CLUSTER_WITH_ONE_NODE,
+                    WITNESS_NOT_SPECIFIED,
+                    WITNESS_MISSING,
+                    WITNESS_OFFLINE,
+                    WITNESS_ON_OWN_NODE,
+                    WITNESS_HOST_NOT_SPECIFIED,
+                    WITNESS_HOST_NOT_MANAGED -> UNPROTECTED;
+            case EXPORT_INCOMPLETE, EXPORT_HAS_NEXT_PAGE, EXPORT_AT_PAGE_LIMIT, PLAN_INCOMPLETE, PLAN_UNAVAILABLE ->
+                INCOMPLETE;
+            case ROLE_WITHOUT_PILOT,
+                    PILOT_PREVENTED_BY_ORDER,
+                    PLAN_ROLE_WITHOUT_PILOT,
+                    PLAN_UPDATE_WITHOUT_PILOT,
+                    PLAN_EXPECTED_UPDATE_WITHOUT_PILOT -> UNTESTED;
+            case RELEASE_UNCERTAIN, PLAN_FORECAST -> NOTE;
+            default ->
+                warning.severity() == Severity.ERROR ? INCOMPLETE : warning.severity() == Severity.INFO ? NOTE : OTHER;
+        };
+    }
+}
