@@ -82,7 +82,11 @@ public record MachineDecisions(LiveContext in, UnitReader reader, Rollout rollou
     boolean accept(List<Member> members) {
         boolean excused = mark(among(members, MachineDecisions::isAwaited), Mark.Ruling.EXCUSED);
         boolean accepted = mark(
-                among(members, (unit, member) -> isUnhealthy(unit, member) || hasFailed(unit, member)),
+                among(
+                        members,
+                        (unit, member) -> isUnhealthy(unit, member)
+                                || hasFailed(unit, member)
+                                || unit.hasUnacceptedCrash(member)),
                 Mark.Ruling.ACCEPTED);
         return mark(among(members, MachineDecisions::hasFailed), Mark.Ruling.TOLERATED) || accepted || excused;
     }

@@ -10,6 +10,7 @@ import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.progress.RolloutCounts;
 import io.hotfleet.planner.progress.UnitProgress;
 import io.hotfleet.planner.progress.UnitReader;
+import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.rollout.MonthDecision;
 import io.hotfleet.planner.rollout.MonthDecision.MonthAction;
@@ -174,13 +175,9 @@ public record MonthSteering(LiveContext in, Approvals approvals, YearMonth month
         if (now.equals(before)) {
             return Effect.none(offer, MonthText.MONTH_NOTHING_TO_RESUME);
         }
-        // Findings that are not its own were inherited from an earlier update, and are what it waited for.
-        if (before.waiting() != null
-                && !before.findings()
-                        .dismissing(before.findings().openIds())
-                        .dismissed()
-                        .containsAll(now.findings().dismissed())) {
-            accepted.add(before.waiting().message());
+        Clearance.Suspicion inherited = before.clearance().suspicion();
+        if (inherited != null && now.findings().dismissed().containsAll(inherited.ids())) {
+            accepted.add(inherited.why());
         }
         // The reason for a stop can lie outside the rollout's own machines.
         return Effect.of(

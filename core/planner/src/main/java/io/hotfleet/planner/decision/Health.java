@@ -74,7 +74,14 @@ public record Health(FleetPlan plan, RingGate gates, Restraints restraints) {
                 case STOP_ERROR, POWER_LOSS, UNEXPLAINED_RESTART -> {
                     if (kb != null && isWatched(mark, rollout, ring)) {
                         boolean strong = (mark.kind() == Mark.Kind.STOP_ERROR
-                                        || (auto && marks.has(Mark.Kind.REPEATED_RESTART, kb)))
+                                        || (auto
+                                                && isRepeated(
+                                                        marks,
+                                                        kb,
+                                                        i < skippedFrom
+                                                                ? skippedFrom
+                                                                : marks.entries()
+                                                                        .size())))
                                 && belongs(kb, mark.soon(), rollout);
                         found.add(new Evidence(
                                 strong ? Evidence.Weight.STOP_ERROR : Evidence.Weight.WEAK,
@@ -127,6 +134,17 @@ public record Health(FleetPlan plan, RingGate gates, Restraints restraints) {
             }
         }
         return found;
+    }
+
+    /// A second restart after a skip must not turn the first one into a stop error.
+    ///
+    /// @param counted how many of the marks count
+    private static boolean isRepeated(Marks marks, String kb, int counted) {
+        return marks.entries().stream()
+                .limit(counted)
+                .anyMatch(mark -> mark instanceof Mark.Event event
+                        && event.kind() == Mark.Kind.REPEATED_RESTART
+                        && kb.equals(event.kb()));
     }
 
     /// Test machines are often switched off once they have done their job.

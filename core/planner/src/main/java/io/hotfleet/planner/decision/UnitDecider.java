@@ -113,6 +113,13 @@ public final class UnitDecider {
         this.timing = new WorkTiming(selector, rules, exemptions, others);
     }
 
+    /// Decides only among restarts for fixes and removals.
+    public UnitDecider withoutInstallations() {
+        UnitDecider other = new UnitDecider(selector, rules);
+        other.passes.removeAll(List.of(Pass.WINDOWS, Pass.OTHERS));
+        return other;
+    }
+
     public Decision decide(UnitSnapshot unit, long minute) {
         Decision decision = decideOutOfTurn(unit, minute);
         if (decision instanceof Act act
@@ -268,7 +275,10 @@ public final class UnitDecider {
             return work;
         }
         Work shared = others.addedTo(work, unit, minute);
-        return timing.windowTooShort(unit, shared, minute) == null ? shared : work;
+        // Another machine's short trial must not hide that this one cannot restart at all.
+        Obstacle refusal = shared.doubt() == null ? null : rules.refusal(unit, work.member(), minute);
+        boolean hidesQuorum = refusal != null && refusal.code() == WaitCode.QUORUM;
+        return !hidesQuorum && timing.windowTooShort(unit, shared, minute) == null ? shared : work;
     }
 
     private boolean lacksOthers(Node node) {

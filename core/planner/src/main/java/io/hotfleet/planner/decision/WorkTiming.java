@@ -171,9 +171,7 @@ final class WorkTiming {
             Node node = unit.nodes().get(i);
             next = Math.min(next, node.marks().nextChange(minute));
             next = Math.min(next, selector.entitlements().nextChange(node.machine(), minute));
-            if (node.failure() != null
-                    && node.failure().retryAt() > minute
-                    && node.marks().hasRequest()) {
+            if (node.failure() != null && node.failure().retryAt() > minute) {
                 next = Math.min(next, node.failure().retryAt());
             }
         }

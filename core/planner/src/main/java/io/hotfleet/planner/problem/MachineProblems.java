@@ -14,6 +14,7 @@ import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.OtherLedger;
 import io.hotfleet.planner.machine.ReportMeaning;
+import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.progress.MachineConcern;
 import io.hotfleet.planner.progress.UnitReader;
 import io.hotfleet.planner.restart.RestartSlot;
@@ -31,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -303,7 +305,7 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
     private Optional<Problem> behind() {
         return lacking.stream()
                 .filter(rollout -> !rollout.state().halted()
-                        && reader.minute() - rollout.started() > BEHIND_MINUTES
+                        && reader.minute() - lacksSince(rollout) > BEHIND_MINUTES
                         && FreezeCalendar.of(reader.in().policy())
                                 .during(
                                         facts.snapshot().unit().ring(),
@@ -315,8 +317,17 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
                                 ProblemKind.BEHIND,
                                 ProblemText.CAUSE_BEHIND,
                                 ProblemText.DO_READ_PLAN,
-                                rollout.started())
+                                lacksSince(rollout))
                         .map(problem -> problem.in(rollout.key().id())));
+    }
+
+    /// The rollout of a superseded update finishes without the machine, so its successor inherits the delay.
+    private long lacksSince(Rollout rollout) {
+        return node().marks()
+                .kbs(Mark.Kind.SUPERSEDED)
+                .flatMap(kb -> Stream.ofNullable(reader.plan().row(member.product(), kb)))
+                .mapToLong(Offer.Dated::appears)
+                .reduce(rollout.started(), Math::min);
     }
 
     private Optional<Problem> plain(ProblemKind kind, ProblemText cause, ProblemText remedy, long since) {

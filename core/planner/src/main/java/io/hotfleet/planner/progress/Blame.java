@@ -8,12 +8,16 @@ import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.rollout.Incident;
+import io.hotfleet.planner.state.LiveView;
+import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.Evidence;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -76,10 +80,20 @@ record Blame(UnitProgress unit, Member member) {
                                                         unit.reader().pilotSoak(unit.rollout()))));
     }
 
+    /// A machine that follows another product's later ring in an order is none, because that ring would wait for it.
     boolean isPilot() {
-        int ring = unit.facts().snapshot().unit().ring();
-        return ring < unit.reader().in().policy().broadRing()
-                && ring <= unit.reader().in().lastPilotRing(member.product());
+        return goesWithPilots(member, new HashSet<>());
+    }
+
+    private boolean goesWithPilots(Member machine, Set<Integer> visited) {
+        LiveView in = unit.reader().in();
+        Topology topology = in.topology();
+        return topology.ring(topology.unitNumberOf(machine.number())) <= in.lastPilotRing(machine.product())
+                && topology.dependencies().firsts(machine.number()).stream()
+                        .flatMap(List::stream)
+                        .filter(visited::add)
+                        .flatMap(first -> topology.unit(first).members().stream())
+                        .allMatch(first -> goesWithPilots(first, visited));
     }
 
     boolean isAhead() {

@@ -353,6 +353,20 @@ public record UnitProgress(
         return ownEvidence(member).stream().anyMatch(one -> !one.accepted() && isOffered(one.kb()));
     }
 
+    /// Whether it has crashed with the update since it was last accepted. That may become evidence only later, when
+    /// the machine moves into a ring that is soaking.
+    public boolean hasUnacceptedCrash(Member member) {
+        return marks(member).entries().stream()
+                .skip(marks(member)
+                                .indexOf(
+                                        Mark.Ruling.ACCEPTED, rollout.key().id().value())
+                        + 1L)
+                .anyMatch(mark -> mark instanceof Mark.Event event
+                        && event.kind().isCrash()
+                        && event.kb() != null
+                        && isOffered(event.kb()));
+    }
+
     public boolean isMarked(Member member, Mark.Ruling kind) {
         return marks(member)
                 .has(

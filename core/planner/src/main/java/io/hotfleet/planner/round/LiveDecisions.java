@@ -310,7 +310,7 @@ final class LiveDecisions {
         UnitSnapshot now = snapshot;
         for (int i = 0; i < WorkingSet.DECISIONS_MAX && isUndecided(now.state()); i++) {
             long at = Math.max(now.state().next(), notBefore);
-            Decision decision = awaitVerdict(liveness.vet(now, planner.decide(now, at), in.topology()), at);
+            Decision decision = awaitVerdict(planner, now, at);
             UnitSnapshot after = now.after(decision, start.cursor() + commands.size() + 1);
             if (decision instanceof Decision.Act) {
                 if (at < minute
@@ -337,17 +337,23 @@ final class LiveDecisions {
         return now.overtaken();
     }
 
-    /// A decision for an earlier minute is taken again for this one, in which a removal may come first.
-    private Decision awaitVerdict(Decision decision, long at) {
+    /// An installation waits for an overdue verdict, but a removal does not, even one that was to go last. A decision
+    /// for an earlier minute is taken again for this one, in which a removal may come first.
+    private Decision awaitVerdict(UnitDecider planner, UnitSnapshot unit, long at) {
+        Decision decision = liveness.vet(unit, planner.decide(unit, at), in.topology());
         if (!(decision instanceof Decision.Act act) || act.command().action() != Command.Action.INSTALL) {
             return decision;
         }
         if (verdictOverdue == null) {
             verdictOverdue = new HealthGate(in).isOverdue();
         }
-        return verdictOverdue
-                ? new Decision.Wait(at < minute ? minute : minute + 1, HealthGate.OVERDUE.code())
-                : decision;
+        if (!verdictOverdue) {
+            return decision;
+        }
+        Decision other = liveness.vet(unit, planner.withoutInstallations().decide(unit, at), in.topology());
+        return other instanceof Decision.Act
+                ? other
+                : new Decision.Wait(at < minute ? minute : minute + 1, HealthGate.OVERDUE.code());
     }
 
     /// From when the unit's open command is withdrawn unless it has been started.

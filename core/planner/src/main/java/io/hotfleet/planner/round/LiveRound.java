@@ -31,8 +31,6 @@ import java.util.Set;
 final class LiveRound {
     private static final int REPORTS_MAX = 5_000;
 
-    /// The agent repeats the report of a failed health check every hour.
-
     private final LiveContext in;
     private final LiveState state;
     private final FleetMemory memory;
@@ -145,7 +143,6 @@ final class LiveRound {
     /// A clock that is behind looks like a delayed report, so the soak counts from when the result is known.
     private boolean beginsSoak(Unit unit, List<NodeReport> reports) {
         return unit.cluster()
-                && in.policy().clusterSoakMinutes() > 0
                 && in.plan().definition().live()
                 && reports.stream()
                         .anyMatch(report -> report.command() != 0

@@ -48,6 +48,9 @@ final class OtherTrials {
     private final BitSet woken = new BitSet();
     private int generation = -1;
 
+    /// Whether a woken unit has already got a command in this round, because the sweep had it in hand.
+    private boolean wokenAndCommanded;
+
     /// By unit, its [#stamp] when it was counted.
     private long[] stamps = {};
 
@@ -68,6 +71,7 @@ final class OtherTrials {
     ///
     /// @param now see [RolloutCounts#generation]
     boolean update(UnitReader reader, int now, WorkingSet units) {
+        wokenAndCommanded = false;
         boolean anew = now != generation;
         if (anew) {
             generation = now;
@@ -138,9 +142,9 @@ final class OtherTrials {
         moved.or(units);
     }
 
-    /// Whether units have yet to learn of a change.
+    /// Whether units have yet to learn of a change, or have learned of it only since the round began.
     boolean hasWoken() {
-        return !woken.isEmpty();
+        return wokenAndCommanded || !woken.isEmpty();
     }
 
     OtherGate gate(LiveView in) {
@@ -153,6 +157,7 @@ final class OtherTrials {
 
     /// The next decision of the same round must already know of a first machine.
     void issued(LiveView in, Unit unit, Command command) {
+        wokenAndCommanded |= woken.get(unit.number());
         Member member = unit.member(command.machine());
         for (String kb : command.otherKbs()) {
             OtherTrial trial = trial(in, member, kb);

@@ -148,13 +148,17 @@ final class RolloutLifecycle {
                         && later.key().product().equals(rollout.key().product()));
     }
 
-    /// Whether it brought the newest baseline, which machines that missed it install with a later month.
+    /// Whether it brought a baseline that machines catch up with a later month: the newest, or one that is still open.
     private boolean isCaughtUp(Rollout rollout) {
         String product = rollout.key().product();
         if (in.policy().missedBaseline(product) == MissedBaseline.CATCH_UP) {
+            boolean needed = true;
             for (Offer offer : in.plan().offers(product).reversed()) {
-                if (offer instanceof Offer.Regular month && month.baseline() != null && month.appears() <= minute) {
-                    return offer.rollout().equals(rollout.key().id().value());
+                if (offer.rollout().equals(rollout.key().id().value())) {
+                    return needed && offer instanceof Offer.Regular month && month.baseline() != null;
+                }
+                if (offer instanceof Offer.Regular month && month.appears() <= minute) {
+                    needed = month.baseline() == null && (needed || rollouts.isOpen(offer.rollout()));
                 }
             }
         }

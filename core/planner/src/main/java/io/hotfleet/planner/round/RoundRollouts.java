@@ -36,6 +36,11 @@ final class RoundRollouts {
         return byId.containsKey(id);
     }
 
+    boolean isOpen(String id) {
+        Rollout rollout = byId.get(id);
+        return rollout != null && !rollout.state().ended();
+    }
+
     RolloutGates gates() {
         return memory.gates(in, all());
     }

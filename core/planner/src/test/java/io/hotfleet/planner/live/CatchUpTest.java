@@ -2,7 +2,9 @@ package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.planner.machine.NodeReport;
+import io.hotfleet.planner.policy.Blocks;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,6 +64,23 @@ class CatchUpTest extends FleetStory {
         settle(Duration.ofDays(28));
         assertThat(issued).isEmpty();
         assertThat(status(FEBRUARY)).isEqualTo("STOPPED");
+    }
+
+    @Test
+    void anUndoneBaselineKeepsItsHarmWhileAMonthThatNeedsItIsOpen() {
+        crash("web-1");
+        steer(JANUARY).undo(BASELINE);
+        work();
+        settle(Duration.ofDays(28));
+        release("2025-04-08", Release.Kind.BASELINE, "KB9000400");
+        fleet.block("KB9000400", new Blocks.Block("operator", "bad"));
+        settle(Duration.ofDays(60));
+        issued.clear();
+
+        fleet.unblock(BASELINE);
+        settle();
+
+        assertThat(issued).noneMatch(command -> BASELINE.equals(command.kb()));
     }
 
     @Test

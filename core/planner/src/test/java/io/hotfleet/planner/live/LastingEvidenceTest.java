@@ -98,6 +98,21 @@ class LastingEvidenceTest extends FleetStory {
     }
 
     @Test
+    void aPilotThatFollowsAnotherProductInAnOrderDoesNotMakeItWait() {
+        create(
+                AUTO,
+                "'rings': [{'name': 'first', 'machines': ['web-*'], 'sharePercent': 1},"
+                        + " {'name': 'second', 'machines': ['db-*', 'old'], 'sharePercent': 2}, {'sharePercent': 100}]",
+                "'order': [{'first': ['db-*'], 'then': ['old']}]");
+        servers("web", 1);
+        roles = List.of("db");
+        servers("db", 1);
+        older("old", null);
+
+        assertThat(work()).containsExactly("web-1 " + HOTPATCH, "db-1 " + HOTPATCH, "old KB9001902 restart");
+    }
+
+    @Test
     void pausingAHarmfulRolloutDoesNotReleaseTheOtherProducts() {
         tested(AUTO);
         older("old", null);

@@ -5,10 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.cluster.Quorum;
+import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
+import io.hotfleet.planner.machine.OtherOffer;
 import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.machine.RestartCause;
+import io.hotfleet.planner.problem.Problem;
+import io.hotfleet.planner.problem.ProblemKind;
+import io.hotfleet.planner.problem.Problems;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -77,6 +83,95 @@ class RareCombinationsTest extends FleetStory {
         work();
 
         assertThat(status(FEBRUARY)).isEqualTo("RUNNING SOAK");
+    }
+
+    @Test
+    void anAcceptedCrashStartsNoUndoWhenItsMachineBecomesAPilot() {
+        String rings = "'rings': [{'name': 'pilot', 'machines': [%s], 'soakMinutes': 120}, {'sharePercent': 100}]";
+        create(rings.formatted("'pilot-*'"), UNDO);
+        servers("pilot", 1);
+        servers("app", 1);
+        installed = HOTPATCH;
+        servers("web", 1);
+        settle();
+        crash("web-1");
+        settle();
+
+        steer(FEBRUARY).accept(List.of("web-1"));
+        fleet.setPolicy(policy(rings.formatted("'pilot-*', 'web-*'"), UNDO));
+        settle();
+
+        assertThat(status(FEBRUARY)).isEqualTo("RUNNING NODE_REPORT");
+    }
+
+    @Test
+    void aSkippedMachinesSecondRestartStopsNoRollout() {
+        create(AUTO);
+        servers("web", 2);
+        settle();
+        finish("web-1");
+        restart("web-1", RestartCause.UNKNOWN);
+        settle();
+        steer(FEBRUARY).skip(List.of("web-1"));
+
+        restart("web-1", RestartCause.POWER_LOSS);
+        settle();
+
+        assertThat(status(FEBRUARY)).doesNotStartWith("STOPPED");
+    }
+
+    @Test
+    void anotherMachinesTrialDoesNotHideThatAClusterCannotRestart() {
+        inJanuary();
+        create("'otherUpdates': 'with-restart'");
+        servers("a", 1);
+        fleet.offer(number("a-1"), List.of(new OtherOffer("KB9000777", true)));
+        settle();
+        cluster("c", 2, new Quorum.Mode(false, false));
+        fleet.offer(number("c-1"), List.of(new OtherOffer("KB9000777", true)));
+        settle();
+
+        assertThat(open()).containsExactly("a-1 " + BASELINE + "+KB9000777 restart");
+        assertThat(obstacle("c-1")).isEqualTo("QUORUM");
+    }
+
+    @Test
+    void aClockThatIsBehindDoesNotShortenAClusterSoakThatIsSetAfterwards() {
+        create();
+        cluster("c", 2);
+        settle();
+        settle(Duration.ofHours(3));
+        hold("c");
+        Command first = command("c-1");
+        fleet.report(
+                new NodeReport(
+                        first.machine(), 1, first.at(), first.id(), HOTPATCH, Outcome.INSTALLED, null, 0, 0, 0, null),
+                true);
+        settle();
+
+        fleet.setPolicy(policy("'clusterSoakMinutes': 60"));
+        fleet.lift("freeze");
+        settle();
+
+        assertThat(status(FEBRUARY)).isEqualTo("RUNNING CLUSTER_SOAK");
+    }
+
+    @Test
+    void aMachineThatLostAnUpdateToItsSuccessorIsListedAsBehind() {
+        window = MaintenanceWindow.parse("wednesday 02:00 4 UTC");
+        create();
+        servers("web", 1);
+        hold("web-1");
+        settle(Duration.ofDays(27));
+        fleet.lift("freeze");
+        settle(Duration.ofHours(15));
+        releaseMarch();
+
+        answer(command("web-1"), Outcome.DEFERRED, "not offered by the update source", List.of(MARCH_HOTPATCH));
+        settle();
+
+        assertThat(status(FEBRUARY)).isEqualTo("FINISHED");
+        assertThat(Problems.of(fleet.context())).extracting(Problem::kind).contains(ProblemKind.BEHIND);
     }
 
     @Test

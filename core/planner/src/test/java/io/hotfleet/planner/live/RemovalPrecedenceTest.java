@@ -43,6 +43,19 @@ class RemovalPrecedenceTest extends FleetStory {
     }
 
     @Test
+    void aLateVerdictDoesNotDelayARemovalThatWasDeferredOnce() {
+        firstNodeAwaitsARemovalAndSecondAHotpatch("'healthFindings': 'hold'");
+        new HealthVerdicts(fleet.context()).signalsArrived(true);
+        settle(Duration.between(now, WINDOW_OPENS));
+        answer("c-1", Outcome.DEFERRED, "Windows Update is busy");
+        settle();
+
+        settle(Duration.ofMinutes(10));
+
+        assertThat(open()).containsExactly("c-1 uninstall " + FIX + " restart");
+    }
+
+    @Test
     void aNodeThatDefersTheFixStillRemovesTheHotpatchFirst() {
         create();
         cluster("c", 2);

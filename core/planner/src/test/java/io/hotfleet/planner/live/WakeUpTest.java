@@ -3,6 +3,7 @@ package io.hotfleet.planner.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.machine.OtherOffer;
@@ -127,6 +128,25 @@ class WakeUpTest extends FleetStory {
         settle();
 
         assertThat(open()).containsExactlyInAnyOrder(pilots.getLast() + " " + NET, "web-1 " + HOTPATCH);
+    }
+
+    @Test
+    void aRetryWakesAClusterThatWaitsForARelatedMachine() {
+        create();
+        cluster("c", 2);
+        servers("dc", 1);
+        fleet.register(new MachineGroup("pair", MachineGroup.Kind.GENERAL, List.of("c-2", "dc-1")));
+        notEligible("c-2");
+        notEligible("dc-1");
+        settle();
+        assertThat(slot("dc-1", "agent")).isEqualTo("GRANTED");
+        answer("c-1", Outcome.FAILED, "0x80073712");
+        settle(Duration.ofHours(3));
+        assertThat(obstacle("c-2")).isEqualTo("RELATED_MACHINE");
+
+        settle(Duration.ofDays(1));
+
+        assertThat(open()).contains("c-1 " + HOTPATCH);
     }
 
     /// The baseline needs no soak between the nodes, and the fix needs an hour.
