@@ -7,6 +7,7 @@ import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.machine.RestartCause;
+import io.hotfleet.planner.restart.RestartSlot;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.List;
 import java.util.Objects;
@@ -53,7 +54,9 @@ record Agents(World world, Oracle oracle) {
         Update newest = world.vendor.newestFor(machine);
         // Where Hotfleet installs, a slot is only for a restart, and its holder respects what an operator has decided.
         boolean declined = world.policy.installer() != Policy.Installer.EXTERNAL
-                && (machine.removedByHand.contains(newest) || machine.skipped.contains(newest.rollout));
+                && (machine.removedByHand.contains(newest)
+                        || machine.skipped.contains(newest.rollout)
+                        || machine.foundGone.contains(newest));
         if (world.undone.contains(machine.has)) {
             beginWithoutCommand(machine, Command.Action.UNINSTALL, machine.has);
         } else if (!declined
@@ -101,6 +104,15 @@ record Agents(World world, Oracle oracle) {
                 machine);
     }
 
+    /// The service extends the slot whenever the agent states that its node still waits.
+    private void keepSlot(Machine machine) {
+        world.log(machine, "waits for a clustered role, and keeps its slot");
+        world.fleet.with(in -> {
+            in.state().slots().extend(List.of(machine.name), in.real().plus(RestartSlot.EXTENSION));
+            return in;
+        });
+    }
+
     void defer(Machine machine, Command command, String why) {
         machine.lastDeferral = Minutes.NEVER;
         send(machine, command, Outcome.DEFERRED, command.kb(), why);
@@ -134,6 +146,14 @@ record Agents(World world, Oracle oracle) {
             machine.off = true;
             return;
         }
+        if (command != null && work.restart() && !machine.unbootable && machine.roleOfflineHours > 0) {
+            machine.awaitsRole = true;
+            machine.roleOfflineHours--;
+            machine.work = work.endingAt(world.now + 60);
+            keepSlot(machine);
+            return;
+        }
+        machine.awaitsRole = false;
         machine.work = null;
         machine.failing = null;
         if (command != null && command.isForOthers()) {
@@ -287,6 +307,7 @@ record Agents(World world, Oracle oracle) {
             signOn(machine);
             return;
         }
+        machine.roleOfflineHours = 0;
         finish(machine);
         if (machine.off) {
             return;

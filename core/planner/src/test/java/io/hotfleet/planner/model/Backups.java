@@ -78,7 +78,8 @@ final class Backups {
     /// Old agents cannot state their update, so the operator has to trust the backup.
     void end(Simulation simulation) {
         if (world.machines.stream().anyMatch(missing::contains)) {
-            simulation.passUntil(world.now + 15);
+            boolean awaitsRole = world.machines.stream().anyMatch(machine -> machine.awaitsRole);
+            simulation.passUntil(world.now + (awaitsRole ? 60 : 15));
             resume(true);
         }
     }
@@ -111,6 +112,7 @@ final class Backups {
         if (missing.contains(machine)) {
             machine.evidence.add(new Machine.Evidence(machine.has, Machine.Sign.FOUND_GONE, false, world.now));
             machine.failed.add(machine.has);
+            machine.foundGone.add(machine.has);
         }
     }
 

@@ -90,10 +90,20 @@ record Declarations(Simulation simulation, Dice dice) {
                 false,
                 prune,
                 true);
-        for (Change change : apply(table, added).changes()) {
+        List<Change> changes = apply(table, added).changes();
+        List<String> moved = changes.stream()
+                .filter(change -> "ring".equals(change.field()))
+                .flatMap(change -> change.names().stream())
+                .toList();
+        for (Change change : changes) {
+            boolean takesRingWindow = "window".equals(change.field())
+                    && moved.containsAll(change.names())
+                    && world.machines.stream()
+                            .noneMatch(
+                                    one -> one.window != null && change.names().contains(one.name));
             Violation.check(
                     change.subject() != Change.Subject.GROUP
-                            && (change.field() == null || change.field().equals("ring")),
+                            && (change.field() == null || change.field().equals("ring") || takesRingWindow),
                     "a table changes only what it states",
                     change);
         }

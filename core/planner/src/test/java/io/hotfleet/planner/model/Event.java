@@ -45,6 +45,7 @@ record Event(Kind kind, long seed) {
         WRONG_CLOCK(1),
         REPEAT(1),
         RENEW_SLOT(1),
+        LOSE_ROLE(2),
         TAKE_SNAPSHOT(1),
         RETURN_TO_SNAPSHOT(2),
         REMOVE_BY_HAND(2),
@@ -154,6 +155,9 @@ record Event(Kind kind, long seed) {
             case RENEW_SLOT ->
                 machine.apply(one -> one.holdsSlot && !one.off && one.work.command() != null)
                         .ifPresent(agents::renewSlot);
+            case LOSE_ROLE ->
+                machine.apply(one -> one.cluster != null && one.agent == Machine.Agent.WINDOWS)
+                        .ifPresent(one -> one.roleOfflineHours = dice.of(1, 5, 12));
             case TAKE_SNAPSHOT -> world.machines.forEach(one -> one.snapshot = one.has);
             case RETURN_TO_SNAPSHOT ->
                 machine.apply(one -> one.isIdle() && one.agent != Machine.Agent.OLD && !one.has.equals(one.snapshot))

@@ -78,7 +78,9 @@ final class Expedites {
                         && (command.reason() == Reason.Due.CATCH_UP
                                 ? update.isCumulative() && update.baseline.kb.equals(command.kb())
                                 : update.kb.equals(command.kb())))
-                .map(update -> update.rollout);
+                .flatMap(update -> command.reason() == Reason.Due.CATCH_UP
+                        ? Stream.of(update.rollout, update.skippedAs)
+                        : Stream.of(update.rollout));
     }
 
     private boolean steer(String rollout, Function<Steering, Rollout> action) {

@@ -147,7 +147,7 @@ record HarmOracle(World world) {
                         || count(machine -> !machine.failed.isEmpty()
                                         || !machine.removedByHand.isEmpty()
                                         || machine.failedRemovals > 0
-                                        || world.others.hasFailed(machine))
+                                        || machine.failedOther)
                                 >= (auto ? THRESHOLD : 1)
                         || count(machine -> world.isMissing(machine) && (!auto || machine.work != null)) > 0
                         || count(machine -> counting(machine)

@@ -33,7 +33,11 @@ final class Machine {
 
     /// @param command null if another tool or a person does the work, under a slot
     /// @param update null for a plain restart
-    record Work(Command command, Command.Action action, Update update, boolean restart, long ends) {}
+    record Work(Command command, Command.Action action, Update update, boolean restart, long ends) {
+        Work endingAt(long minute) {
+            return new Work(command, action, update, restart, minute);
+        }
+    }
 
     enum Sign {
         /// The first power loss or unexplained restart with an update.
@@ -94,6 +98,12 @@ final class Machine {
     Work work;
     boolean holdsSlot;
 
+    /// The hours for which a clustered role stays offline after its next restart, until an operator accepts that.
+    int roleOfflineHours;
+
+    /// Whether it is back from its restart, but keeps its slot and withholds its result because of that role.
+    boolean awaitsRole;
+
     boolean off;
     boolean signedOff;
     boolean missingInLastRound;
@@ -109,6 +119,10 @@ final class Machine {
     long lostPowerAt;
     int failuresAhead;
     int failedRemovals;
+
+    /// Whether an other update has ever failed on it.
+    boolean failedOther;
+
     int clockBehind;
     boolean aboutToCrash;
 
@@ -125,6 +139,10 @@ final class Machine {
 
     final List<Evidence> evidence = new ArrayList<>();
     final Set<Update> removedByHand = new HashSet<>();
+
+    /// The updates that were gone after the database was restored. They count as removed by hand.
+    final Set<Update> foundGone = new HashSet<>();
+
     final Set<Update> failed = new HashSet<>();
     final Set<Update> restartedWith = new HashSet<>();
 
@@ -173,7 +191,7 @@ final class Machine {
     }
 
     boolean isUp() {
-        return !off && !isRestarting();
+        return !off && (awaitsRole || !isRestarting());
     }
 
     boolean isIdle() {

@@ -37,7 +37,8 @@ record Operator(World world) {
     Policy feasible(Policy wanted) {
         // An order cannot undo what machines have already begun.
         boolean busy = world.machines.stream().anyMatch(machine -> machine.work != null);
-        return wanted.with(PolicySetting.ORDER, (busy ? world.policy : wanted).orders());
+        return world.schedules.withRingWindows(
+                wanted.with(PolicySetting.ORDER, (busy ? world.policy : wanted).orders()));
     }
 
     void notePolicy(Policy policy) {

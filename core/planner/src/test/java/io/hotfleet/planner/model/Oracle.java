@@ -3,6 +3,7 @@ package io.hotfleet.planner.model;
 import static io.hotfleet.planner.model.Violation.check;
 
 import io.hotfleet.domain.catalog.MissedBaseline;
+import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Node;
@@ -34,7 +35,7 @@ final class Oracle {
     private long lastCommand;
 
     /// When the feed last had a restart for a machine, and the number of the machine's last report then.
-    private record Listed(long minute, int seq) {}
+    private record Listed(Command command, long minute, int seq) {}
 
     Oracle(World world) {
         this.world = world;
@@ -50,7 +51,7 @@ final class Oracle {
         for (Command command : feed) {
             Machine machine = world.machine(command.machine());
             if (command.restart()) {
-                restarts.put(machine, new Listed(world.now, machine.seq));
+                restarts.put(machine, new Listed(command, world.now, machine.seq));
             }
             if (command.id() > lastCommand) {
                 lastCommand = command.id();
@@ -311,9 +312,10 @@ final class Oracle {
 
     private void checkTime(Machine machine, Command command) {
         check(!world.isHeld(machine), "a held machine begins nothing", machine);
+        MaintenanceWindow window = world.schedules.windowOf(machine);
         check(
-                machine.window == null
-                        || machine.window.at(world.now).start() <= world.now
+                window == null
+                        || window.at(world.now).start() <= world.now
                         || world.expedites.frees(command)
                         || world.requests.covers(command, RequestAction.values()),
                 "work begins only in the window",
@@ -325,7 +327,11 @@ final class Oracle {
         for (Machine peer : world.unit(machine)) {
             Listed listed = peer.equals(machine) ? null : restarts.get(peer);
             check(
-                    listed == null || listed.seq() < peer.seq || listed.minute() + FENCE_MINUTES <= world.now,
+                    listed == null
+                            || listed.seq() < peer.seq
+                            // Whoever trusts a backup has checked that no machine is restarting.
+                            || world.backups.hasWithdrawn(listed.command())
+                            || listed.minute() + FENCE_MINUTES <= world.now,
                     "a cluster waits after a withdrawn restart",
                     machine,
                     peer);

@@ -140,6 +140,7 @@ final class OtherUpdates {
             world.log(other.kb, "fails on", machine);
             other.failuresAhead--;
             other.failed.add(machine);
+            machine.failedOther = true;
             return false;
         }
         other.lacking.remove(machine);

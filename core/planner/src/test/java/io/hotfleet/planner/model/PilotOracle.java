@@ -84,6 +84,7 @@ final class PilotOracle {
             if (!world.isPilot(pilot)
                     || pilot.ring >= machine.ring
                     || pilot.waived
+                    || isPassedWave(pilot)
                     || !pilot.tolerated.isEmpty()
                     || !pilot.evidence.isEmpty()
                     || !pilot.is(Machine.Verdict.ELIGIBLE, world.now)) {
@@ -123,6 +124,13 @@ final class PilotOracle {
                         update);
             }
         }
+    }
+
+    /// Of several rings with a share, only the first has pilots. A later one gets no stand-ins.
+    private boolean isPassedWave(Machine machine) {
+        return machine.ring > 0
+                && world.policy.rings().get(machine.ring - 1).sharePercent() > 0
+                && world.machines.stream().anyMatch(other -> other.ring <= machine.ring && other.troubled);
     }
 
     private boolean isFree(Update update) {

@@ -178,11 +178,10 @@ class PlanModelTest {
                     world.fleet.round();
                 }
                 world.fleet.feed().forEach(command -> running.computeIfAbsent(command, this::begin));
-                world.machines.stream()
-                        .filter(machine -> machine.window != null)
-                        .forEach(machine -> stops.addAll(List.of(
-                                machine.window.at(world.now).start(),
-                                machine.window.at(world.now).end())));
+                world.fleet.with(in -> in.topology().units().toList()).stream()
+                        .filter(unit -> unit.window() != null)
+                        .map(unit -> unit.window().at(world.now))
+                        .forEach(open -> stops.addAll(List.of(open.start(), open.end())));
                 world.rollouts().stream()
                         .map(Rollout::waiting)
                         .filter(waiting -> waiting != null && waiting.until() != null)

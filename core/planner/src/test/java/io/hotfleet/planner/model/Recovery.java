@@ -111,6 +111,7 @@ final class Recovery {
         world.vendor.faultPersists = false;
         for (Machine machine : world.machines) {
             machine.failuresAhead = 0;
+            machine.roleOfflineHours = 0;
             machine.clockBehind = 0;
             machine.aboutToCrash = false;
             if (!lasting.equals(Optional.of(machine))) {

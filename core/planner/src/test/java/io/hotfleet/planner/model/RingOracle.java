@@ -157,7 +157,7 @@ final class RingOracle {
         return (world.policy.hasAutoGate()
                         && world.machines.stream()
                                 .anyMatch(pilot -> world.isPilot(pilot) && (pilot.troubled || !pilot.runs(update))))
-                || (machine.window != null
+                || (world.schedules.windowOf(machine) != null
                         && !update.isHotpatch()
                         && world.expedites.soak(update.rollout, World.DAY) < World.DAY);
     }
@@ -175,6 +175,8 @@ final class RingOracle {
                 boolean due = first.canInstall(update)
                         && !superseded
                         && !first.removedByHand.contains(update)
+                        && !first.foundGone.contains(update)
+                        && (update.isHotpatch() || first.lost == null || first.lost.appears <= update.appears)
                         && (!update.isHotpatch() || first.is(Machine.Verdict.ELIGIBLE, world.now))
                         && (!update.isCumulative() || first.is(Machine.Verdict.NOT_ELIGIBLE, world.now));
                 check(!due, "a machine is updated after its first", machine, first, update);

@@ -13,6 +13,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /// The schedules and freezes of every fourth fleet. They have their own dice, so that other choices stay the same.
 final class Schedules {
@@ -22,11 +24,15 @@ final class Schedules {
             "daily 22:30 3h55m",
             "sat 18:00-23:00; sat 22:00 4h; tue 03:00 20m",
             "1st and 3rd fri 20:00-02:00; last sunday 01:00-06:00");
+    private static final Map<String, String> RING_WINDOWS =
+            Map.of("test", TEXTS.get(1), "pilot", "shared", "broad", TEXTS.get(2), "last", TEXTS.get(3));
+    private static final Map<List<?>, MaintenanceWindow> RESOLVED = new ConcurrentHashMap<>();
 
     private final World world;
     private final Set<Command> seen = new HashSet<>();
     private Dice windows = new Dice(0);
     private boolean active;
+    private boolean ringsHaveWindows;
 
     Schedules(World world) {
         this.world = world;
@@ -36,6 +42,7 @@ final class Schedules {
     static Policy addTo(Policy policy) {
         return policy.with(PolicySetting.ZONE, ZONE.getId())
                 .with(PolicySetting.SCHEDULES, Map.of("shared", TEXTS.getFirst()))
+                .with(PolicySetting.RING_WINDOWS, Map.of())
                 .with(PolicySetting.FREEZES, List.of());
     }
 
@@ -45,6 +52,30 @@ final class Schedules {
         if (active && windows.oneIn(2)) {
             world.policy = frozen(windows);
         }
+        ringsHaveWindows = active && windows.oneIn(2);
+        world.policy = withRingWindows(world.policy);
+    }
+
+    /// Each ring has another window, so a machine that changes its ring changes its window too.
+    Policy withRingWindows(Policy policy) {
+        return policy.with(
+                PolicySetting.RING_WINDOWS,
+                policy.rings().stream()
+                        .filter(_ -> ringsHaveWindows)
+                        .collect(Collectors.toMap(Policy.Ring::name, ring -> RING_WINDOWS.get(ring.name()))));
+    }
+
+    /// Its own window, or else its ring's; null if it can be updated at any time.
+    MaintenanceWindow windowOf(Machine machine) {
+        return machine.window != null || !ringsHaveWindows || machine.ring < 0
+                ? machine.window
+                : resolve(RING_WINDOWS.get(world.policy.ringName(machine.ring)), world.policy);
+    }
+
+    /// Parsing in every round would take a tenth of the test's time.
+    private static MaintenanceWindow resolve(String text, Policy policy) {
+        return RESOLVED.computeIfAbsent(
+                List.of(text, policy.allSchedules()), _ -> Window.parse(text).resolve(policy));
     }
 
     MaintenanceWindow insteadOf(MaintenanceWindow usual, boolean mayBeNamed) {
@@ -73,7 +104,7 @@ final class Schedules {
     void follow(Policy policy) {
         for (Machine machine : world.machines) {
             if (machine.window != null && machine.window.name() != null) {
-                machine.window = Window.parse("shared").resolve(policy);
+                machine.window = resolve("shared", policy);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.model;
 
+import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Command;
@@ -74,9 +75,11 @@ final class Simulation {
                     default -> 4 * World.DAY;
                 };
         for (Machine machine : world.machines) {
-            if (machine.window != null && idleSteps > 0) {
-                long opens = machine.window.at(world.now).start();
-                until = opens > world.now ? Math.min(until, opens) : until;
+            MaintenanceWindow window = idleSteps > 0 ? world.schedules.windowOf(machine) : null;
+            if (window != null) {
+                // Steps of whole days would otherwise always end in the last minutes of a daily window.
+                MaintenanceWindow.Span span = window.at(world.now);
+                until = Math.min(until, (span.start() > world.now ? span : window.at(span.end())).start());
             }
         }
         passUntil(Math.min(until, nextResult()));

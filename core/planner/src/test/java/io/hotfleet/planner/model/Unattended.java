@@ -4,6 +4,7 @@ import static io.hotfleet.planner.model.Violation.check;
 
 import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.problem.ProblemKind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -28,17 +29,24 @@ record Unattended(Simulation simulation) {
         simulation.passUntil(Math.max(world.now, world.vendor.nextPatchTuesday()) + 30);
         long month = world.vendor.newest().appears;
         Predicate<Machine> waits = machine -> machine.isHealthy() && machine.has.appears < month;
+        // A machine leaves this list with its command, which may come in the last minute.
+        List<String> behind = new ArrayList<>();
         simulation.hurry();
         for (long end = world.now + MINUTES;
                 world.now < end && world.machines.stream().anyMatch(waits); ) {
             simulation.operator.importReleases();
             simulation.operator.approveAll();
+            if (world.now + 5 * World.DAY >= end) {
+                world.problems().stream()
+                        .filter(problem -> problem.kind() == ProblemKind.BEHIND)
+                        .forEach(problem -> behind.addAll(problem.names()));
+            }
             simulation.step();
         }
         simulation.round();
         List<Problem> problems = world.problems();
         world.machines.stream()
-                .filter(waits)
+                .filter(waits.and(machine -> !machine.commandedInLastRound || !behind.contains(machine.name)))
                 .forEach(machine -> check(
                         problems.stream().anyMatch(problem -> explains(problem, machine)),
                         "a healthy machine is patched, or a problem names the cause",
@@ -53,7 +61,7 @@ record Unattended(Simulation simulation) {
         World world = simulation.world;
         if (problem.kind() == ProblemKind.BEHIND) {
             return problem.names().contains(machine.name)
-                    && world.machines.stream().anyMatch(any -> any.window != null);
+                    && world.machines.stream().anyMatch(any -> world.schedules.windowOf(any) != null);
         }
         return problem.count() == 0
                 ? problem.kind() == ProblemKind.POLICY
