@@ -132,9 +132,7 @@ public class ProblemMappers {
     private static Response.ResponseBuilder answer(Problem problem) {
         Response.ResponseBuilder answer =
                 Response.status(problem.status()).type(Problem.MEDIA_TYPE).entity(problem);
-        return problem.status() == UNAUTHORIZED
-                ? answer.header(HttpHeaders.WWW_AUTHENTICATE, "Bearer").header(HttpHeaders.DATE, HttpDate.now())
-                : answer;
+        return problem.status() == UNAUTHORIZED ? answer.header(HttpHeaders.WWW_AUTHENTICATE, "Bearer") : answer;
     }
 
     private static String detail(ProblemType type) {

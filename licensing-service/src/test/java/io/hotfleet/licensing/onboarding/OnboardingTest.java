@@ -267,7 +267,6 @@ class OnboardingTest {
 
     @Test
     void aRefusedProofIsAnsweredWithTheTime() {
-        Instant before = Instant.now().minusSeconds(1);
         String date = given().post("/api/v1/node-tokens")
                 .then()
                 .statusCode(401)
@@ -275,7 +274,7 @@ class OnboardingTest {
                 .header("Date");
 
         assertThat(Instant.from(DateTimeFormatter.RFC_1123_DATE_TIME.parse(date)))
-                .isBetween(before, Instant.now());
+                .isEqualTo(MovableClock.START);
     }
 
     @Test

@@ -11,7 +11,6 @@ import io.hotfleet.access.TokenVerifier;
 import io.hotfleet.access.UsedProofs;
 import io.hotfleet.access.Verdict;
 import io.hotfleet.rest.CurrentCaller;
-import io.hotfleet.rest.HttpDate;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import io.quarkus.logging.Log;
@@ -211,7 +210,7 @@ class AccessCheck {
     }
 
     private void refuse(RoutingContext call, String challenge, String detail) {
-        call.response().putHeader("WWW-Authenticate", challenge).putHeader("Date", HttpDate.now());
+        call.response().putHeader("WWW-Authenticate", challenge);
         refusals.answer(call, new ProblemException(ProblemType.UNAUTHENTICATED, detail));
     }
 

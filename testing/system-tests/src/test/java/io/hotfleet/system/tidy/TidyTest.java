@@ -62,11 +62,8 @@ class TidyTest {
 
     @Test
     void onlyTheClockProducerReadsTheClock() {
-        Predicate<Unit> elsewhere = unit -> unit.isMain()
-                && !isTool(unit)
-                && !unit.name().endsWith("ClockProducer.java")
-                // The library that checks proofs reads the system's clock, so this has to state the same time.
-                && !unit.name().endsWith("HttpDate.java");
+        Predicate<Unit> elsewhere =
+                unit -> unit.isMain() && !isTool(unit) && !unit.name().endsWith("ClockProducer.java");
 
         assertThat(lines(
                         elsewhere,
