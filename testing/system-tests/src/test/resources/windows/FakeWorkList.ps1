@@ -1,8 +1,8 @@
 # Adds to FakeWindows.ps1 what the commands of a work list read: the Windows of a route, and the Azure CLI.
 param([string] $Route)
 
-# The fake refuses dates, which the agent must not send. The readers of inventory files accept them.
-Set-Alias ConvertTo-Json Microsoft.PowerShell.Utility\ConvertTo-Json -Scope Global
+# The agent must not send dates as PowerShell 5.1 writes them, but the readers of inventory files accept that form.
+$global:FakeDatesAreExpected = $true
 
 $version = $Fake.registry['HKLM:\SOFTWARE\Microsoft\Windows NT\CurrentVersion']
 if ($Route -eq 'AZURE_IMAGE') { $version.CurrentBuild, $version.EditionID = '20348', 'ServerTurbine' }
@@ -43,5 +43,5 @@ function az {
         }
         default { throw "Unknown command: az $_" }
     }
-    ConvertTo-Json $result -Depth 10
+    Microsoft.PowerShell.Utility\ConvertTo-Json $result -Depth 10
 }

@@ -11,7 +11,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 
 [Cmdlet("ConvertTo", "Json51")]
-public class JsonWriter51 : Cmdlet
+public class JsonWriter51 : PSCmdlet
 {
     // Values that 5.1 distorts. They fail the test, even if the script would have caught an exception.
     public static readonly ConcurrentQueue<string> Distorted = new();
@@ -40,7 +40,11 @@ public class JsonWriter51 : Cmdlet
     {
         if (given == AutomationNull.Value) return Distort(path, "a command's empty output", new Dictionary<string, object>());
         object value = given is PSObject wrapper ? wrapper.BaseObject : given;
-        if (value is DateTime date) return Distort(path, "a date", $"/Date({new DateTimeOffset(date).ToUnixTimeMilliseconds()})/");
+        if (value is DateTime date)
+        {
+            string written = $"/Date({new DateTimeOffset(date).ToUnixTimeMilliseconds()})/";
+            return GetVariableValue("FakeDatesAreExpected") is true ? written : Distort(path, "a date", written);
+        }
         if (value is null or string or decimal or Enum or Guid or Uri || value.GetType().IsPrimitive) return value;
         if (depth > Depth) return Distort(path, "too deep", given.ToString());
         if (value is IDictionary table) return table.Keys.Cast<object>().ToDictionary(key => (string) key, key => Plain(table[key], $"{path}.{key}", depth + 1));
