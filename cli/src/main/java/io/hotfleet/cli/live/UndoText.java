@@ -4,6 +4,7 @@ import io.hotfleet.api.RolloutView;
 import io.hotfleet.api.UndoPreview;
 import io.hotfleet.cli.connection.JsonApi;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /// The preview of an undo, as text.
@@ -18,7 +19,8 @@ final class UndoText {
     }
 
     static String consequence(UndoPreview preview) {
-        List<String> cves = preview.lostCves();
+        // The command reads a missing list as an empty one.
+        List<String> cves = Objects.requireNonNullElse(preview.lostCves(), List.of());
         return "This blocks %s, and restarts %d %s to remove it"
                         .formatted(preview.kb(), preview.restarts(), preview.restarts() == 1 ? "machine" : "machines")
                 + (preview.awaitingAgent() == 0
@@ -27,7 +29,7 @@ final class UndoText {
                 + " They lose its security fixes of %s (%s), and those of earlier months that only this update brought them."
                         .formatted(
                                 preview.month(),
-                                cves == null ? "its CVEs have not been imported" : Deployment.some(cves))
+                                cves.isEmpty() ? "its CVEs have not been imported" : Deployment.some(cves))
                 + (preview.exploitedCves().isEmpty()
                         ? ""
                         : " Known to be exploited: %s.".formatted(String.join(", ", preview.exploitedCves())));

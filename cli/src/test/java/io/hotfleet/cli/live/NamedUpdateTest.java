@@ -3,12 +3,15 @@ package io.hotfleet.cli.live;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.api.Concern;
 import io.hotfleet.api.RolloutFailure;
 import io.hotfleet.api.RolloutView;
 import io.hotfleet.api.UndoPreview;
 import io.hotfleet.cli.connection.Responses;
+import java.io.IOException;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.List;
@@ -42,6 +45,15 @@ class NamedUpdateTest {
         assertThat(UndoText.consequence(new UndoPreview(
                         CUMULATIVE, YearMonth.of(2026, 11), 3, 2, cves, cves.subList(1, 2), 2, List.of())))
                 .contains("restarts 3 machines", "2 more", "CVE-2026-1001", "exploited: CVE-2026-1002");
+    }
+
+    @Test
+    void theConfirmationSaysThatTheCvesAreUnknown() throws IOException {
+        JsonNode response = new ObjectMapper().readTree("""
+                {"kb": "KB5131080", "month": "2026-11", "restarts": 1, "lostCves": null}""");
+
+        assertThat(UndoText.consequence(Responses.read(response, UndoPreview.class)))
+                .contains("(its CVEs have not been imported)");
     }
 
     @ParameterizedTest

@@ -224,6 +224,22 @@ class UndoTest extends OwnCatalogueTest {
         settle(Duration.ofDays(2));
         assertThat(status(FEBRUARY)).isEqualTo("UNDOING REMOVAL_FAILED");
         assertThat(Api.get(path).at("/keptOn/0/reason").asText()).endsWith("it is permanent");
+        assertThat(Api.get(fleet.path("/problems")).toString()).contains("it is permanent", "restore the machine");
+    }
+
+    @Test
+    void aFailedRemovalIsAProblemWithItsErrorAndDiagnosis() {
+        installedOnA(true);
+        Api.post(fleet.path("/rollouts/" + FEBRUARY + "/updates/" + BAD + "/undo"), "")
+                .ok();
+        settle(MINUTES);
+
+        long command = fleet.commands().getFirst().get("id").asLong();
+        fleet.report("a", Map.of("command", command, "kb", BAD, "outcome", "FAILED", "state", "DISM: 0x800F0831"));
+        settle(MINUTES);
+
+        assertThat(Api.get(fleet.path("/problems")).toString())
+                .contains("could not be removed", "DISM: 0x800F0831", "RestoreHealth");
     }
 
     private void installedOnA(boolean canUninstall) {

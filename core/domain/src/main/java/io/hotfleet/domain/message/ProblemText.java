@@ -89,6 +89,9 @@ public enum ProblemText implements MessageCode {
             "The latest attempt to install {0} failed.",
             "Der letzte Versuch, {0} zu installieren, ist fehlgeschlagen."),
     CAUSE_REMOVAL_FAILED("The update could not be removed.", "Das Update konnte nicht entfernt werden."),
+    CAUSE_NOT_REMOVABLE(
+            "Windows cannot remove the update, so there is no further attempt.",
+            "Windows kann das Update nicht entfernen, daher gibt es keinen weiteren Versuch."),
     CAUSE_RESTART_FAILED(
             "A restart that was requested, or that a fix needs, failed.",
             "Ein angeforderter oder für eine Korrektur nötiger Neustart ist fehlgeschlagen."),
@@ -176,6 +179,9 @@ public enum ProblemText implements MessageCode {
     DO_REPAIR(
             "Correct the error on the machine. Hotfleet makes {0} attempts; after that, use 'hotfleet rollout offer'.",
             "Beheben Sie den Fehler auf dem Computer. Hotfleet unternimmt {0} Versuche; verwenden Sie danach „hotfleet rollout offer“."),
+    DO_RESTORE_OR_WAIT(
+            "If a later update builds on it, undo that one first. Otherwise restore the machine from a backup, or wait for the corrected update.",
+            "Baut ein späteres Update darauf auf, machen Sie zuerst dieses rückgängig. Stellen Sie den Computer andernfalls aus einer Sicherung wieder her, oder warten Sie auf das korrigierte Update."),
     DO_BY_HAND(
             "Correct the error on the machine, or do the work there manually.",
             "Beheben Sie den Fehler auf dem Computer, oder führen Sie den Vorgang dort manuell aus."),

@@ -145,15 +145,7 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
             found.add(
                     switch (failure.action()) {
                         case INSTALL -> failed(String.valueOf(failure.update()));
-                        case UNINSTALL ->
-                            own(
-                                    ProblemKind.FAILED,
-                                    "REMOVAL",
-                                    ProblemText.CAUSE_REMOVAL_FAILED.of(),
-                                    ProblemText.DO_BY_HAND.of(),
-                                    Optional.ofNullable(node().marks().first(Mark.NotRemovable.class))
-                                            .map(why -> Message.english(why.reason()))
-                                            .orElse(null));
+                        case UNINSTALL -> failedRemoval();
                         case FIX ->
                             own(
                                     ProblemKind.FAILED,
@@ -172,21 +164,46 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
     }
 
     private Problem failed(String kb) {
-        long since = Minutes.NEVER;
-        Message error = null;
-        for (Incident incident : facts.incidents().getOrDefault(member.number(), List.of())) {
-            if (incident.kind() == Incident.Kind.FAILED && incident.kb().equals(kb)) {
-                since = Math.min(since, incident.at());
-                error = incident.detail() == null ? null : Message.english(incident.detail());
-            }
-        }
+        List<Incident> attempts = failedAttempts(kb);
         return own(
                         ProblemKind.FAILED,
                         kb,
                         ProblemText.CAUSE_INSTALL_FAILED.of(kb),
                         ProblemText.DO_REPAIR.of(Node.Failure.ATTEMPTS_MAX),
-                        error)
-                .from(since);
+                        lastError(attempts))
+                .from(attempts.stream().mapToLong(Incident::at).min().orElse(Minutes.NEVER));
+    }
+
+    private Problem failedRemoval() {
+        Mark.NotRemovable refusal = node().marks().first(Mark.NotRemovable.class);
+        if (refusal == null) {
+            return own(
+                    ProblemKind.FAILED,
+                    "REMOVAL",
+                    ProblemText.CAUSE_REMOVAL_FAILED.of(),
+                    ProblemText.DO_BY_HAND.of(),
+                    lastError(failedAttempts(node().kb())));
+        }
+        return own(
+                        ProblemKind.FAILED,
+                        "NOT_REMOVABLE",
+                        ProblemText.CAUSE_NOT_REMOVABLE.of(),
+                        ProblemText.DO_RESTORE_OR_WAIT.of(),
+                        refusal.reason().isEmpty() ? null : Message.english(refusal.reason()))
+                .from(refusal.at());
+    }
+
+    /// The oldest first.
+    private List<Incident> failedAttempts(@Nullable String kb) {
+        return facts.incidents().getOrDefault(member.number(), List.of()).stream()
+                .filter(incident ->
+                        incident.kind() == Incident.Kind.FAILED && incident.kb().equals(kb))
+                .toList();
+    }
+
+    private static @Nullable Message lastError(List<Incident> attempts) {
+        String detail = attempts.isEmpty() ? null : attempts.getLast().detail();
+        return detail == null ? null : Message.english(detail);
     }
 
     /// A machine is marked as silent only after its time for a restart, but as down as soon as it signs off.
