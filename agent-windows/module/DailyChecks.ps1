@@ -16,6 +16,17 @@ $DailyChecks = [ordered] @{
     CLOCK = { if ([Math]::Abs($Clock.AheadMs) -gt 1000 * $ClockSecondsMax) { "the clock differs from Hotfleet's by $([long] [Math]::Abs($Clock.AheadMs / 1000)) seconds" } }
     EXCHANGE = { if (-not (Get-Setting).reportOnly) { Get-ExchangeProblem } }
 }
+$CheckedThings = @{
+    DISK_SPACE = 'the free space'; UPDATE_SERVICE = 'the update service'; UPDATE_SOURCE = 'the update source'
+    RESTART_PENDING = 'the need for a restart'; CLOCK = 'the clock'; EXCHANGE = 'the Exchange role'
+}
+
+# Windows' own message does not say what was checked, and PowerShell wraps it in the name of the method.
+function Format-CheckFailure([string] $Check, [Management.Automation.ErrorRecord] $Failure) {
+    $text, $code = $Failure.Exception.GetBaseException().Message, (Get-ErrorCode $Failure)
+    if ($code -and $text -notmatch $code) { $text += " ($code)" }
+    "the check of $($CheckedThings[$Check]) returned an error: $text"
+}
 
 function Update-DailyCheck {
     $last = Read-OptionalDocument 'daily-checks'
@@ -26,7 +37,7 @@ function Update-DailyCheck {
         if ($check -eq 'UPDATE_SOURCE' -and $failed.check -contains 'UPDATE_SERVICE') { continue }
         # This stays if the check hangs and its process is ended.
         Write-Document 'daily-checks' @{ atMs = $last.atMs; failed = $last.failed; running = $check }
-        try { $detail = if ($check -eq $last.running) { 'the check did not finish' } else { & $DailyChecks[$check] } } catch { $detail = Format-Failure $_ }
+        try { $detail = if ($check -eq $last.running) { "the check of $($CheckedThings[$check]) did not finish" } else { & $DailyChecks[$check] } } catch { $detail = Format-CheckFailure $check $_ }
         if ($detail) { $failed += [ordered] @{ check = $check; detail = Hide-Secret $detail; errorCode = Get-ErrorCode $detail } }
         if ($check -eq $last.running) { break }
     }

@@ -129,6 +129,15 @@ class AgentTroubleTest {
     }
 
     @Test
+    void aCheckThatWindowsCannotAnswerIsNamed() throws IOException {
+        assertThat(shown("""
+                Initialize-FakeAgent; $Fake.searchError = 0x8024402C; $Fake.nowMs += $DayMs; Update-DailyCheck
+                (ConvertFrom-Json $Fake.service.condition).checks.detail"""))
+                .containsExactly(
+                        "the check of the update source returned an error: Die Suche ist fehlgeschlagen. (0x8024402C)");
+    }
+
+    @Test
     void neitherACloneNorTheAcceptanceOfAnotherRoleReleasesTheSlot() throws IOException {
         assertThat(shown(NODE + """
                 Invoke-FakeRun; $Fake.clone = 2; Invoke-FakeRun; Show; $Fake.service.condition -like '{"cloned":*hw-a2*'
