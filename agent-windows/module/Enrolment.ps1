@@ -39,7 +39,8 @@ function Connect-Machine([hashtable] $Source, [pscustomobject] $Installed) {
     $report = if ($Source.Report) { $Source.Report } else { Read-MachineReport }
     $answer = Invoke-Service POST "$($Source.LicensingUrl)/api/v1/connect" $report @{ Scheme = 'Bearer'; Token = $Source.Token; Key = $keyName }
     if ($answer.Status -eq 401) { throw "The enrolment was refused. Create a new package with 'hotfleet agent package'. $($answer.Detail)" }
-    if ($answer.Status -eq 409) { throw "$($answer.Detail) $ResetAdvice" }
+    # A second reset would invalidate the package that was created after the first.
+    if ($answer.Status -eq 409 -and $answer.Body.detail -notmatch '\breset\b') { throw "$($answer.Detail) $ResetAdvice" }
     Assert-SetupAnswer $answer
     $enrolment = Get-Body $answer
     # The original's command and reports are not the clone's.

@@ -221,7 +221,7 @@ function Get-CimInstance {
     param([Parameter()] $ClassName, $Namespace = 'root\cimv2', $Filter, $OperationTimeoutSec)
     switch ($ClassName) {
         Win32_ComputerSystem { @{ DNSHostName = $Fake.name; Domain = $Fake.domain; Manufacturer = 'Contoso' } }
-        Win32_ComputerSystemProduct { @{ UUID = "hw-$($Fake.name)$($Fake.clone)" } }
+        Win32_ComputerSystemProduct { @{ UUID = "hw-$($Fake.name)$($Fake['clone'])" } }
         Win32_SystemEnclosure { @{ SMBIOSAssetTag = $Fake.assetTag ?? 'none' } }
         Win32_Processor { @{ NumberOfCores = 8 } }
         Win32_OperatingSystem { @{ LastBootUpTime = ConvertTo-FakeDate $Fake.bootMs; TotalVisibleMemorySize = 16000000ul; FreePhysicalMemory = 6000000ul } }

@@ -43,7 +43,10 @@ public record AgentConditions(LiveFleets fleets) {
     private static final String STORE =
             "update agent_status set condition = $3, troubled = $4 where fleet = $1 and machine = $2";
     private static final String CLONED =
-            "update agent_status set cloned = $3, cloned_at = $4 where fleet = $1 and machine = $2";
+            "update agent_status set cloned = $3, cloned_at = $4, cloned_key = $5 where fleet = $1 and machine = $2";
+    private static final String CLONE_LOCKED_OUT = """
+            update agent_status set cloned = null, cloned_at = null, cloned_key = null
+            where fleet = $1 and machine = $2 and cloned_key <> $3""";
     private static final String SLOT_ENDING =
             "select from slot where fleet = $1 and machine = $2 and holder = 'agent' and until < $3";
 
@@ -62,7 +65,9 @@ public record AgentConditions(LiveFleets fleets) {
     }
 
     /// Returns the accepted roles.
-    List<String> store(FleetId fleet, String machine, AgentConditionBody body) {
+    ///
+    /// @param key the thumbprint of the sender's key; null for a bearer token
+    List<String> store(FleetId fleet, String machine, @Nullable String key, AgentConditionBody body) {
         Target target = target(fleet, machine);
         String cloned = body.cloned();
         if (cloned != null) {
@@ -72,10 +77,11 @@ public record AgentConditions(LiveFleets fleets) {
                             target.fleet(),
                             target.lock(sql).getInteger(0),
                             AgentConditionBody.cut(cloned),
-                            Sql.time(target.now())));
+                            Sql.time(target.now()),
+                            key));
             return List.of();
         }
-        AgentCondition stored = change(target, last -> body.after(last, target.now()));
+        AgentCondition stored = change(target, key, last -> body.after(last, target.now()));
         if (stored.drainedSince() != null
                 || (stored.step() != null
                         && stored.step().since().plus(LONG_STEP).isBefore(target.now()))) {
@@ -86,7 +92,7 @@ public record AgentConditions(LiveFleets fleets) {
 
     /// Only a role that is offline can be accepted, so that no acceptance waits for a later failure.
     List<String> accept(FleetId fleet, String machine, List<String> roles) {
-        return change(target(fleet, machine), last -> {
+        return change(target(fleet, machine), null, last -> {
                     if (last == null || !last.offlineRoles().containsAll(roles)) {
                         throw new ProblemException(
                                 ProblemType.CONFLICT,
@@ -101,7 +107,8 @@ public record AgentConditions(LiveFleets fleets) {
         return fleets.read(fleet, in -> new Target(fleet, in.fleet(), machine, in.real()));
     }
 
-    private AgentCondition change(Target target, Function<@Nullable AgentCondition, AgentCondition> change) {
+    private AgentCondition change(
+            Target target, @Nullable String key, Function<@Nullable AgentCondition, AgentCondition> change) {
         return fleets.database().byKeys(sql -> {
             Row row = target.lock(sql);
             AgentCondition next = change.apply(current(row.getString(1), target.now()));
@@ -111,6 +118,9 @@ public record AgentConditions(LiveFleets fleets) {
                     || !next.offlineRoles().isEmpty()
                     || !next.checks().isEmpty();
             sql.write(STORE, target.fleet(), row.getInteger(0), StoredJson.write(JSON, next), troubled);
+            if (key != null) {
+                sql.write(CLONE_LOCKED_OUT, target.fleet(), row.getInteger(0), key);
+            }
             return next;
         });
     }

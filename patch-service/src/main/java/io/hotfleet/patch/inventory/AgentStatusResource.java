@@ -1,7 +1,9 @@
 package io.hotfleet.patch.inventory;
 
+import io.hotfleet.access.Caller;
 import io.hotfleet.api.AgentCondition;
 import io.hotfleet.postgres.audit.Audited;
+import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetCall;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.JsonBody;
@@ -68,7 +70,8 @@ class AgentStatusResource {
             @NotNull AgentConditionBody body,
             @Context RoutingContext http) {
         new FleetCall(fleet, http).requireMachines(List.of(machine), name -> name);
-        return new AgentCondition.AcceptedRoles(conditions.store(fleet, machine, body));
+        String key = CurrentCaller.of(http).flatMap(Caller::boundTo).orElse(null);
+        return new AgentCondition.AcceptedRoles(conditions.store(fleet, machine, key, body));
     }
 
     @POST

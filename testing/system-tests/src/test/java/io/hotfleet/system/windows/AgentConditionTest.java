@@ -70,13 +70,18 @@ class AgentConditionTest {
         assertThat(server.install("").error()).contains("hotfleet machine reset");
 
         machine("reset --yes");
-        assertThat(server.install("").error()).as("with the earlier token").isNotEmpty();
+        assertThat(server.install("").error())
+                .as("with the earlier token")
+                .contains("Use a new token")
+                .doesNotContain("hotfleet machine reset");
         assertThat(server.calls()).isEmpty();
         fleet.renewOnboardingScript(server);
         server.install("").succeeded();
         cycle(server);
 
         assertThat(Files.readString(key)).isNotEqualTo(originalKey);
+        assertThat(fleet.patch("GET", "/problems", null).findValuesAsText("kind"))
+                .doesNotContain("CLONE");
         assertThat(fleet.standing("sql-1")).containsExactly(BASELINE, 1, 0);
     }
 
