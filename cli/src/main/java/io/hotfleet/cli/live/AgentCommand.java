@@ -1,6 +1,8 @@
 package io.hotfleet.cli.live;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hotfleet.access.Onboarding.UnverifiedMachine;
 import io.hotfleet.api.MachineRow;
 import io.hotfleet.cli.connection.JsonApi;
 import io.hotfleet.cli.connection.Responses;
@@ -14,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -28,7 +31,7 @@ import picocli.CommandLine.Parameters;
         name = "agent",
         mixinStandardHelpOptions = true,
         description = "Download the Windows agent for a fleet, and list its agents.",
-        subcommands = {AgentCommand.Download.class, AgentCommand.ListAgents.class})
+        subcommands = {AgentCommand.Download.class, AgentCommand.ListAgents.class, AgentCommand.ListUnverified.class})
 public final class AgentCommand {
 
     @Command(
@@ -159,6 +162,28 @@ public final class AgentCommand {
             Listing<MachineRow> rows =
                     deployment.fleet(option.or(name)).list(JsonApi.with("/inventory", "agent", only), MachineRow.class);
             return print(rows, () -> AgentText.table(rows.items()).print("No machines match."));
+        }
+    }
+
+    @Command(name = "unverified", description = "List the servers that could not enrol, because the fleet lacks them.")
+    static final class ListUnverified extends LiveCommand {
+        @Parameters(paramLabel = "FLEET", arity = "0..1", description = "the fleet (default: the only one)")
+        private @Nullable String name;
+
+        @Mixin
+        private FleetOption option = new FleetOption();
+
+        /// The list is shorter than a page.
+        record Unverified(List<UnverifiedMachine> items) {}
+
+        @Override
+        int run(Deployment deployment) {
+            FleetApi fleet = deployment.fleet(option.or(name));
+            JsonNode list = deployment.connection().api(Service.LICENSING).get(fleet.path("/unverified-machines"));
+            return print(
+                    list,
+                    () -> AgentText.printUnverified(
+                            Responses.read(list, Unverified.class).items()));
         }
     }
 }

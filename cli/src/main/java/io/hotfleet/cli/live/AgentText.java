@@ -1,5 +1,6 @@
 package io.hotfleet.cli.live;
 
+import io.hotfleet.access.Onboarding.UnverifiedMachine;
 import io.hotfleet.api.AgentCondition;
 import io.hotfleet.api.AgentCounts;
 import io.hotfleet.api.AgentStatus;
@@ -40,6 +41,20 @@ final class AgentText {
             }
         }
         return table.compact();
+    }
+
+    static void printUnverified(List<UnverifiedMachine> machines) {
+        Table table = new Table("MACHINE", "PRODUCT", "CLUSTER", "HARDWARE ID", "LAST ATTEMPT");
+        for (UnverifiedMachine one : machines) {
+            table.add(one.machine(), one.product(), one.cluster(), one.hardwareId(), Terminal.time(one.lastSeen()));
+        }
+        table.print("No server has been refused.");
+        if (!machines.isEmpty()) {
+            Terminal.line(
+                    "Anyone who has an agent package can claim a name. If a server is yours, add it to your files,");
+            Terminal.line(
+                    "run 'hotfleet apply', and install its agent again. The same package works until it expires.");
+        }
     }
 
     /// The lines of `machine show`.

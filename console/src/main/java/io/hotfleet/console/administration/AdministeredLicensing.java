@@ -43,6 +43,10 @@ interface AdministeredLicensing extends Administered {
     @Produces("application/zip")
     byte[] upgradePackage(@PathParam("fleet") String fleet);
 
+    @GET
+    @Path("fleets/{fleet}/unverified-machines")
+    Page<Onboarding.UnverifiedMachine> unverified(@PathParam("fleet") String fleet);
+
     @DELETE
     @Path("fleets/{fleet}/onboarding-tokens/{id}")
     void revoke(@PathParam("fleet") String fleet, @PathParam("id") String id);

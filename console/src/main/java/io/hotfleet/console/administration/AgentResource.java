@@ -1,11 +1,15 @@
 package io.hotfleet.console.administration;
 
+import io.hotfleet.access.Onboarding.UnverifiedMachine;
 import io.hotfleet.api.FleetOverview;
 import io.hotfleet.api.MachinePage;
 import io.hotfleet.console.fleet.Inventory;
 import io.hotfleet.console.fleet.Rollouts;
 import io.hotfleet.console.page.Address;
+import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PublicAddress;
+import io.hotfleet.rest.client.CallRefused;
+import io.hotfleet.rest.client.ServiceUnavailable;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -18,6 +22,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
@@ -49,7 +54,14 @@ class AgentResource {
     }
 
     /// @param url the public address; empty if there is none
-    record AgentList(String fleet, boolean simulated, String url, FleetOverview counts, MachinePage page)
+    /// @param unverified null while licensing-service is unavailable
+    record AgentList(
+            String fleet,
+            boolean simulated,
+            String url,
+            FleetOverview counts,
+            MachinePage page,
+            @Nullable Page<UnverifiedMachine> unverified)
             implements TemplateInstance {}
 
     @GET
@@ -63,7 +75,22 @@ class AgentResource {
                 rollouts.fleet(fleet).simulated(),
                 address.console().map(URI::toString).orElse(""),
                 inventory.counts(fleet),
-                inventory.machines(fleet, filter));
+                inventory.machines(fleet, filter),
+                unverified(fleet));
+    }
+
+    /// The rest of the page needs only patch-service, in which a fleet can also exist alone.
+    private @Nullable Page<UnverifiedMachine> unverified(String fleet) {
+        try {
+            return licensing.unverified(fleet);
+        } catch (CallRefused e) {
+            if (e.status() != Response.Status.NOT_FOUND.getStatusCode()) {
+                throw e;
+            }
+            return new Page<>(List.of(), null);
+        } catch (ServiceUnavailable e) {
+            return null;
+        }
     }
 
     @POST

@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestForm;
+import org.jboss.resteasy.reactive.RestQuery;
 import org.jboss.resteasy.reactive.client.api.ClientMultipartForm;
 import org.jspecify.annotations.Nullable;
 
@@ -83,9 +84,10 @@ class NewServerResource {
             implements TemplateInstance {}
 
     @GET
-    public TemplateInstance show(@PathParam("fleet") String fleet) {
+    public TemplateInstance show(@PathParam("fleet") String fleet, @RestQuery @Nullable String name) {
         Policy policy = edits.policy(fleet);
         Server form = new Server();
+        form.name = name;
         form.ring = policy.ringName(policy.broadRing());
         return new NewServer(fleet, form, SYSTEMS, SelectionResource.rings(policy), Rejection.NONE);
     }

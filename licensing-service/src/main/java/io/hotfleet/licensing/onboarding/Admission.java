@@ -47,12 +47,31 @@ record Admission(Machine machine, boolean isNew) {
         String hardwareId = namesake.get().hardwareId();
         boolean connectedByName = Hardware.isName(hardwareId);
         if (hardwareId != null && !connectedByName) {
-            throw new ProblemException(
-                    ProblemType.MACHINE_NAME_TAKEN,
-                    "A machine named '%s' is already registered in this fleet with a different hardware ID. If it was rebuilt, use 'hotfleet machine reset'."
-                            .formatted(connection.machine()));
+            throw nameTaken(connection.machine());
         }
         return new Admission(told(namesake.get(), connection, now), !connectedByName);
+    }
+
+    /// Whether the fleet lacks the admitted machine.
+    ///
+    /// @throws ProblemException if the fleet has its name in another spelling, with other hardware
+    boolean isStrangerAmong(List<Machine> known) {
+        if (known.stream().anyMatch(member -> member.id().equals(machine.id()))) {
+            return false;
+        }
+        for (Machine member : known) {
+            if (HostName.mayBeOne(member.id().value(), machine.id().value())) {
+                throw nameTaken(member.id());
+            }
+        }
+        return true;
+    }
+
+    private static ProblemException nameTaken(MachineId name) {
+        return new ProblemException(
+                ProblemType.MACHINE_NAME_TAKEN,
+                "A machine named '%s' is already registered in this fleet with a different hardware ID. If it was rebuilt, use 'hotfleet machine reset'."
+                        .formatted(name));
     }
 
     /// The machine of this very name, else the one that the name may mean; other hardware is another machine.

@@ -33,7 +33,7 @@ class AgentPackageResource {
     @Operation(
             summary = "Create an onboarding token and a ZIP file that installs the Windows agent with it",
             description =
-                    "The file also contains the services' address and the issuer to trust. The status is 409 if no public address is configured.")
+                    "The token admits only machines that the fleet has. The file also contains the services' address and the issuer to trust. The status is 409 if no public address is configured.")
     public Uni<RestResponse<byte[]>> create(@PathParam("fleet") FleetId fleet, TokenRequest request) {
         return packages.withToken(fleet, request).map(zip -> download(fleet, zip));
     }

@@ -9,6 +9,7 @@ import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import io.hotfleet.rest.PublicAddress;
+import io.quarkus.hibernate.reactive.panache.Panache;
 import io.quarkus.runtime.annotations.RegisterResources;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.core.Vertx;
@@ -34,7 +35,8 @@ record AgentPackages(FleetStore fleets, Tokens tokens, PublicAddress address, On
         Secret secret = Secret.random();
         return real(fleet).flatMap(live -> {
             ObjectNode settings = settings(fleet);
-            return tokens.create(live, request, secret)
+            return Panache.withTransaction(
+                            () -> tokens.create(live, request, secret).invoke(token -> token.membersOnly = true))
                     .flatMap(token -> zip(settings.put("token", secret.text())
                             .put(
                                     "expires",

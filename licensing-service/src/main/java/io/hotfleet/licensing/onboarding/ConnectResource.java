@@ -62,6 +62,7 @@ class ConnectResource {
     @APIResponse(responseCode = "200", description = "The machine was already registered, and its facts were updated")
     @APIResponse(responseCode = "401", description = "The onboarding token or the proof is not valid")
     @APIResponse(responseCode = "409", description = "The hardware ID or the name belongs to another machine")
+    @APIResponse(responseCode = "422", description = "The token is an agent package's, and the fleet lacks the machine")
     @Parameter(
             name = Proof.DPOP,
             in = ParameterIn.HEADER,

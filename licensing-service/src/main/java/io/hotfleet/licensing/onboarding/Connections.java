@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 class Connections {
     /// The token's row is locked, so that two machines cannot share its last use.
     private static final String ADMIT = """
-            select id, fleet, uses < uses_max from onboarding_token
+            select id, fleet, uses < uses_max, members_only from onboarding_token
             where hash = $1 and revoked_at is null and expires_at > $2 for update""";
 
     private static final String COUNT = "update onboarding_token set uses = uses + 1 where id = $1";
@@ -39,9 +39,9 @@ class Connections {
             where t.id = $1 and m.name = $2 and m.reset_at >= t.created_at
               and not exists (select from machine_key k where k.fleet = m.fleet and k.machine = m.name)""";
 
-    private record Admitting(UUID id, FleetId fleet, boolean hasUses) {
+    private record Admitting(UUID id, FleetId fleet, boolean hasUses, boolean membersOnly) {
         static Admitting read(Row row) {
-            return new Admitting(row.getUUID(0), new FleetId(row.getString(1)), row.getBoolean(2));
+            return new Admitting(row.getUUID(0), new FleetId(row.getString(1)), row.getBoolean(2), row.getBoolean(3));
         }
     }
 
@@ -52,10 +52,17 @@ class Connections {
     private final MachineStore machines;
     private final LicenceStore licences;
     private final Registration registration;
+    private final UnverifiedMachines unverified;
     private final Clock clock;
 
     Connections(
-            FleetStore fleets, MachineStore machines, LicenceStore licences, Registration registration, Clock clock) {
+            FleetStore fleets,
+            MachineStore machines,
+            LicenceStore licences,
+            Registration registration,
+            UnverifiedMachines unverified,
+            Clock clock) {
+        this.unverified = unverified;
         this.registration = registration;
         this.fleets = fleets;
         this.machines = machines;
@@ -63,18 +70,33 @@ class Connections {
         this.clock = clock;
     }
 
+    /// A stranger is refused after the commit, which keeps its entry in the list.
     Uni<Connected> connect(Secret secret, Applicant applicant) {
-        return machines.inTransaction(
-                client -> token(client, secret).flatMap(token -> admit(client, token, applicant)));
+        return machines.inTransaction(client -> token(client, secret).flatMap(token -> admit(client, token, applicant)))
+                .map(admitted -> admitted.orElseThrow(() -> new ProblemException(
+                        ProblemType.UNKNOWN_MACHINE,
+                        ("The fleet has no machine '%s', so it is listed by 'hotfleet agent unverified'. If it belongs"
+                                        + " to the fleet, add it and install the agent again.")
+                                .formatted(applicant.connection().machine()))));
     }
 
-    private Uni<Connected> admit(SqlClient client, Admitting token, Applicant applicant) {
+    /// @return nothing for a stranger
+    private Uni<Optional<Connected>> admit(SqlClient client, Admitting token, Applicant applicant) {
         Connection connection = applicant.connection();
-        return fleets.require(client, token.fleet()).flatMap(fleet -> known(client, fleet.id(), connection)
-                .map(known -> Admission.of(connection, known, fleet.start(clock)))
-                .call(admission ->
-                        requireNewerThanReset(client, token, admission.machine().id()))
-                .flatMap(admission -> let(client, token, fleet, admission, applicant)));
+        return fleets.require(client, token.fleet())
+                .flatMap(fleet -> known(client, fleet.id(), connection).flatMap(known -> {
+                    Admission admission = Admission.of(connection, known, fleet.start(clock));
+                    if (token.membersOnly() && admission.isStrangerAmong(known)) {
+                        return unverified
+                                .note(client, fleet.id(), token.id(), connection)
+                                .replaceWith(Optional.<Connected>empty());
+                    }
+                    return requireNewerThanReset(
+                                    client, token, admission.machine().id())
+                            .flatMap(_ -> unverified.forget(client, fleet.id(), token.id(), connection))
+                            .flatMap(wasAdded -> let(client, token, fleet, admission, applicant, wasAdded))
+                            .map(Optional::of);
+                }));
     }
 
     private static Uni<?> requireNewerThanReset(SqlClient client, Admitting token, MachineId machine) {
@@ -105,20 +127,27 @@ class Connections {
                         : Uni.createFrom().item(known));
     }
 
+    /// @param wasAdded whether an operator has added the machine since this token refused it. It then costs no use,
+    ///     because the uses were counted without it.
     private Uni<Connected> let(
-            SqlClient client, Admitting token, Fleet fleet, Admission admission, Applicant applicant) {
+            SqlClient client,
+            Admitting token,
+            Fleet fleet,
+            Admission admission,
+            Applicant applicant,
+            boolean wasAdded) {
         if (fleet instanceof Fleet.Live live && live.simulated()) {
             throw new ProblemException(
                     ProblemType.FLEET_DIFFERS,
                     "Fleet '%s' is simulated, so no real machine can join it.".formatted(fleet.id()));
         }
-        if (admission.isNew() && !token.hasUses()) {
+        if (admission.isNew() && !wasAdded && !token.hasUses()) {
             throw new NotAdmitted();
         }
         Machine machine = admission.machine();
         return registration
                 .write(client, token.id(), fleet.id(), machine, applicant)
-                .flatMap(hasNewKey -> admission.isNew() || hasNewKey
+                .flatMap(hasNewKey -> (admission.isNew() || hasNewKey) && !wasAdded
                         ? counted(client, token, machine)
                         : Uni.createFrom().voidItem())
                 .flatMap(_ -> licences.find(client, fleet.id(), List.of(machine.id())))

@@ -19,7 +19,7 @@ interface OnboardingConfig {
     /// The URL of patch-service in agent packages, if `hotfleet.public.url` is not set.
     Optional<URI> patchUrl();
 
-    /// How long a node token is valid, and therefore how long a machine keeps access after its key is revoked.
+    /// How long a node token is valid, and therefore how long a machine can report while this service is unavailable.
     @WithDefault("PT15M")
     Duration nodeTokenValidity();
 }

@@ -38,6 +38,10 @@ class OnboardingToken {
     @Column(updatable = false)
     int uses;
 
+    /// Whether it refuses machines that the fleet lacks.
+    @Column(name = "members_only")
+    boolean membersOnly;
+
     @Version
     int version;
 

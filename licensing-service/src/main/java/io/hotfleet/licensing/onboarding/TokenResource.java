@@ -120,7 +120,7 @@ class TokenResource {
     @DELETE
     @Audited("machine")
     @Path("machines/{machine}/key")
-    @Operation(summary = "Revoke a machine's key, so that its token is not renewed and it can connect with a new key")
+    @Operation(summary = "Revoke a machine's key and its access token, so that it can connect with a new key")
     public Uni<Void> revokeKey(@PathParam("fleet") FleetId fleet, @PathParam("machine") MachineId machine) {
         return fleets.require(fleet).flatMap(_ -> keys.revoke(fleet, machine));
     }
@@ -130,7 +130,8 @@ class TokenResource {
     @Path("machines/{machine}/reset")
     @Operation(
             summary = "Reset a machine's key and hardware ID, so that it can enrol again",
-            description = "Only an onboarding token that is created afterwards enrols this name.")
+            description =
+                    "patch-service refuses the key's access token within two seconds. Only an onboarding token that is created afterwards enrols this name.")
     @APIResponse(responseCode = "204", description = "The machine was reset")
     public Uni<Void> reset(@PathParam("fleet") FleetId fleet, @PathParam("machine") MachineId machine) {
         return live(fleet).flatMap(_ -> keys.reset(fleet, machine));

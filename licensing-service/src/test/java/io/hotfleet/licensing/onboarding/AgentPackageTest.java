@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.access.MachineKey;
 import io.hotfleet.access.SigningKey;
+import io.hotfleet.licensing.MovableClock;
 import io.hotfleet.licensing.Rest;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
@@ -17,8 +18,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -30,17 +33,20 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 class AgentPackageTest {
     private static final String FLEET = FLEETS + "packaged";
+    private static final String UNVERIFIED = FLEET + "/unverified-machines";
     private static final Path SCRIPTS = Path.of("../agent-windows");
 
     private final MachineKey key = new MachineKey(SigningKey.generate());
 
     @BeforeEach
     void createFleet() {
+        MovableClock.reset();
         json(Rest.LIVE).put(FLEET).then().statusCode(201);
     }
 
     @AfterEach
     void removeFleet() {
+        MovableClock.reset();
         given().delete(FLEET).then().statusCode(204);
     }
 
@@ -62,9 +68,9 @@ class AgentPackageTest {
 
     @Test
     void tokenConnectsOneMachineWhoseKeyThenUpdatesOnlyItsOwnFacts() throws IOException {
-        String token = JsonPath.from(unzip(json("{\"usesMax\": 1}").post(FLEET + "/agent-packages"))
-                        .get("hotfleet.json"))
-                .getString("token");
+        add("web-1");
+        add("web-2");
+        String token = packageToken(1);
 
         send("PUT", "node-facts", null, "web-1", "off").statusCode(401);
         send("POST", "connect", token, "web-1", "off").statusCode(201);
@@ -72,7 +78,103 @@ class AgentPackageTest {
         send("PUT", "node-facts", null, "web-1", "running").statusCode(204);
         send("PUT", "node-facts", null, "web-2", "off").statusCode(409);
 
-        assertThat(Rest.get(FLEET + "/machines").getList("items.facts.vbs")).containsExactly("running");
+        assertThat(Rest.get(FLEET + "/machines").getList("items.facts.vbs")).containsExactly("running", null);
+    }
+
+    @Test
+    void strangerIsListedAndTakesNoUseEvenWhenItIsAdded() throws IOException {
+        add("web-1");
+        String token = packageToken(1);
+
+        assertThat(Rest.problem(connect(token, "hw-9", "WEB-9.contoso.example"), 422)
+                        .getString("detail"))
+                .contains("hotfleet agent unverified");
+        assertThat(Rest.get(FLEET + "/machines").getList("items.machine")).containsExactly("web-1");
+        assertThat(Rest.get(UNVERIFIED).getMap("items[0]"))
+                .containsEntry("machine", "WEB-9.contoso.example")
+                .containsEntry("hardwareId", "hw-9")
+                .containsEntry("product", "windows-server-2025");
+        connect(token, "hw-1", "WEB-1").statusCode(201);
+
+        add("web-9");
+        add("web-2");
+        assertThat(unverified()).isEmpty();
+        connect(token, "hw-9", "WEB-9.contoso.example").statusCode(201);
+        connect(token, "hw-2", "web-2").statusCode(401);
+    }
+
+    @Test
+    void memberWithOtherHardwareNeedsAResetInEverySpelling() throws IOException {
+        add("web-1");
+        String token = packageToken(5);
+        connect(token, "hw-1", "web-1").statusCode(201);
+
+        for (String name : List.of("web-1", "WEB-1", "web-1.contoso.example")) {
+            assertThat(Rest.problem(connect(token, "rebuilt", name), 409).getString("detail"))
+                    .contains("hotfleet machine reset");
+        }
+        assertThat(Rest.get(FLEET + "/machines").getList("items.hardwareId")).containsExactly("hw-1");
+    }
+
+    @Test
+    void listKeepsOnlyTheLatestStrangersOfAValidToken() throws IOException {
+        add("a-very-long-server-name");
+        String token = packageToken(1);
+        connect("hfo_guessed", "hw", "guessed").statusCode(401);
+        assertThat(unverified()).isEmpty();
+
+        for (int i = 0; i <= UnverifiedMachines.KEPT_MAX; i++) {
+            MovableClock.advance(Duration.ofSeconds(1));
+            connect(token, "hw-" + i, "a-very-long-server-" + i).statusCode(422);
+        }
+        assertThat(unverified()).hasSize(UnverifiedMachines.KEPT_MAX).doesNotContain("a-very-long-server-0");
+
+        MovableClock.advance(UnverifiedMachines.KEPT_FOR);
+        assertThat(unverified()).isEmpty();
+    }
+
+    @Test
+    void keyIsListedAsRevokedHoweverItWasRemoved() throws IOException {
+        add("web-1");
+        send("POST", "connect", packageToken(1), "web-1", "off").statusCode(201);
+        assertThat(revoked()).isEmpty();
+
+        given().delete(FLEET + "/machines/web-1/key").then().statusCode(204);
+        assertThat(revoked()).containsExactly("web-1");
+        send("POST", "connect", packageToken(1), "web-1", "off").statusCode(200);
+        assertThat(revoked()).as("after an enrolment with the same key").isEmpty();
+
+        given().delete(FLEET).then().statusCode(204);
+        assertThat(revoked()).containsExactly("web-1");
+    }
+
+    private List<String> revoked() {
+        return Rest.get("/api/v1/revoked-keys")
+                .getList("items.findAll { it.thumbprint == '%s' }.machine".formatted(key.thumbprint()));
+    }
+
+    private static List<String> unverified() {
+        return Rest.get(UNVERIFIED).getList("items.machine");
+    }
+
+    private static void add(String machine) {
+        json("[{\"machine\": \"%s\", \"facts\": {\"product\": \"windows-server-2025\"}}]".formatted(machine))
+                .put(FLEET + "/machines")
+                .then()
+                .statusCode(200);
+    }
+
+    private static String packageToken(int uses) throws IOException {
+        Response zip = json("{\"usesMax\": %d}".formatted(uses)).post(FLEET + "/agent-packages");
+        return JsonPath.from(unzip(zip).get("hotfleet.json")).getString("token");
+    }
+
+    private static ValidatableResponse connect(String token, String hardwareId, String machine) {
+        return json("""
+                {"hardwareId": "%s", "machine": "%s", "facts": {"product": "windows-server-2025"}}""".formatted(hardwareId, machine))
+                .header("Authorization", "Bearer " + token)
+                .post("/api/v1/connect")
+                .then();
     }
 
     private ValidatableResponse send(String method, String route, String token, String machine, String vbs) {

@@ -1,6 +1,7 @@
 package io.hotfleet.patch.agent;
 
 import io.hotfleet.patch.agent.changes.Capabilities;
+import io.hotfleet.patch.machinekey.MachineQuota;
 import io.hotfleet.rest.Batch;
 import io.hotfleet.rest.FleetCall;
 import io.hotfleet.rest.FleetId;
@@ -33,6 +34,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 class ReportResource {
     private final ReportWriter writer;
     private final SyncService sync;
+    private final MachineQuota quota = new MachineQuota("reports");
 
     ReportResource(ReportWriter writer, SyncService sync) {
         this.writer = writer;
@@ -70,6 +72,7 @@ class ReportResource {
 
     private CompletionStage<ReportBuffer.Taken> take(FleetCall call, List<ReportBody> reports) {
         call.requireMachines(reports, ReportBody::machine);
+        quota.charge(call, reports.size());
         return writer.take(call.fleet(), reports, Capabilities.uninstalls(call.http()));
     }
 }

@@ -1,6 +1,7 @@
 package io.hotfleet.patch.entitlement;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.hotfleet.access.Onboarding;
 import io.hotfleet.rest.client.Repeated;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import jakarta.ws.rs.Consumes;
@@ -55,6 +56,11 @@ public interface LicensingApi {
     @Path("api/v1/fleets/{fleet}/fact-groups")
     @Produces(MediaType.APPLICATION_JSON)
     FactGroups facts(@PathParam("fleet") String fleet, @QueryParam("after") String after);
+
+    @GET
+    @Path("api/v1/revoked-keys")
+    @Produces(MediaType.APPLICATION_JSON)
+    Onboarding.RevokedKeys revokedKeys();
 
     @GET
     @Path(".well-known/jwks.json")

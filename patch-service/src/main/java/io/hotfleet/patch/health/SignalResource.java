@@ -1,5 +1,6 @@
 package io.hotfleet.patch.health;
 
+import io.hotfleet.patch.machinekey.MachineQuota;
 import io.hotfleet.rest.FleetCall;
 import io.hotfleet.rest.FleetId;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -22,6 +23,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @RunOnVirtualThread
 class SignalResource {
     private final SignalIntake intake;
+    private final MachineQuota quota = new MachineQuota("observations");
 
     SignalResource(SignalIntake intake) {
         this.intake = intake;
@@ -38,7 +40,9 @@ class SignalResource {
     public SignalIntake.SignalReceipt store(
             @PathParam("fleet") FleetId fleet, @NotNull List<SignalBody> batch, @Context RoutingContext http) {
         SignalBody.validate(batch);
-        new FleetCall(fleet, http).requireMachines(batch, SignalBody::machine);
+        FleetCall call = new FleetCall(fleet, http);
+        call.requireMachines(batch, SignalBody::machine);
+        quota.charge(call, batch.size());
         return intake.take(fleet, batch);
     }
 }

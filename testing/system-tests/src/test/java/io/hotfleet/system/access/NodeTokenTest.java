@@ -11,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -114,6 +115,49 @@ class NodeTokenTest {
         fleet.licensing().change("DELETE", fleet.path() + "/machines/web-1/key", null);
         assertThat(renewal.ask("POST", "node-tokens", null).status()).isEqualTo(401);
         assertThat(fleet.report(fleet.node("web-1"), "web-1")).isEqualTo(200);
+    }
+
+    @Test
+    void aResetEndsTheKeysTokenAndItsStream() {
+        Tenant fleet = Tenant.enter("reset");
+        Api node = fleet.node("web-1");
+        Api other = fleet.node("web-2");
+        HttpRequest request = node.request("GET", fleet.path() + "/changes?machine=web-1&after=0", null)
+                .header("Accept", "text/event-stream")
+                .build();
+        Stream<String> body = AccessStack.http()
+                .sendAsync(request, BodyHandlers.ofLines())
+                .join()
+                .body();
+        CompletableFuture<Long> stream = CompletableFuture.supplyAsync(body::count, Thread::startVirtualThread);
+        assertThat(fleet.report(node, "web-1")).isEqualTo(200);
+        assertThat(stream).isNotDone();
+
+        fleet.licensing().change("POST", fleet.path() + "/machines/web-1/reset", null);
+
+        OwnStack.await(stream::isDone);
+        assertThat(fleet.report(node, "web-1")).isEqualTo(401);
+        assertThat(node.ask("GET", fleet.path() + "/changes", null).body()).contains("has been revoked");
+        assertThat(fleet.report(other, "web-2")).isEqualTo(200);
+    }
+
+    @Test
+    void aKeyHasAQuotaThatAdmitsItsBacklog() {
+        Tenant fleet = Tenant.enter("quota");
+        Api node = fleet.node("web-1");
+        String[] backlog = Collections.nCopies(600, "web-1").toArray(String[]::new);
+        String signals = Collections.nCopies(600, "{\"machine\": \"web-1\", \"hour\": \"2025-01-14T19:00:00Z\"}")
+                .toString();
+
+        for (int status : List.of(200, 429)) {
+            assertThat(fleet.report(node, backlog)).isEqualTo(status);
+            assertThat(node.ask("POST", fleet.path() + "/signals", signals).status())
+                    .isEqualTo(status);
+            assertThat(fleet.report(fleet.patch(), backlog))
+                    .as("a token for the fleet")
+                    .isEqualTo(200);
+        }
+        assertThat(fleet.report(fleet.node("web-2"), "web-2")).isEqualTo(200);
     }
 
     @Test

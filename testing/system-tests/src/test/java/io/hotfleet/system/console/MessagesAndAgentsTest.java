@@ -10,6 +10,7 @@ import com.microsoft.playwright.Page;
 import io.hotfleet.system.access.Api;
 import io.hotfleet.system.integration.Workflow;
 import io.hotfleet.system.stack.Cli;
+import io.hotfleet.system.stack.Json;
 import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -84,6 +85,33 @@ class MessagesAndAgentsTest {
         assertThat(page.innerText("tbody")).contains("0.3.0", "Reports only", "Clock: <b>wrong</b>", "No agent yet");
         assertThat(visitor.barriers(page, "agents")).isEmpty();
         assertThat(CLI.run("agent", "list", "equipped").out()).contains("report-only", "1 failed: Clock");
+    }
+
+    @Test
+    void unverifiedServerIsShownAsTextAndCanBeAdded(Visitor visitor) throws Exception {
+        SampleFleet.enterMany("approached", 1);
+        Path written = folder.resolve("agent.zip");
+        assertThat(CLI.run("agent", "package", "approached", "-o", written.toString())
+                        .exitCode())
+                .isZero();
+        try (ZipFile zip = new ZipFile(written.toFile())) {
+            byte[] settings = zip.getInputStream(zip.getEntry("hotfleet.json")).readAllBytes();
+            String token = Json.parse(new String(settings, StandardCharsets.UTF_8))
+                    .path("token")
+                    .asText();
+            assertThat(new Api(SharedStack.url("licensing-service"), token, null)
+                            .ask("POST", "connect", """
+                    {"machine": "extra-1", "hardwareId": "<b>hw</b>", "facts": {"product": "windows-server-2025"}}""")
+                            .status())
+                    .isEqualTo(422);
+        }
+        Page page = visitor.signedIn("admin", new NewContextOptions());
+        page.navigate("/fleets/approached/agents");
+
+        assertThat(page.innerText("#unverified")).contains("extra-1", "<b>hw</b>");
+        assertThat(visitor.barriers(page, "unverified")).isEmpty();
+        follow(page, "Add a server");
+        assertThat(page.inputValue("input[name=name]")).isEqualTo("extra-1");
     }
 
     private static List<String> names(Path file) throws IOException {

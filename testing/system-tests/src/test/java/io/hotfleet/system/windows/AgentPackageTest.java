@@ -90,6 +90,26 @@ class AgentPackageTest {
     }
 
     @Test
+    void aServerThatTheFleetLacksEnrolsWithTheSamePackageOnceItIsAdded() throws IOException {
+        enter("{}");
+        install("-ReportOnly");
+        Server extra = fleet.server("web-9");
+        String installer = "& '%s/package/Install-HotfleetAgent.ps1' -ReportOnly".formatted(server.folder());
+
+        assertThat(extra.script(installer).error()).contains("hotfleet agent unverified");
+        assertThat(AgentStack.CLI.run("agent", "unverified", fleet.name()).out())
+                .contains("web-9", "hw-web-9");
+
+        String machine = "[{\"machine\": \"web-9\", %s}]";
+        String product = "\"product\": \"windows-server-2025\"";
+        fleet.licensing("PUT", "/machines", machine.formatted("\"facts\": {" + product + "}"));
+        fleet.patch("PUT", "/machines", machine.formatted(product + ", \"kb\": \"" + WindowsFleet.DECEMBER + "\""));
+        extra.script(installer).succeeded();
+        assertThat(fleet.licensing("GET", "/unverified-machines", null).path("items"))
+                .isEmpty();
+    }
+
+    @Test
     void lastingChangesOfFactsAndTheSelfTestReachTheServices() throws IOException {
         enter("{}");
         install("-ReportOnly");

@@ -122,8 +122,14 @@ final class WindowsFleet implements AfterEachCallback {
                 licensing.ask("POST", path + "/onboarding-scripts", "{}").body());
     }
 
-    /// Downloads the fleet's agent package into a new folder.
+    /// Downloads the fleet's agent package into a new folder. It enrols only machines that licensing-service has.
     void unpack(Path folder, String... options) throws IOException {
+        if (licensing("GET", "/machines", null).path("items").isEmpty()) {
+            licensing(
+                    "PUT",
+                    "/machines",
+                    each("{\"machine\": \"%s\", \"facts\": {\"product\": \"windows-server-2025\"}}"));
+        }
         String zip = folder + ".zip";
         Cli.Result result =
                 stack.run(Stream.concat(Stream.of("agent", "package", name(), "-o", zip), Stream.of(options))
