@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154 # sourced by .ci/run, which defines quietly, omit and the paths of the local tools
+# shellcheck shell=bash disable=SC2154 # sourced by .ci/run, which defines quietly, omit, skip and the paths of the local tools
 # Finds or installs the tools of the tests. Once its variable is set, a test that cannot use its tool fails.
 
 # Packages of conda-forge. Chromium, Prometheus and zsh have the versions of the machine's distribution.
@@ -120,6 +120,22 @@ use_java_21() {
     from_conda java-21 --no-deps "openjdk=${CONDA_VERSIONS[openjdk]}"
     export HOTFLEET_TEST_JAVA_21=$cache/java-21/lib/jvm
   fi
+}
+
+# A root file system that systemd-nspawn can boot.
+use_debian() {
+  local problem
+  is_root || skip 'only root can start a container'
+  from_apt systemd-nspawn:systemd-container nsenter:util-linux
+  has systemd-nspawn || skip 'install systemd-nspawn'
+  if [ -z "${HOTFLEET_TEST_DEBIAN:-}" ]; then
+    from_apt debootstrap
+    has debootstrap || skip 'install debootstrap, or set HOTFLEET_TEST_DEBIAN'
+    cached debian debootstrap --variant=minbase --include=ca-certificates,curl,dbus,sudo,systemd-sysv bookworm "$cache/debian"
+    export HOTFLEET_TEST_DEBIAN=$cache/debian
+  fi
+  problem=$(systemd-nspawn --quiet --directory="$HOTFLEET_TEST_DEBIAN" --read-only --private-network --register=no \
+    --keep-unit --console=pipe true 2>&1 </dev/null) || skip "systemd-nspawn cannot start a container here: $problem"
 }
 
 install_local_wine() {

@@ -61,6 +61,11 @@
       <artifactId>xz</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.smallrye.config</groupId>
+      <artifactId>smallrye-config-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.zonky.test.postgres</groupId>
       <artifactId>${postgres-binaries.artifact}</artifactId>
       <scope>test</scope>

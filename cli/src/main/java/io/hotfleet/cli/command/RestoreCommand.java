@@ -3,6 +3,7 @@ package io.hotfleet.cli.command;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.supervisor.HomeBackups;
+import io.hotfleet.stack.supervisor.SystemdUnit;
 import io.hotfleet.stack.terminal.Messages;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ final class RestoreCommand implements Runnable {
 
     @Override
     public void run() {
+        SystemdUnit.of(Home.current()).otherUserHint().ifPresent(Messages::print);
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
             throw Failure.badInput(file + " is not a readable file");
         }

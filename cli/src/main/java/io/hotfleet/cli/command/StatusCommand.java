@@ -9,6 +9,7 @@ import io.hotfleet.stack.Home;
 import io.hotfleet.stack.server.FreeSpace;
 import io.hotfleet.stack.supervisor.StackStatus;
 import io.hotfleet.stack.supervisor.SupervisorClient;
+import io.hotfleet.stack.supervisor.SystemdUnit;
 import io.hotfleet.stack.terminal.Messages;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Option;
         description = "Show the address, process, health and memory of each part of the local stack.",
         footer = {
             "",
-            "Exits with 0 if everything is ready, and with 1 otherwise, or if the disk is full or a backup or certificate needs attention."
+            "Exits with 0 if everything is ready, and with 1 otherwise, or if the disk is full or a backup, the certificate or the settings need attention."
         })
 final class StatusCommand implements Callable<Integer> {
     @Option(names = "--json", description = "print JSON; keeperPid is a deprecated name for supervisorPid")
@@ -34,7 +35,10 @@ final class StatusCommand implements Callable<Integer> {
         Optional<StackStatus> status = supervisor.flatMap(SupervisorClient::status);
         FreeSpace space = FreeSpace.of(Home.current());
         space.warning().ifPresent(Messages::print);
+        SystemdUnit unit = SystemdUnit.of(Home.current());
+        unit.otherUserHint().ifPresent(Messages::print);
         if (status.isEmpty()) {
+            unit.failure().ifPresent(reason -> Messages.print("the systemd unit did not start: " + reason));
             Messages.print("the local stack is not running");
             return 1;
         }

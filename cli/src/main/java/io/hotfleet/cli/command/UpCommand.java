@@ -16,13 +16,16 @@ import io.hotfleet.stack.supervisor.RunningStack;
 import io.hotfleet.stack.supervisor.StackLease;
 import io.hotfleet.stack.supervisor.StackStatus;
 import io.hotfleet.stack.supervisor.SupervisorClient;
+import io.hotfleet.stack.supervisor.SystemdUnit;
 import io.hotfleet.stack.terminal.Messages;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,6 +41,7 @@ import picocli.CommandLine.Option;
             "The console's link signs one browser in, once. Run the command again for a new link.",
             "By default each service uses its usual port (8081, 8082, 8083; the console 8080) or, if that is taken, any free one.",
             "A part that crashes is restarted. Ports can be chosen only while the stack is down.",
+            "A changed settings.properties is checked first. If it is rejected, the services keep their settings, and the exit code is 1.",
             "The options for the address, TLS, backups and imports are saved, and also change a running stack. The value off removes one. See docs/server.md."
         })
 final class UpCommand implements Callable<Integer> {
@@ -70,6 +74,9 @@ final class UpCommand implements Callable<Integer> {
                     + " service manager")
     private boolean foreground;
 
+    @Option(names = "--systemd", hidden = true, description = "start the stack as the unit of the Debian package")
+    private boolean systemd;
+
     @Mixin
     private SavedOptions saved;
 
@@ -78,6 +85,18 @@ final class UpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (systemd) {
+            SystemdUnit.of(Home.current()).run(this::startAsUnit);
+            return 0;
+        }
+        SystemdUnit unit = SystemdUnit.of(Home.current());
+        unit.otherUserHint().ifPresent(Messages::print);
+        if (unit.ownsStack()
+                && Stream.of(licensingPort, patchPort, simulatorPort, consolePort, databasePort)
+                        .anyMatch(Objects::nonNull)) {
+            throw Failure.badInput("the systemd unit starts this stack; add the ports to its ExecStart with:"
+                    + " sudo systemctl edit --full hotfleet");
+        }
         Optional<StackStatus> before = SupervisorClient.find(Home.current()).flatMap(SupervisorClient::status);
         if (before.isPresent()) {
             Messages.print(
@@ -85,7 +104,7 @@ final class UpCommand implements Callable<Integer> {
                             ? "the stack is already running"
                             : "the stack is running; restarting the parts that have stopped");
         }
-        Supplier<PortPlan> ports = () -> before.isPresent() ? PortPlan.anyFree() : ports();
+        Supplier<PortPlan> ports = () -> before.isPresent() || unit.ownsStack() ? PortPlan.anyFree() : ports();
         Home home = Home.current();
         Installation.requireStack(home.checkout());
         ServerSettings previous = ServerSettings.read(home);
@@ -98,10 +117,7 @@ final class UpCommand implements Callable<Integer> {
             if (foreground) {
                 return RunningStack.useWithConsole(ports, quiet.on(), UpCommand::serve);
             }
-            status = RunningStack.useWithConsole(ports, quiet.on(), lease -> {
-                lease.pin();
-                return lease.status();
-            });
+            status = start(ports);
         } catch (Failure e) {
             FreeSpace.of(home).warning().ifPresent(Messages::print);
             if (!settings.equals(previous)) {
@@ -109,6 +125,7 @@ final class UpCommand implements Callable<Integer> {
             }
             throw e;
         }
+        requireAppliedSettings(status);
         LocalVendorData.warnIfOutOfDate();
         status.problems().forEach(problem -> Messages.print("warning: " + problem));
         print(Service.CONSOLE.module(), new SignInLink(home).make(status.publicUrl(Service.CONSOLE), role));
@@ -118,6 +135,27 @@ final class UpCommand implements Callable<Integer> {
             print("authority", new ServerCertificate(home).issuer().toString());
         }
         return 0;
+    }
+
+    private StackStatus start(Supplier<PortPlan> ports) {
+        return RunningStack.useWithConsole(ports, quiet.on(), lease -> {
+            lease.pin();
+            return lease.status();
+        });
+    }
+
+    /// The output goes to the journal, so it has no sign-in link. Rejected settings do not keep the server down.
+    private long startAsUnit() {
+        saved.save(Home.current(), ServerSettings.read(Home.current()));
+        StackStatus status = start(this::ports);
+        status.problems().forEach(problem -> Messages.print("warning: " + problem));
+        return status.supervisorPid();
+    }
+
+    private static void requireAppliedSettings(StackStatus status) {
+        if (status.rejectedSettings() != null) {
+            throw Failure.of(status.rejectedSettings());
+        }
     }
 
     /// Settings that do not work must not prevent the next start, or leave a running stack without its address.
@@ -130,6 +168,7 @@ final class UpCommand implements Callable<Integer> {
     }
 
     private static int serve(StackLease lease) {
+        requireAppliedSettings(lease.status());
         lease.status().members().forEach(member -> print(member.name(), member.address()));
         String cause = lease.died().join();
         Messages.print(cause);

@@ -76,6 +76,21 @@ public record Home(Path folder, Path checkout) {
         return folder.resolve("settings.properties");
     }
 
+    /// What the supervisor writes for the running services. It is not backed up.
+    public Path active() {
+        return folder.resolve("active");
+    }
+
+    /// The version of [#settings] that the services read.
+    public Path activeSettings() {
+        return active().resolve("settings.properties");
+    }
+
+    /// The supervisor's problems, which patch-service adds to each fleet's list.
+    public Path problems() {
+        return active().resolve("problems.properties");
+    }
+
     /// Files that can be created again, and are not backed up.
     public Path cache() {
         return folder.resolve("cache");

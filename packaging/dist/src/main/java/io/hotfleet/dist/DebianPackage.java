@@ -16,7 +16,7 @@ import org.apache.commons.compress.archivers.ar.ArArchiveOutputStream;
 
 /// Writes a `.deb`: an `ar` archive of the format's version, the control files and the data, as deb(5) specifies.
 ///
-/// @param sources the folder with the control file, the maintainer scripts and the systemd unit
+/// @param sources the folder with the control file, the maintainer scripts and the systemd units
 record DebianPackage(Path sources, Archives archives, String version, String architecture) {
     private static final String ROOT = "usr/lib/hotfleet";
 
@@ -32,7 +32,8 @@ record DebianPackage(Path sources, Archives archives, String version, String arc
                 .add(
                         "usr/share/zsh/vendor-completions/_hotfleet",
                         link("usr/share/zsh/vendor-completions", Contents.COMPLETIONS.get(1)))
-                .file("usr/lib/systemd/system/hotfleet.service", sources.resolve("hotfleet.service"));
+                .file("usr/lib/systemd/system/hotfleet.service", sources.resolve("hotfleet.service"))
+                .file("usr/lib/systemd/system/hotfleet.path", sources.resolve("hotfleet.path"));
         for (String path : manual.entries().keySet()) {
             String top = path.replaceFirst("/.*", "");
             data.add("usr/share/doc/hotfleet/" + top, link("usr/share/doc/hotfleet", top));

@@ -1,5 +1,6 @@
 package io.hotfleet.patch.catalog;
 
+import io.hotfleet.patch.catalog.ImportFailures.Source;
 import io.hotfleet.patch.leadership.Leadership;
 import io.hotfleet.proxy.EnvironmentProxy;
 import io.hotfleet.publication.OnlineSources;
@@ -17,6 +18,9 @@ import java.net.http.HttpClient;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /// Runs the [OnlineImport] on the leader, if `hotfleet.releases.import-every` is set: first when this instance leads,
@@ -29,6 +33,7 @@ class ImportSchedule {
     private final ReleaseConfig config;
     private final Provider<OnlineImport> imports;
     private final Provider<Leadership> leadership;
+    private final Provider<ImportFailures> failures;
     private final MeterRegistry metrics;
     private final Clock clock;
     private final Periodic thread = new Periodic("online-import", Duration.ofSeconds(10));
@@ -38,11 +43,13 @@ class ImportSchedule {
             ReleaseConfig config,
             Provider<OnlineImport> imports,
             Provider<Leadership> leadership,
+            Provider<ImportFailures> failures,
             MeterRegistry metrics,
             Clock clock) {
         this.config = config;
         this.imports = imports;
         this.leadership = leadership;
+        this.failures = failures;
         this.metrics = metrics;
         this.clock = clock;
     }
@@ -74,10 +81,12 @@ class ImportSchedule {
         if (now.isBefore(due)) {
             return;
         }
+        Map<Source, String> failed = new EnumMap<>(Source.class);
         try {
             imports.get().store(sources.download(client, now, note -> Log.infof("Online import: %s", note)));
             imports.get().store(sources.downloadExploited(client, failure -> {
                 count("exploited-failed");
+                failed.put(Source.EXPLOITED, failure);
                 Log.warnf("Online import: %s", failure);
             }));
             due = now.plus(interval);
@@ -85,8 +94,10 @@ class ImportSchedule {
         } catch (RuntimeException e) {
             due = now.plus(INTERVAL_MIN);
             count("failed");
+            failed.put(Source.RELEASES, Objects.toString(e.getMessage(), e.toString()));
             Log.warnf(e, "The online import of releases failed and will be retried in 15 minutes: %s", e.getMessage());
         }
+        failures.get().replace(failed);
     }
 
     private void count(String result) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.containsString;
 
 import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.patch.catalog.ImportFailures.Source;
+import io.hotfleet.postgres.Database;
 import io.hotfleet.publication.OnlineSources;
 import io.hotfleet.publication.PublicationServer;
 import io.quarkus.test.junit.QuarkusTest;
@@ -30,6 +32,9 @@ class ImportScheduleTest {
     @Inject
     ReleaseConfig config;
 
+    @Inject
+    Database database;
+
     /// The other tests expect the shipped catalogue.
     @AfterEach
     void removeImports() {
@@ -53,6 +58,8 @@ class ImportScheduleTest {
             server.serve("2030-Mar", 503, new byte[0]);
             run(server, Duration.ZERO);
             assertThat(catalogue().find(PRODUCT, "KB9000003")).isEmpty();
+            assertThat(database.inTransaction(ImportFailures::stored).get(Source.RELEASES))
+                    .contains("503");
 
             server.serve("2030-Mar", 404, new byte[0]);
             server.serve("known_exploited_vulnerabilities.json", 200, """
@@ -60,6 +67,7 @@ class ImportScheduleTest {
                      {"cveID": "CVE-2099-0001", "dateAdded": "2030-03-12", "dueDate": "2030-03-15"}]}""".getBytes(StandardCharsets.UTF_8));
             run(server, Duration.ofMinutes(15));
             assertThat(catalogue().find(PRODUCT, "KB9000003")).isPresent();
+            assertThat(database.inTransaction(ImportFailures::stored)).isEmpty();
             assertThat(catalogue().isNeutral("KB9000060")).isTrue();
             assertThat(given().get("/api/v1/audit?caller=" + OnlineImport.CALLER)
                             .asString())

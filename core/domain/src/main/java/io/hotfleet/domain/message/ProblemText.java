@@ -18,6 +18,15 @@ public enum ProblemText implements MessageCode {
     // Titles. The argument is the number of machines.
     TITLE_DISK_LOW(
             "The disk of the Hotfleet server is almost full", "Der Datenträger des Hotfleet-Servers ist fast voll"),
+    TITLE_SERVICE_DOWN("A part of Hotfleet cannot be restarted", "Ein Teil von Hotfleet lässt sich nicht neu starten"),
+    TITLE_CERTIFICATE(
+            "The certificate of the Hotfleet server must be replaced",
+            "Das Zertifikat des Hotfleet-Servers muss ersetzt werden"),
+    TITLE_BACKUP_FAILED("The scheduled backup failed", "Die geplante Sicherung ist fehlgeschlagen"),
+    TITLE_IMPORT_FAILED("The scheduled import failed", "Der geplante Import ist fehlgeschlagen"),
+    TITLE_SETTINGS_REJECTED(
+            "The server's new settings were not applied",
+            "Die neuen Einstellungen des Servers wurden nicht übernommen"),
     TITLE_STOPPED("Rollout stopped", "Rollout gestoppt"),
     TITLE_STOP_ERROR("{0} {0|machine|machines} crashed after the update", "{0} Computer nach dem Update abgestürzt"),
     TITLE_NOT_BACK(
@@ -124,6 +133,19 @@ public enum ProblemText implements MessageCode {
     CAUSE_DISK_LOW(
             "{0} MiB are free. When it is full, reports are not stored and rollouts stop.",
             "{0} MiB sind frei. Ist er voll, werden keine Meldungen mehr gespeichert, und Rollouts bleiben stehen."),
+    CAUSE_SERVICE_DOWN(
+            "A process has stopped, and its restart failed.",
+            "Ein Prozess wurde beendet, und sein Neustart ist fehlgeschlagen."),
+    CAUSE_SERVER_REPORTS("The server reports: {0}", "Der Server meldet: {0}"),
+    CAUSE_SETTINGS_REJECTED(
+            "settings.properties is invalid, so the services run with their previous settings.",
+            "settings.properties ist ungültig, daher laufen die Dienste mit ihren bisherigen Einstellungen."),
+    CAUSE_RELEASES_NOT_IMPORTED(
+            "New updates are not rolled out, because Microsoft's releases could not be imported: {0}",
+            "Neue Updates werden nicht verteilt, weil sich Microsofts Releases nicht importieren ließen: {0}"),
+    CAUSE_EXPLOITED_NOT_IMPORTED(
+            "Newly exploited vulnerabilities keep their longer deadline, because CISA's catalogue could not be imported: {0}",
+            "Neu ausgenutzte Schwachstellen behalten ihre längere Frist, weil sich der Katalog der CISA nicht importieren ließ: {0}"),
     CAUSE_LIST_STALE(
             "Hotfleet has not checked this fleet in the last 15 minutes.",
             "Hotfleet hat diese Flotte in den letzten 15 Minuten nicht geprüft."),
@@ -228,6 +250,18 @@ public enum ProblemText implements MessageCode {
     DO_READ_SERVICE_LOG(
             "If this lasts, look for the cause in the log of patch-service.",
             "Falls dies andauert, suchen Sie die Ursache im Protokoll von patch-service."),
+    DO_READ_STATUS(
+            "Run 'hotfleet status' on the server, correct what it names, and run 'hotfleet up'.",
+            "Führen Sie auf dem Server „hotfleet status“ aus, beheben Sie den genannten Fehler, und führen Sie „hotfleet up“ aus."),
+    DO_REPLACE_CERTIFICATE(
+            "Replace the certificate's files. Agents cannot connect after it has expired.",
+            "Ersetzen Sie die Dateien des Zertifikats. Nach seinem Ablauf können sich die Agents nicht mehr verbinden."),
+    DO_CHECK_BACKUP_FOLDER(
+            "Check that the backup folder is writable and has enough space. The backup is retried every 15 minutes.",
+            "Prüfen Sie, ob der Sicherungsordner beschreibbar ist und genug Platz hat. Die Sicherung wird alle 15 Minuten wiederholt."),
+    DO_CHECK_INTERNET(
+            "Check the server's internet access and its proxy. The import is retried automatically.",
+            "Prüfen Sie den Internetzugang des Servers und seinen Proxy. Der Import wird automatisch wiederholt."),
     DO_EXPEDITE(
             "End what holds the machines, or use 'hotfleet rollout expedite'.",
             "Beheben Sie, was die Computer aufhält, oder verwenden Sie „hotfleet rollout expedite“."),

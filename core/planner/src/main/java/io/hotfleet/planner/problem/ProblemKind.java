@@ -9,6 +9,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public enum ProblemKind {
     DISK_LOW(ProblemText.TITLE_DISK_LOW, "failure"),
+    SERVICE_DOWN(ProblemText.TITLE_SERVICE_DOWN, "failure"),
+    CERTIFICATE(ProblemText.TITLE_CERTIFICATE, "failure"),
     STOPPED(ProblemText.TITLE_STOPPED, "hold"),
     STOP_ERROR(ProblemText.TITLE_STOP_ERROR, "failure"),
     NOT_BACK(ProblemText.TITLE_NOT_BACK, "not-back"),
@@ -39,6 +41,9 @@ public enum ProblemKind {
     SELF_TEST(ProblemText.TITLE_SELF_TEST, "failure"),
     NO_AGENT(ProblemText.TITLE_NO_AGENT, "not-back"),
     REPORT_ONLY(ProblemText.TITLE_REPORT_ONLY, "hold"),
+    BACKUP_FAILED(ProblemText.TITLE_BACKUP_FAILED, "failure"),
+    IMPORT_FAILED(ProblemText.TITLE_IMPORT_FAILED, "failure"),
+    SETTINGS_REJECTED(ProblemText.TITLE_SETTINGS_REJECTED, "failure"),
     LIST_STALE(ProblemText.TITLE_LIST_STALE, "failure"),
     TARGET_FAILING(ProblemText.TITLE_TARGET_FAILING, "failure");
 
@@ -67,6 +72,10 @@ public enum ProblemKind {
     Duration patience() {
         return switch (this) {
             case BLOCKED, TARGET_FAILING, DEADLINE_NEAR, LIST_STALE -> Duration.ofMinutes(30);
+            // A renewal may be half written, and a typo is usually corrected at once.
+            case CERTIFICATE, SETTINGS_REJECTED -> Duration.ofMinutes(10);
+            // The import is retried every 15 minutes.
+            case IMPORT_FAILED -> Duration.ofHours(1);
             // A role may still be starting.
             case ROLE_OFFLINE -> Duration.ofMinutes(10);
             // The agent repeats a failed check after an hour.
@@ -90,6 +99,7 @@ public enum ProblemKind {
     Duration reminder() {
         return switch (this) {
             case DISK_LOW, STOPPED, NOT_BACK, ROLE_OFFLINE, DRAINED, MONTH_MISSING -> Duration.ofDays(1);
+            case SERVICE_DOWN, CERTIFICATE, BACKUP_FAILED -> Duration.ofDays(1);
             default -> Duration.ofDays(7);
         };
     }

@@ -10,11 +10,13 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// One database and one role for each service; no role may connect to another's database.
 public final class ServiceDatabases {
     private static final String NOT_ALLOWED = "42501";
+    private static final String TEMPORARY = "hotfleet_temporary";
 
     private ServiceDatabases() {}
 
@@ -52,6 +54,26 @@ public final class ServiceDatabases {
                             "%s does not have permission to create databases on %s; create %s first, or set another user in %s"
                                     .formatted(admin.user(), admin.shown(), names(), DatabaseAddress.VARIABLE))
                     : Failure.of("cannot prepare the databases on " + admin.shown(), e);
+        }
+    }
+
+    /// Gives the work an empty database with the same owner, and drops it afterwards.
+    ///
+    /// @param warn is called if that fails, as for the user of an external server who may not create databases
+    public static void withTemporary(
+            DatabaseAddress admin, Account like, Consumer<Account> work, Consumer<String> warn) {
+        String drop = "drop database if exists " + TEMPORARY + " with (force)";
+        try (Connection connection = admin.connect();
+                Statement statement = connection.createStatement()) {
+            statement.execute(drop);
+            makeDatabase(connection, TEMPORARY, like.address().user(), false);
+            try {
+                work.accept(new Account(like.address(), TEMPORARY));
+            } finally {
+                statement.execute(drop);
+            }
+        } catch (SQLException e) {
+            warn.accept("cannot use the temporary database %s: %s".formatted(TEMPORARY, e.getMessage()));
         }
     }
 

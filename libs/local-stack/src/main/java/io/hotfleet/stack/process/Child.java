@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,18 +36,13 @@ public final class Child {
 
     public static Child start(Launch launch) {
         try {
-            if (Files.exists(launch.log())) {
-                Files.move(
-                        launch.log(),
-                        launch.log().resolveSibling(launch.log().getFileName() + ".previous"),
-                        StandardCopyOption.REPLACE_EXISTING);
-            }
+            LogFiles.begin(launch.log());
             List<String> command = new ArrayList<>(List.of("setsid"));
             command.addAll(launch.command());
             ProcessBuilder builder = new ProcessBuilder(command)
                     .redirectInput(Redirect.from(Path.of("/dev/null").toFile()))
                     .redirectErrorStream(true)
-                    .redirectOutput(launch.log().toFile());
+                    .redirectOutput(Redirect.appendTo(launch.log().toFile()));
             builder.environment().clear();
             builder.environment().putAll(launch.environment());
             Process process = builder.start();
@@ -88,6 +82,12 @@ public final class Child {
         } catch (IOException e) {
             process.destroy();
         }
+    }
+
+    /// Ends it at once, and waits for that.
+    public void kill() {
+        process.destroyForcibly().onExit().join();
+        forget();
     }
 
     /// Waits for an end that was asked for, and makes it happen if it does not.

@@ -23,8 +23,15 @@ public record ServiceJvm(String module, Path jar) {
     public static final String MODULES = "java.se,java.smartcardio,jdk.crypto.cryptoki,jdk.crypto.ec,jdk.jfr,"
             + "jdk.localedata,jdk.management,jdk.net,jdk.security.jgss,jdk.unsupported,jdk.zipfs";
 
-    private static final List<String> OPTIONS =
-            List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", "-XX:TrimNativeHeapInterval=10000");
+    /// Works around CVE-2026-114938; see SECURITY.md.
+    public static final String NO_BASE64_INTRINSICS = "-XX:-UseBASE64Intrinsics";
+
+    private static final List<String> OPTIONS = List.of(
+            "-Xmx256m",
+            "-XX:+UseSerialGC",
+            "-XX:+ExitOnOutOfMemoryError",
+            "-XX:TrimNativeHeapInterval=10000",
+            NO_BASE64_INTRINSICS);
     /// Else the heap begins at its limit, and idle time fills it. patch-service promotes so much of a rehearsal
     /// that a small beginning would make its peak larger.
     private static final String SMALL_HEAP = "-Xms64m";

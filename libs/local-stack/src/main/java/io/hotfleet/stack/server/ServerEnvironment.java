@@ -1,19 +1,15 @@
 package io.hotfleet.stack.server;
 
-import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Service;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
 /// What the services and the console need to know of the server's settings. They are restarted when it changes.
-///
-/// @param settingsFile the content of the administrator's file, or empty
-public record ServerEnvironment(Map<String, String> variables, String settingsFile) {
-    public static final ServerEnvironment NONE = new ServerEnvironment(Map.of(), "");
+public record ServerEnvironment(Map<String, String> variables) {
+    public static final ServerEnvironment NONE = new ServerEnvironment(Map.of());
+    public static final String FILE_VARIABLE = "QUARKUS_CONFIG_LOCATIONS";
 
     public static ServerEnvironment of(Home home, ServerSettings settings) {
         Map<String, String> variables = new HashMap<>();
@@ -30,15 +26,13 @@ public record ServerEnvironment(Map<String, String> variables, String settingsFi
         });
         settings.interval(ServerSetting.IMPORT_EVERY)
                 .ifPresent(interval -> variables.put("HOTFLEET_RELEASES_IMPORT_EVERY", interval.toString()));
-        if (!Files.exists(home.settings())) {
-            return new ServerEnvironment(variables, "");
-        }
-        variables.put(
-                "QUARKUS_CONFIG_LOCATIONS", home.settings().toUri().toString().replace(",", "%2C"));
-        try {
-            return new ServerEnvironment(variables, Files.readString(home.settings(), StandardCharsets.ISO_8859_1));
-        } catch (IOException e) {
-            throw Failure.of("the user %s cannot read %s".formatted(System.getProperty("user.name"), home.settings()));
-        }
+        variables.put("HOTFLEET_MONITORING_PROBLEMS_FILE", home.problems().toString());
+        variables.put(FILE_VARIABLE, location(home.activeSettings()));
+        return new ServerEnvironment(variables);
+    }
+
+    /// A file as the value of [#FILE_VARIABLE], which is a list.
+    public static String location(Path file) {
+        return file.toUri().toString().replace(",", "%2C");
     }
 }

@@ -107,7 +107,8 @@ final class ControlServer implements AutoCloseable {
                         leases.count(),
                         ProcessHandle.current().pid(),
                         members.status(),
-                        members.problems().list()));
+                        members.problems().list(),
+                        members.problems().get(Problems.Topic.SETTINGS).orElse(null)));
     }
 
     private void lease(HttpExchange exchange) throws IOException {

@@ -48,6 +48,11 @@ final class Members {
 
     private volatile ServerSettings settings = ServerSettings.NONE;
     private ServerEnvironment environment = ServerEnvironment.NONE;
+    private final AppliedSettings applied;
+
+    /// Whether the running services have read an earlier version of the settings file.
+    private boolean outdated;
+
     private volatile boolean hasBeenReady;
     private PostgresServer postgres;
     private volatile boolean shown;
@@ -58,6 +63,7 @@ final class Members {
         this.ports = ports;
         this.records = records;
         this.events = events;
+        this.applied = new AppliedSettings(home, problems, this::warn);
     }
 
     /// Has the console started with the others from now on: a stack that serves one command does without.
@@ -76,7 +82,24 @@ final class Members {
         if (reload.getAndSet(false)) {
             configure(ServerSettings.read(home));
         }
+        requireNotStopping();
         ensureGateway();
+        ensureDatabase();
+        try {
+            start(services);
+        } catch (Failure e) {
+            applied.fallBack(e);
+            retire(services.stream().map(Service::module).toList());
+            start(services);
+        }
+        applied.confirm();
+        // again, because PostgreSQL may have been restarted meanwhile
+        HomeImports.claimCopies(home, external);
+        HomeImports.delivery(home, ports::url).deliverPending(new ImportFolder(home), services, this::warn);
+        hasBeenReady = true;
+    }
+
+    private void start(List<Service> services) {
         DatabaseAddress admin = ensureDatabase();
         List<Service> started = new ArrayList<>();
         long start = System.nanoTime();
@@ -102,25 +125,40 @@ final class Members {
                 progress("%s on %s".formatted(service.module(), ports.url(service)), start);
             }
         }
-        // again, because PostgreSQL may have been restarted meanwhile
-        HomeImports.claimCopies(home, external);
-        HomeImports.delivery(home, ports::url).deliverPending(new ImportFolder(home), services, this::warn);
-        hasBeenReady = true;
     }
 
     /// Stops what runs with other settings. The gateway comes first, so that an address which cannot be served does
     /// not interrupt the services.
     private void configure(ServerSettings saved) {
         ServerEnvironment next = ServerEnvironment.of(home, saved);
+        if (applied.reload(candidate -> check(candidate, next))) {
+            outdated = true;
+        }
         if (!saved.url().equals(settings.url())) {
             retire(List.of(GatewayLaunch.NAME));
         }
         settings = saved;
         refreshCertificate();
         ensureGateway();
-        if (!next.equals(environment)) {
+        if (outdated || !next.equals(environment)) {
             retire(ours().stream().map(Service::module).toList());
             environment = next;
+            outdated = false;
+        }
+    }
+
+    /// While no service runs, the start itself is the check.
+    private void check(Map<String, String> candidate, ServerEnvironment next) {
+        if (ours().stream().map(Service::module).anyMatch(this::runs)) {
+            DatabaseAddress admin = ensureDatabase();
+            new SettingsTrial(home, records, next, this::tell, this::requireNotStopping)
+                    .run(candidate, admin, ServiceDatabases.prepare(admin, home.secrets(), scope()));
+        }
+    }
+
+    private void requireNotStopping() {
+        if (stopping) {
+            throw Failure.of(StackLease.STOPPED);
         }
     }
 
@@ -192,7 +230,7 @@ final class Members {
 
     /// Also goes to the supervisor's log, because a quiet command shows no progress.
     private void warn(String text) {
-        System.out.println(text);
+        Problems.log(text);
         tell(text);
     }
 

@@ -70,7 +70,7 @@ public final class StackLease implements AutoCloseable {
                     continue;
                 }
                 SupervisorClient supervisor =
-                        running.isPresent() ? running.get() : SupervisorLaunch.start(home, ports, progress);
+                        running.isPresent() ? running.get() : start(home, ports, console, progress);
                 Optional<InputStream> stream = supervisor.lease(console);
                 if (stream.isPresent()) {
                     return new StackLease(supervisor, stream.get(), progress);
@@ -82,6 +82,14 @@ public final class StackLease implements AutoCloseable {
         } catch (IOException e) {
             throw Failure.of("the supervisor is not responding", e);
         }
+    }
+
+    /// A stack that serves one command ends with it, and is no concern of systemd.
+    private static SupervisorClient start(Home home, PortPlan ports, boolean console, Consumer<String> progress) {
+        SystemdUnit unit = SystemdUnit.of(home);
+        return console && unit.ownsStack() && !unit.isCaller()
+                ? unit.start(progress)
+                : SupervisorLaunch.start(home, ports, progress);
     }
 
     /// @throws Failure if the stack cannot be started

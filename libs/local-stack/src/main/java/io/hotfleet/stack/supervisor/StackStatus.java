@@ -10,12 +10,14 @@ import java.util.List;
 ///
 /// @param stays started by `up`, so it does not end with its last lease
 /// @param problems what needs an administrator's attention, such as a failed backup
+/// @param rejectedSettings the one of those problems that concerns `settings.properties`, or null
 public record StackStatus(
         boolean stays,
         int leases,
         @JsonAlias("keeperPid") long supervisorPid,
         List<Member> members,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> problems) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> problems,
+        @JsonInclude(JsonInclude.Include.NON_NULL) String rejectedSettings) {
     public StackStatus {
         problems = problems == null ? List.of() : problems;
     }

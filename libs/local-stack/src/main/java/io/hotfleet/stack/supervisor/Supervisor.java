@@ -2,6 +2,7 @@ package io.hotfleet.stack.supervisor;
 
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
+import io.hotfleet.stack.Version;
 import io.hotfleet.stack.access.StackKey;
 import io.hotfleet.stack.process.Activity;
 import io.hotfleet.stack.process.PortPlan;
@@ -58,6 +59,7 @@ public final class Supervisor {
         Files.createDirectories(records);
         Watchdog.watch(records);
         new StackKey(home).prepare();
+        Problems.log("started version %s as process %d".formatted(Version.number(), self.pid()));
         EventLog events = new EventLog();
         Members members = new Members(home, ports, records, events);
         Leases leases = new Leases(members::ensureReady, events, stop::countDown);
@@ -74,6 +76,7 @@ public final class Supervisor {
             Files.deleteIfExists(home.state());
             upkeep.stop();
             members.stop();
+            Problems.log("stopped");
             Files.deleteIfExists(records);
         }
     }

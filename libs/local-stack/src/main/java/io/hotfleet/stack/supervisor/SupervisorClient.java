@@ -5,6 +5,7 @@ import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Service;
 import io.hotfleet.stack.client.Http;
+import io.hotfleet.stack.process.Activity;
 import io.hotfleet.stack.process.ProgressWait;
 import io.hotfleet.stack.process.WaitLimits;
 import java.io.IOException;
@@ -102,7 +103,11 @@ public final class SupervisorClient {
 
     /// Waits until the supervisor is gone.
     boolean awaitEnd() {
-        return new ProgressWait("the stack to stop", state.supervisor().activity(log)).comesAbout(() -> !alive());
+        return new ProgressWait("the stack to stop", activity()).comesAbout(() -> !alive());
+    }
+
+    Activity activity() {
+        return state.supervisor().activity(log);
     }
 
     boolean alive() {

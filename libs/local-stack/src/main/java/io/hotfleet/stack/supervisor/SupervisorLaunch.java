@@ -3,14 +3,15 @@ package io.hotfleet.stack.supervisor;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.process.Activity;
+import io.hotfleet.stack.process.LogFiles;
 import io.hotfleet.stack.process.PortPlan;
 import io.hotfleet.stack.process.ProcessActivity;
 import io.hotfleet.stack.process.Program;
 import io.hotfleet.stack.process.ProgressWait;
+import io.hotfleet.stack.process.ServiceJvm;
 import io.hotfleet.stack.process.WaitLimits;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -56,19 +57,19 @@ final class SupervisorLaunch {
                 "-Xmx256m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
+                ServiceJvm.NO_BASE64_INTRINSICS,
                 "-Dhotfleet.checkout=" + home.checkout(),
                 "-cp",
                 System.getProperty("java.class.path"),
                 SupervisorMain.class.getName(),
                 ports.text());
         try {
-            // not truncated but made anew: it may belong to another user
-            Files.deleteIfExists(home.log("supervisor"));
+            LogFiles.resume(home.log("supervisor"));
             ProcessBuilder builder = new ProcessBuilder(command)
                     .directory(home.folder().toFile())
                     .redirectInput(Redirect.from(Path.of("/dev/null").toFile()))
                     .redirectErrorStream(true)
-                    .redirectOutput(home.log("supervisor").toFile());
+                    .redirectOutput(Redirect.appendTo(home.log("supervisor").toFile()));
             builder.environment().put("HOTFLEET_HOME", home.folder().toString());
             return builder.start();
         } catch (IOException e) {

@@ -2,6 +2,7 @@ package io.hotfleet.stack.supervisor;
 
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
+import io.hotfleet.stack.process.LogFiles;
 import io.hotfleet.stack.server.BackupSchedule;
 import io.hotfleet.stack.supervisor.Problems.Topic;
 import java.io.IOException;
@@ -25,7 +26,7 @@ final class Upkeep {
     private final Leases leases;
     private final StartCaches caches;
     private final RestartDelay delay = new RestartDelay();
-    private final ScheduledExecutorService jobs = Executors.newScheduledThreadPool(4);
+    private final ScheduledExecutorService jobs = Executors.newScheduledThreadPool(6);
     private Optional<BackupSchedule> failedSchedule = Optional.empty();
     private long failedNanos;
 
@@ -40,6 +41,8 @@ final class Upkeep {
         every(1, this::recover);
         every(10, members::refreshCertificate);
         every(10, this::backUp);
+        every(5, () -> members.problems().publish(home));
+        every(10, this::rotateLogs);
         every(60, () -> {
             if (members.isServing()) {
                 caches.createOnce();
@@ -52,7 +55,7 @@ final class Upkeep {
         caches.cancel();
     }
 
-    /// A stack that is not pinned ends with its command instead, and `up --foreground` leaves the restart to systemd.
+    /// A stack that is not pinned ends with its command instead, as does that of `up --foreground`.
     private void recover() {
         boolean running = members.allRun();
         if (running) {
@@ -66,6 +69,14 @@ final class Upkeep {
                 members.problems()
                         .set(Topic.RECOVERY, Optional.of("a restart failed and will be retried: " + e.getMessage()));
             }
+        }
+    }
+
+    private void rotateLogs() {
+        try {
+            LogFiles.rotate(home.logs());
+        } catch (IOException e) {
+            Problems.log("cannot rotate the logs: " + e);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.hotfleet.stack.supervisor;
 
+import java.net.URI;
 import com.sun.net.httpserver.HttpServer;
 import io.hotfleet.stack.Service;
 import java.io.IOException;
@@ -14,7 +15,8 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
-/// Stands in for a packaged service: ready as soon as it listens, unless a file beside its jar tells it to fail.
+/// Stands in for a packaged service: ready as soon as it listens, unless a file beside its jar tells it to fail,
+/// or a setting has the value `invalid`. It logs its settings.
 public final class FakeService {
 
     private static final String CLASS = FakeService.class.getName().replace('.', '/') + ".class";
@@ -52,6 +54,11 @@ public final class FakeService {
         if (Files.exists(Path.of(System.getProperty("java.class.path")).resolveSibling("fails"))) {
             System.out.println("Caused by: java.lang.IllegalStateException: told to fail");
             System.exit(3);
+        }
+        String settings = Files.readString(Path.of(URI.create(System.getenv("QUARKUS_CONFIG_LOCATIONS"))));
+        System.out.println(settings);
+        if (settings.contains("=invalid")) {
+            System.exit(1);
         }
         int port = Integer.parseInt(System.getenv("QUARKUS_HTTP_PORT"));
         HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), 0);

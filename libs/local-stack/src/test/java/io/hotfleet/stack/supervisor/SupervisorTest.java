@@ -112,9 +112,23 @@ class SupervisorTest {
         starting.join();
         Files.writeString(home.settings(), "hotfleet.history.keep=400d");
 
-        long patch = take(true).status().member(Service.PATCH).pid();
+        take(true);
 
-        assertThat(Files.readString(Path.of("/proc/" + patch + "/environ"))).contains("settings.properties");
+        assertThat(home.log("patch-service")).content().contains("400d");
+    }
+
+    @Test
+    @Order(ON_THE_SHARED_STACK + 1)
+    void invalidSettingsAreRejectedBeforeAnythingStops() throws Exception {
+        List<ProcessMark> members = members(take(true).status());
+        Files.writeString(home.settings(), "hotfleet.history.keep=invalid");
+
+        StackStatus status = take(true).status();
+        Files.delete(home.settings());
+
+        assertThat(status.rejectedSettings()).contains("check hotfleet.history.keep:");
+        assertThat(take(true).status().problems()).isEmpty();
+        assertThat(members).allMatch(ProcessMark::alive);
     }
 
     @Test

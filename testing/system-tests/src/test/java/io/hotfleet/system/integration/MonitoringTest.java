@@ -48,6 +48,7 @@ class MonitoringTest {
 
     private final List<Process> started = new ArrayList<>();
     private final String prometheus = "127.0.0.1:" + TestPorts.next();
+    private final String stoppedService = "127.0.0.1:" + TestPorts.next();
     private final String alertmanager = "127.0.0.1:" + TestPorts.next();
 
     @TempDir
@@ -70,6 +71,8 @@ class MonitoringTest {
                             .replace(": 1m", ": 2s")
                             .replace("graceSeconds=900", "graceSeconds=3")
                             .replace("127.0.0.1:8082", URI.create(fleet.url()).getAuthority())
+                            .replace("127.0.0.1:8081", stoppedService)
+                            .replace("127.0.0.1:8083", stoppedService)
                             .replace("127.0.0.1:9093", alertmanager));
         }
         for (String role : List.of("viewer", "operator")) {
@@ -79,13 +82,17 @@ class MonitoringTest {
                             .run("token", "--role=" + role, "--fleet=monitored")
                             .out());
         }
+        Files.writeString(
+                folder.resolve("services.token"),
+                SharedStack.CLI.run("token", "--role=viewer").out());
         Files.writeString(folder.resolve("shop.rules"), RULE);
         Files.writeString(
                 folder.resolve("hotfleet.rules"),
                 new YAMLMapper()
                         .readTree(SHIPPED.resolve("rules.yaml").toFile())
                         .get("spec")
-                        .toString());
+                        .toString()
+                        .replace("\"for\":\"2m\"", "\"for\":\"2s\""));
         run(
                 ALERTMANAGER.toString(),
                 "--config.file=alertmanager.yml",
@@ -172,6 +179,15 @@ class MonitoringTest {
                 .filteredOn(panel -> panel.contains("by (fleet"))
                 .isNotEmpty()
                 .allSatisfy(panel -> assertThat(query(panel).at("/data/result")).isNotEmpty());
+    }
+
+    @Test
+    void serviceThatDoesNotRespondFiresItsAlert() {
+        eventually(() -> assertThat(query("up{job='patch-service'} == 1").at("/data/result"))
+                .isNotEmpty());
+        eventually(() -> assertThat(query("ALERTS{alertname='HotfleetServiceDown', alertstate='firing'}")
+                        .findValuesAsText("job"))
+                .containsExactlyInAnyOrder("licensing-service", "node-simulator"));
     }
 
     private void onlyTheRestartingMachineIsSilenced() {

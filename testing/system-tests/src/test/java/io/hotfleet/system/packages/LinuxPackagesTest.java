@@ -124,8 +124,8 @@ class LinuxPackagesTest {
     }
 
     /// apt works on overlays of the system's folders, which vanish with the test. No systemd runs there, so `systemctl`
-    /// is a function that runs the unit's commands with its capability. Port 443 is that of a private network
-    /// namespace.
+    /// is a function that runs the unit's command with its capability. Port 443 is that of a private network
+    /// namespace. [SystemdTest] has the real systemd.
     @Test
     void debianPackageInstallsServesAndUninstalls() throws IOException {
         Path deb = Packages.file("*.deb");
@@ -155,12 +155,11 @@ class LinuxPackagesTest {
                 sudo() { if [ "$1 $2" = '-u hotfleet' ]; then service "${@:3}"; else "$@"; fi; }
                 systemctl() {
                   [ "$*" = 'enable --now hotfleet' ]
-                  mkfifo started
+                  install -d -o hotfleet /run/hotfleet
                   capability=+$(unit AmbientCapabilities | sed 's/^CAP_//' | tr A-Z a-z)
-                  (cd / && service --inh-caps="$capability" --ambient-caps="$capability" $(unit ExecStart)) >started &
-                  exec 3<started
-                  (cd / && eval "service timeout 90 $(unit ExecStartPost)")
-                  read -r first <&3 && echo "serving: $first"
+                  (cd / && service --inh-caps="$capability" --ambient-caps="$capability" \\
+                    env RUNTIME_DIRECTORY=/run/hotfleet $(unit ExecStart))
+                  echo "serving: $(<"$(unit PIDFile)")"
                 }
                 trap '[ ! -x /usr/bin/hotfleet ] || service hotfleet down' EXIT
 
@@ -172,10 +171,7 @@ class LinuxPackagesTest {
                 (source /usr/share/bash-completion/completions/hotfleet && complete -p hotfleet)
                 ! command -v systemd-analyze >/dev/null || systemd-analyze verify --man=no hotfleet.service
 
-                service $(unit ExecStop)
-                wait $!
-                cat <&3
-
+                service hotfleet down
                 hotfleet uninstall || echo "uninstall: exit code $?"
                 dpkg --purge hotfleet
                 test ! -e /usr/lib/hotfleet -a ! -L /usr/bin/hotfleet -a -d .local/share/hotfleet/database
@@ -184,10 +180,10 @@ class LinuxPackagesTest {
 
         assertThat(output)
                 .containsPattern(RESTARTS)
-                .containsPattern("(?m)^console +http://127[.0]+1:\\d+/?$")
                 .containsPattern("(?m)^console +http://127[.0]+1:\\d+/sign-in/\\S+$")
                 .contains("signed in: 200 https://localhost/\n")
-                .contains("serving: ", "sudo apt remove hotfleet", "uninstall: exit code 1");
+                .containsPattern("serving: \\d+")
+                .contains("sudo apt remove hotfleet", "uninstall: exit code 1");
     }
 
     @Test
