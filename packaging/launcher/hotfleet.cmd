@@ -23,5 +23,5 @@ exit /b %ERRORLEVEL%
 rem PowerShell decodes a program's output with the console's code page, which Java cannot see once output is redirected.
 set "CODE_PAGE="
 for /f "tokens=2 delims=:." %%p in ('chcp ^<nul 2^>nul') do set /a "CODE_PAGE=%%p" 2>nul
-"%JAVA%" -XX:MaxRAMPercentage=75 -XX:+UseSerialGC -Xlog:disable -XX:-PrintWarnings "-Dhotfleet.checkout=%ROOT%" "-Dhotfleet.code-page=%CODE_PAGE%" %HOTFLEET_JAVA_OPTIONS% -jar "%ROOT%\lib\cli.jar" %*
+"%JAVA%" -XX:MaxRAMPercentage=75 -XX:+UseSerialGC -XX:-UseBASE64Intrinsics -Xlog:disable -XX:-PrintWarnings "-Dhotfleet.checkout=%ROOT%" "-Dhotfleet.code-page=%CODE_PAGE%" %HOTFLEET_JAVA_OPTIONS% -jar "%ROOT%\lib\cli.jar" %*
 exit /b %ERRORLEVEL%

@@ -3,9 +3,10 @@
 # also work in macOS's bash 3.2.
 
 # The heap starts small and may grow to three quarters of the machine's memory, or of the container's. Compressed
-# pointers cap it near 32 GiB, and keep the start cache valid on any machine.
+# pointers cap it near 32 GiB, and keep the start cache valid on any machine. Without Base64 intrinsics, an older
+# runtime is safe from CVE-2026-114938 (SECURITY.md).
 readonly JAVA_OPTIONS=(-XX:MaxRAMPercentage=75 -XX:InitialRAMPercentage=0 -XX:+UseCompressedOops
-  -Xlog:disable)
+  -XX:-UseBASE64Intrinsics -Xlog:disable)
 # Only with a start cache: the class archive of a linked runtime does not cover compact headers, and Java 21 lacks them.
 readonly CACHED_OPTIONS=(-XX:+UseCompactObjectHeaders)
 readonly COLLECTOR_OPTIONS=(-XX:+UseSerialGC -XX:NewSize=48m -XX:NewRatio=8)

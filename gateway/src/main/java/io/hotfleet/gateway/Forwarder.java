@@ -25,6 +25,8 @@ final class Forwarder implements Handler<HttpServerRequest> {
             {"type":"about:blank","title":"Bad Request","status":400,\
             "detail":"The request must have a Host header and a path."}""";
 
+    private static final String HTTPS_FOR_A_YEAR = "max-age=31536000";
+
     /// Shorter than the services' idle time, so that a connection is not reused while a service closes it.
     private static final int KEEP_ALIVE_SECONDS = 50;
 
@@ -56,6 +58,10 @@ final class Forwarder implements Handler<HttpServerRequest> {
             refuse(request, 400, INVALID);
             return;
         }
+        if (ownsName(host)) {
+            request.response()
+                    .headersEndHandler(_ -> request.response().putHeader("Strict-Transport-Security", HTTPS_FOR_A_YEAR));
+        }
         connections.requestStarted(request.connection());
         request.response().bodyEndHandler(_ -> connections.requestEnded(request.connection()));
         ProxyRequest proxied = ProxyRequest.reverseProxy(request).setAuthority(host);
@@ -72,6 +78,12 @@ final class Forwarder implements Handler<HttpServerRequest> {
                 })
                 .compose(ProxyResponse::send)
                 .onComplete(_ -> discardBody(request), _ -> refuse(request, 502, UNAVAILABLE));
+    }
+
+    /// HSTS applies to all ports of a name. On another port than 443, or on `localhost`, it would make browsers refuse
+    /// plain HTTP to the other programs there.
+    private static boolean ownsName(HostAndPort host) {
+        return (host.port() < 0 || host.port() == 443) && !host.host().equalsIgnoreCase("localhost");
     }
 
     /// The services record these headers in their audit trail, so nothing of the client's own claim may remain.

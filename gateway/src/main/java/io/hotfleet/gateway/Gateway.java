@@ -31,6 +31,19 @@ final class Gateway extends AbstractVerticle {
 
     private static final int CONNECTIONS_MAX = 10_000;
 
+    /// Only those with forward secrecy and authenticated encryption (RFC 9325, section 4.2). Windows Server 2016 has
+    /// the four with AES-GCM for TLS 1.2.
+    private static final List<String> CIPHER_SUITES = List.of(
+            "TLS_AES_256_GCM_SHA384",
+            "TLS_AES_128_GCM_SHA256",
+            "TLS_CHACHA20_POLY1305_SHA256",
+            "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
+            "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
+            "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384",
+            "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
+            "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
+            "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256");
+
     private final SocketAddress address;
     private final Path certificateFile;
     private final Routes routes;
@@ -84,8 +97,10 @@ final class Gateway extends AbstractVerticle {
         });
     }
 
-    private static HttpServerOptions options(RenewableCertificate certificate) {
-        return new HttpServerOptions()
+    static HttpServerOptions options(RenewableCertificate certificate) {
+        HttpServerOptions options = new HttpServerOptions();
+        CIPHER_SUITES.forEach(options::addEnabledCipherSuite);
+        return options
                 .setSsl(true)
                 .setKeyCertOptions(KeyCertOptions.wrap(certificate.factory()))
                 .setEnabledSecureTransportProtocols(Set.of("TLSv1.2", "TLSv1.3"))

@@ -3,6 +3,9 @@ package io.hotfleet.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -133,6 +136,17 @@ class ForwarderTest {
     }
 
     @Test
+    void browsersAreToldToUseHttpsOnlyWhereTheNameIsOurs() throws Exception {
+        String header = "Strict-Transport-Security: max-age=31536000";
+
+        assertThat(head("patch.contoso.example")).contains("HTTP/1.1 200 OK", header);
+        assertThat(head("patch.contoso.example:8443")).doesNotContain(header);
+        assertThat(head("localhost")).doesNotContain(header);
+        await(patch.close());
+        assertThat(head("patch.contoso.example:443")).contains("HTTP/1.1 502 Bad Gateway", header);
+    }
+
+    @Test
     void stoppedServiceGivesAProblem() throws Exception {
         await(patch.close());
 
@@ -195,6 +209,17 @@ class ForwarderTest {
             request.response().setChunked(true).write("x");
         };
         return connection;
+    }
+
+    /// The JDK's client does not let a request choose its host.
+    private List<String> head(String host) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.getOutputStream().write(("GET /patch HTTP/1.1\r\nHost: " + host + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+            return new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))
+                    .lines()
+                    .takeWhile(line -> !line.isEmpty())
+                    .toList();
+        }
     }
 
     private HttpRequest.Builder request(String path) {

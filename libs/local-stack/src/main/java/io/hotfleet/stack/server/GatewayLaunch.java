@@ -99,6 +99,8 @@ public record GatewayLaunch(Home home, URI url, PortPlan ports) {
                 "-Xmx512m",
                 "-XX:+UseSerialGC",
                 "-XX:+ExitOnOutOfMemoryError",
+                // CVE-2026-114938, see SECURITY.md
+                "-XX:-UseBASE64Intrinsics",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-Djdk.tls.rejectClientInitiatedRenegotiation=true",
                 "-jar",
