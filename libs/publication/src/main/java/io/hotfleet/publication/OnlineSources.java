@@ -24,13 +24,15 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param pages the address of the folder of the pages, ending in a slash
 /// @param feed the same for the feed's documents, which have names such as `2026-Dec`
-/// @param exploited the same for CISA's catalogue of exploited vulnerabilities
+/// @param exploited the same for CISA's catalogue of exploited vulnerabilities, in the order in which they are tried
 @NullMarked
-public record OnlineSources(URI pages, URI feed, URI exploited) {
+public record OnlineSources(URI pages, URI feed, List<URI> exploited) {
     public static final OnlineSources MICROSOFT = new OnlineSources(
             URI.create("https://learn.microsoft.com/en-us/windows/release-health/"),
             URI.create("https://api.msrc.microsoft.com/cvrf/v3.0/cvrf/"),
-            URI.create("https://www.cisa.gov/sites/default/files/feeds/"));
+            // CISA's site refuses some hosting networks, so its own repository follows.
+            List.of(URI.create("https://www.cisa.gov/sites/default/files/feeds/"),
+            URI.create("https://raw.githubusercontent.com/cisagov/kev-data/develop/")));
 
     private static final List<String> PAGES = List.of("windows-server-release-info", "windows11-release-information");
     private static final DateTimeFormatter DOCUMENT = DateTimeFormatter.ofPattern("uuuu-MMM", Locale.ENGLISH);
@@ -49,7 +51,7 @@ public record OnlineSources(URI pages, URI feed, URI exploited) {
             if (plain
                     && ("https".equals(folder.getScheme())
                             || ("http".equals(folder.getScheme()) && LOOPBACK.contains(folder.getHost())))) {
-                return new OnlineSources(folder, folder, folder);
+                return new OnlineSources(folder, folder, List.of(folder));
             }
         } catch (URISyntaxException reportedBelow) {
             // The address is not repeated, because it may contain a password.
@@ -86,19 +88,25 @@ public record OnlineSources(URI pages, URI feed, URI exploited) {
 
     /// A firewall may admit only Microsoft's servers, so a failure here must not keep releases from being imported.
     ///
-    /// @param failure receives the reason, unless a mirror merely has no copy
+    /// @param failure receives the reasons if no source has the catalogue, unless a mirror merely has no copy
     public List<Publication> downloadExploited(HttpClient.Builder client, Consumer<String> failure) {
-        URI catalogue = exploited.resolve("known_exploited_vulnerabilities.json");
+        List<String> reasons = new ArrayList<>();
         try (Download download = new Download(client)) {
-            Optional<Publication> found = download.get(catalogue, "application/json", PAGE_LIMITS);
-            if (found.isEmpty() && equals(MICROSOFT)) {
-                throw new DownloadFailed(catalogue + " does not exist (HTTP 404)");
+            for (URI folder : exploited) {
+                URI catalogue = folder.resolve("known_exploited_vulnerabilities.json");
+                try {
+                    Optional<Publication> found = download.get(catalogue, "application/json", PAGE_LIMITS);
+                    if (found.isPresent() || folder.equals(pages)) {
+                        return found.stream().toList();
+                    }
+                    reasons.add(catalogue + " does not exist (HTTP 404)");
+                } catch (DownloadFailed e) {
+                    reasons.add(String.valueOf(e.getMessage()));
+                }
             }
-            return found.stream().toList();
-        } catch (DownloadFailed e) {
-            failure.accept("the exploited CVEs were not updated: " + e.getMessage());
-            return List.of();
         }
+        failure.accept("the exploited CVEs were not updated: " + String.join("; ", reasons));
+        return List.of();
     }
 
     private static YearMonth latestPatchTuesday(Instant now) {

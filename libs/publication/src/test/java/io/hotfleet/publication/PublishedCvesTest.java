@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.net.URI;
 import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.catalog.ExploitedCve;
 import io.hotfleet.domain.catalog.FixedCves;
@@ -116,6 +117,28 @@ class PublishedCvesTest {
                         .hasSize(status == 200 ? 1 : 0);
             }
             assertThat(warnings).singleElement().asString().contains("HTTP 403");
+        }
+    }
+
+    @Test
+    void theSecondSourceIsTriedOnlyIfTheFirstFails() {
+        String name = "known_exploited_vulnerabilities.json";
+        try (PublicationServer site = new PublicationServer();
+                PublicationServer repository = new PublicationServer()) {
+            URI microsoft = URI.create(site.address() + "microsoft/");
+            OnlineSources sources = new OnlineSources(
+                    microsoft, microsoft, List.of(URI.create(site.address()), URI.create(repository.address())));
+            List<String> warnings = new ArrayList<>();
+            repository.serve(name, 200, KEV_JSON.getBytes(UTF_8));
+            for (int status : List.of(200, 404, 403)) {
+                site.serve(name, status, KEV_JSON.getBytes(UTF_8));
+                assertThat(sources.downloadExploited(HttpClient.newBuilder(), warnings::add)).hasSize(1);
+            }
+            assertThat(repository.requests()).hasSize(2);
+
+            repository.serve(name, 404, new byte[0]);
+            assertThat(sources.downloadExploited(HttpClient.newBuilder(), warnings::add)).isEmpty();
+            assertThat(warnings).singleElement().asString().contains("HTTP 403", repository.address());
         }
     }
 
