@@ -1,5 +1,11 @@
 package io.hotfleet.stack.server;
 
+import java.util.Arrays;
+import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.DEROctetString;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralSubtree;
+import org.bouncycastle.asn1.x509.NameConstraints;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -35,13 +41,17 @@ record CertificateAuthority(CertifiedKey root) {
     /// For clients whose clock is behind.
     private static final Duration BACKDATING = Duration.ofDays(1);
 
-    static CertificateAuthority create(Instant now) throws IOException, GeneralSecurityException {
+    /// It can certify only TLS servers with this name, or a name below it. Trusting it therefore gives whoever has its key
+    /// no power over other names.
+    static CertificateAuthority create(String host, Instant now) throws IOException, GeneralSecurityException {
         KeyPair keys = keys();
         // Clients find an authority by its name, so two installations must not share one.
         X500Principal name = new X500Principal("CN=Hotfleet authority " + UUID.randomUUID());
         X509v3CertificateBuilder builder = builder(name, name, keys, now, AUTHORITY_VALIDITY)
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
-                .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
+                .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign))
+                .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth))
+                .addExtension(Extension.nameConstraints, true, constraints(CertifiedKey.name(host)));
         return new CertificateAuthority(new CertifiedKey(keys.getPrivate(), List.of(sign(builder, keys.getPrivate()))));
     }
 
@@ -50,7 +60,8 @@ record CertificateAuthority(CertifiedKey root) {
         X509Certificate issuer = root.certificate();
         X509v3CertificateBuilder builder = builder(
                         issuer.getSubjectX500Principal(),
-                        new X500Principal("CN=Hotfleet server"),
+                        // A client may check a common name against the constraints as if it were a host name.
+                        new X500Principal("O=Hotfleet server"),
                         keys,
                         now,
                         SERVER_VALIDITY)
@@ -63,6 +74,28 @@ record CertificateAuthority(CertifiedKey root) {
                         false,
                         new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(issuer.getPublicKey()));
         return new CertifiedKey(keys.getPrivate(), List.of(sign(builder, root.key()), issuer));
+    }
+
+    /// A form of name that the constraints omit is unrestricted (RFC 5280, section 4.2.1.10), so they cover both forms.
+    private static NameConstraints constraints(GeneralName host) {
+        if (host.getTagNo() == GeneralName.dNSName) {
+            return new NameConstraints(
+                    new GeneralSubtree[] {new GeneralSubtree(host)},
+                    new GeneralSubtree[] {addresses(new byte[4], 0), addresses(new byte[16], 0)});
+        }
+        return new NameConstraints(
+                new GeneralSubtree[] {
+                    addresses(ASN1OctetString.getInstance(host.getName()).getOctets(), 0xFF),
+                    new GeneralSubtree(new GeneralName(GeneralName.dNSName, "invalid"))
+                },
+                null);
+    }
+
+    /// @param mask the value of each byte of the network mask
+    private static GeneralSubtree addresses(byte[] address, int mask) {
+        byte[] range = Arrays.copyOf(address, 2 * address.length);
+        Arrays.fill(range, address.length, range.length, (byte) mask);
+        return new GeneralSubtree(new GeneralName(GeneralName.iPAddress, new DEROctetString(range)));
     }
 
     private static X509v3CertificateBuilder builder(

@@ -1,5 +1,6 @@
 package io.hotfleet.stack.server;
 
+import java.util.stream.Stream;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.OperatingSystem;
@@ -45,6 +46,14 @@ public record ServerCertificate(Home home) {
                 throw Failure.badInput(unusable(settings, e));
             }
         });
+    }
+
+    /// Whether a change of the settings replaces one of Hotfleet's own authorities with another.
+    public boolean changesAuthority(ServerSettings before, ServerSettings after) {
+        return Stream.of(before, after)
+                        .allMatch(settings -> settings.url().isPresent()
+                                && settings.path(ServerSetting.TLS_CERT).isEmpty())
+                && !authority(host(before)).equals(authority(host(after)));
     }
 
     /// Makes the next [#refresh] issue a new certificate with a new key.
@@ -109,9 +118,9 @@ public record ServerCertificate(Home home) {
     }
 
     private Material issued(String host, Instant now) throws IOException, GeneralSecurityException {
-        Path file = folder().resolve("authority.pem");
+        Path file = authority(host);
         if (!Files.exists(file)) {
-            write(file, CertificateFiles.pem(CertificateAuthority.create(now).root()));
+            write(file, CertificateFiles.pem(CertificateAuthority.create(host, now).root()));
         }
         CertifiedKey root = CertificateFiles.read(file);
         Optional<CertifiedKey> usable = current(host)
@@ -125,6 +134,15 @@ public record ServerCertificate(Home home) {
         CertifiedKey renewed = new CertificateAuthority(root).issue(host, now);
         write(served(), CertificateFiles.pem(renewed));
         return new Material(renewed, root.chain());
+    }
+
+    /// Each name has its own authority, and none is ever replaced: after a return to an earlier name, as after a typing
+    /// error, that name's agents connect again. Releases up to 0.3.0 created one for all names, which agents have stored.
+    private Path authority(String host) {
+        Path unconstrained = folder().resolve("authority.pem");
+        return Files.exists(unconstrained)
+                ? unconstrained
+                : folder().resolve("authority-%s.pem".formatted(host.replaceAll("[^a-z0-9.-]", "_")));
     }
 
     private Optional<CertifiedKey> current(String host) {

@@ -8,6 +8,15 @@ import static io.hotfleet.stack.server.ServerSetting.URL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.security.cert.CertPath;
+import java.security.cert.CertPathValidator;
+import java.security.cert.CertificateFactory;
+import java.security.cert.PKIXParameters;
+import java.security.cert.TrustAnchor;
+import java.util.Date;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import java.io.IOException;
@@ -50,7 +59,7 @@ class ServerCertificateTest {
 
     @BeforeAll
     static void issue() throws Exception {
-        company = CertificateAuthority.create(NOW);
+        company = CertificateAuthority.create("localhost", NOW);
         first = withRsaKey(company.issue("patch.localhost", NOW).certificate());
         renewed = company.issue("*.localhost", NOW);
     }
@@ -61,7 +70,7 @@ class ServerCertificateTest {
     }
 
     @Test
-    void ownCertificateIsRenewedInTimeAndForANewNameByTheSameAuthority() throws Exception {
+    void ownCertificateIsRenewedInTimeByTheSameAuthority() throws Exception {
         certificate.refresh(OWN, NOW);
         CertifiedKey issued = served();
 
@@ -69,11 +78,57 @@ class ServerCertificateTest {
         assertThat(served()).isEqualTo(issued);
         certificate.refresh(OWN, days(310));
         assertThat(served().expiry()).isEqualTo(days(675));
-        certificate.refresh(OWN.with(Map.of(URL, "https://[::1]")), days(310));
-        served().requireValid("[::1]", days(310));
         assertThat(served().root()).isEqualTo(issued.root());
         assertThat(CertificateFiles.certificates(certificate.issuer()))
                 .containsExactly(issued.root().orElseThrow());
+    }
+
+    @Test
+    void newNameGetsItsOwnAuthorityAndTheEarlierNameKeepsItsOwn() throws Exception {
+        ServerSettings renamed = OWN.with(Map.of(URL, "https://[::1]"));
+        certificate.refresh(OWN, NOW);
+        String stored = Files.readString(certificate.issuer());
+
+        certificate.refresh(renamed, NOW);
+        served().requireValid("[::1]", NOW);
+        assertThat(certificate.issuer()).content().isNotEqualTo(stored);
+        certificate.refresh(OWN, NOW);
+
+        assertThat(certificate.issuer()).hasContent(stored);
+        assertThat(certificate.changesAuthority(OWN, renamed)).isTrue();
+        assertThat(certificate.changesAuthority(OWN, OWN.with(Map.of(URL, "https://patch.localhost:8443"))))
+                .isFalse();
+    }
+
+    @Test
+    void authorityOfAnEarlierReleaseStaysForEveryName() throws Exception {
+        Files.createDirectory(folder.resolve("tls"));
+        write("tls/authority.pem", CertificateFiles.pem(company.root()));
+        ServerSettings renamed = OWN.with(Map.of(URL, "https://other.localhost"));
+
+        for (ServerSettings settings : List.of(OWN, renamed)) {
+            certificate.refresh(settings, NOW);
+            assertThat(served().root()).contains(company.root().certificate());
+        }
+        assertThat(certificate.changesAuthority(OWN, renamed)).isFalse();
+    }
+
+    /// Java ignores the constraints of a trust anchor, so the authority is also validated as a part of the path.
+    @ParameterizedTest
+    @ValueSource(strings = {"patch.contoso.example", "192.0.2.1", "[2001:db8::1]"})
+    void authorityCanCertifyOnlyItsOwnName(String own) throws Exception {
+        CertificateAuthority authority = CertificateAuthority.create(own, NOW);
+        PKIXParameters trust = new PKIXParameters(Set.of(new TrustAnchor(authority.root().certificate(), null)));
+        trust.setRevocationEnabled(false);
+        trust.setDate(Date.from(NOW));
+        CertPathValidator validator = CertPathValidator.getInstance("PKIX");
+        CertificateFactory factory = CertificateFactory.getInstance("X.509");
+
+        validator.validate(factory.generateCertPath(authority.issue(own, NOW).chain()), trust);
+        for (String other : List.of("contoso.example", "mail.contoso.example", "192.0.2.2", "[2001:db8::2]")) {
+            CertPath path = factory.generateCertPath(authority.issue(other, NOW).chain());
+            assertThatThrownBy(() -> validator.validate(path, trust), other).hasMessageContaining("name constraints");
+        }
     }
 
     /// Otherwise a refresh could bring back the certificate that `--renew-certificate` has just discarded.
