@@ -1,5 +1,11 @@
 package io.hotfleet.cli.command;
 
+import io.hotfleet.stack.backup.BackupTarget;
+import io.hotfleet.stack.backup.Recipients;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
@@ -24,6 +30,12 @@ final class BackupCommand implements Runnable {
     @Option(names = "--force", description = "replace the file if it exists")
     private boolean force;
 
+    @Option(
+            names = "--encrypt-to",
+            paramLabel = "FILE",
+            description = "encrypt it to the OpenPGP public keys in this file, or off (default: those of up --backup-key)")
+    private @Nullable String key;
+
     @Override
     public void run() {
         OutputFile output = OutputFile.of(file);
@@ -33,7 +45,15 @@ final class BackupCommand implements Runnable {
         if (Files.exists(output.path()) && !force) {
             throw Failure.badInput(file + " already exists; choose another name, or replace it with --force");
         }
-        new HomeBackups(Home.current()).backUp(output.path());
-        Messages.print("wrote " + file);
+        Home home = Home.current();
+        BackupTarget target = key == null
+                ? BackupTarget.of(home, output.path())
+                : new BackupTarget(
+                        output.path(),
+                        Optional.of(key)
+                                .filter(value -> !value.equals("off"))
+                                .map(value -> Recipients.read(Path.of(value), Instant.now())));
+        new HomeBackups(home).backUp(target);
+        Messages.print("wrote " + file + target.recipients().map(keys -> ", encrypted to " + keys).orElse(""));
     }
 }

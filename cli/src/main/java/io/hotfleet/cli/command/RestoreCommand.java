@@ -1,5 +1,6 @@
 package io.hotfleet.cli.command;
 
+import picocli.CommandLine.Mixin;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.supervisor.HomeBackups;
@@ -24,12 +25,15 @@ final class RestoreCommand implements Runnable {
     @Option(names = "--force", description = "replace existing data, after saving it in the data folder's backups")
     private boolean force;
 
+    @Mixin
+    private PrivateKeyOptions key = new PrivateKeyOptions();
+
     @Override
     public void run() {
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
             throw Failure.badInput(file + " is not a readable file");
         }
-        new HomeBackups(Home.current()).restore(file, force, Messages::print);
+        new HomeBackups(Home.current()).restore(key.source(file), force, Messages::print);
         Messages.print("restored %s; start the stack with: hotfleet up".formatted(file));
     }
 }

@@ -1,5 +1,7 @@
 package io.hotfleet.cli.command;
 
+import io.hotfleet.stack.backup.Recipients;
+import io.hotfleet.stack.terminal.Messages;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.server.BackupSchedule;
@@ -60,6 +62,12 @@ final class SavedOptions {
     private @Nullable String backupKeep;
 
     @Option(
+            names = "--backup-key",
+            paramLabel = "FILE",
+            description = "encrypt all backups to the OpenPGP public keys in this file")
+    private @Nullable String backupKey;
+
+    @Option(
             names = "--import-every",
             paramLabel = "TIME",
             description = "download and import Microsoft's releases at this interval, such as 6h")
@@ -81,6 +89,15 @@ final class SavedOptions {
                 new HomeBackups(home).requireEmbeddedDatabase();
                 schedule.prepare();
             });
+        }
+        if (given.containsKey(ServerSetting.BACKUP_KEY)) {
+            settings.path(ServerSetting.BACKUP_KEY)
+                    .map(file -> Recipients.read(file, Instant.now()))
+                    .ifPresent(keys -> Messages.print("backups are encrypted to " + keys));
+        }
+        if (new ServerCertificate(home).changesAuthority(before, settings)) {
+            Messages.print(
+                    "this name has its own certificate authority: give browsers the new ca.crt, and install the agents again (see docs/tls.md)");
         }
         if (renew) {
             if (settings.url().isEmpty()
@@ -106,6 +123,7 @@ final class SavedOptions {
             case BACKUP_EVERY -> backupEvery;
             case BACKUP_FOLDER -> backupFolder;
             case BACKUP_KEEP -> backupKeep;
+            case BACKUP_KEY -> backupKey;
             case IMPORT_EVERY -> importEvery;
         };
     }

@@ -2,6 +2,8 @@ package io.hotfleet.stack.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.OutputStream;
+import java.util.Optional;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.OperatingSystem;
 import io.hotfleet.stack.postgres.DataDirectory;
@@ -25,7 +27,8 @@ import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/// Writes a backup: a zip file that only its owner can read, and that exists whole or not at all.
+/// Writes a backup: a zip file that only its owner can read, and that exists whole or not at all. With [Recipients],
+/// it is encrypted as it is written.
 ///
 /// Its entries are [#HEADER] with the data's version, the home's files below [#HOME], PostgreSQL's below [#DATABASE],
 /// and the empty [#END], by which a truncated file is recognised.
@@ -44,12 +47,12 @@ public record Backup(Home home) {
         void into(DataDirectory.Sink sink) throws IOException;
     }
 
-    public void writeRunning(DatabaseAddress admin, Path target) throws IOException {
+    public void writeRunning(DatabaseAddress admin, BackupTarget target) throws IOException {
         write(target, sink -> new DataDirectory(home).copyRunning(admin, sink));
     }
 
     /// The caller holds the home's lock.
-    public void writeStopped(Path target) throws IOException {
+    public void writeStopped(BackupTarget target) throws IOException {
         write(target, new DataDirectory(home)::copyStopped);
     }
 
@@ -58,11 +61,13 @@ public record Backup(Home home) {
         Path folder = home.folder().resolve("backups");
         OperatingSystem.current().createPrivateFolder(folder);
         PrivateFile.giveToOwnerOfFolder(folder);
-        Path target = folder.resolve(name + ".zip");
+        Optional<Recipients> recipients = BackupTarget.savedRecipients(home);
+        String extension = recipients.isPresent() ? ".zip.gpg" : ".zip";
+        Path target = folder.resolve(name + extension);
         for (int number = 2; Files.exists(target); number++) {
-            target = folder.resolve(name + "-" + number + ".zip");
+            target = folder.resolve(name + "-" + number + extension);
         }
-        writeStopped(target);
+        writeStopped(new BackupTarget(target, recipients));
         return target;
     }
 
@@ -92,12 +97,30 @@ public record Backup(Home home) {
                         || FOLDERS.stream().anyMatch(folder -> path.startsWith(folder + "/")));
     }
 
-    private void write(Path target, DatabaseCopy database) throws IOException {
-        Path fresh = Files.createTempFile(target.toAbsolutePath().getParent(), ".backup", ".new");
+    private void write(BackupTarget target, DatabaseCopy database) throws IOException {
+        Path fresh = Files.createTempFile(target.file().toAbsolutePath().getParent(), ".backup", ".new");
         // Ctrl-C ends the process without running the finally block.
         fresh.toFile().deleteOnExit();
         try {
-            try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(fresh)))) {
+            try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(fresh))) {
+                if (target.recipients().isPresent()) {
+                    target.recipients().get().encrypt(out, content -> zip(content, database));
+                } else {
+                    zip(out, database);
+                }
+            }
+            try (FileChannel written = FileChannel.open(fresh, StandardOpenOption.WRITE)) {
+                written.force(true);
+            }
+            PrivateFile.giveToOwnerOfFolder(fresh);
+            Files.move(fresh, target.file(), StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(fresh);
+        }
+    }
+
+    private void zip(OutputStream out, DatabaseCopy database) throws IOException {
+            try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(out))) {
                 zip.setLevel(Deflater.BEST_SPEED);
                 add(
                         zip,
@@ -115,14 +138,6 @@ public record Backup(Home home) {
                 database.into((path, content) -> add(zip, DATABASE + path, content));
                 add(zip, END, InputStream.nullInputStream());
             }
-            try (FileChannel written = FileChannel.open(fresh, StandardOpenOption.WRITE)) {
-                written.force(true);
-            }
-            PrivateFile.giveToOwnerOfFolder(fresh);
-            Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(fresh);
-        }
     }
 
     private static void add(ZipOutputStream zip, String path, InputStream content) throws IOException {

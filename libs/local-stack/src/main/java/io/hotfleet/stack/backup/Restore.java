@@ -2,6 +2,7 @@ package io.hotfleet.stack.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.InputStream;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.OperatingSystem;
@@ -44,7 +45,7 @@ public record Restore(Home home) {
     /// The caller holds the home's lock.
     ///
     /// @param replace whether an existing database may be replaced; it is backed up first
-    public void from(Path file, boolean replace, Consumer<String> progress) throws IOException {
+    public void from(BackupSource source, boolean replace, Consumer<String> progress) throws IOException {
         DataDirectory directory = new DataDirectory(home);
         if (directory.exists() && !replace) {
             throw Failure.badInput(
@@ -54,7 +55,8 @@ public record Restore(Home home) {
         Path database = directory.stage();
         try {
             Folders.delete(files);
-            DataVersion version = unpack(file, Files.createDirectory(files), database);
+            Files.createDirectory(files);
+            DataVersion version = source.read(zip -> unpack(source.file(), zip, files, database));
             if (directory.exists()) {
                 progress.accept("saved the replaced data to " + new Backup(home).saveStopped("before-restore"));
             }
@@ -65,8 +67,10 @@ public record Restore(Home home) {
         }
     }
 
-    private static DataVersion unpack(Path file, Path files, Path database) throws IOException {
-        try (ZipInputStream zip = new ZipInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
+    private static DataVersion unpack(Path file, InputStream in, Path files, Path database) throws IOException {
+        // It stays open, because an encrypted file is read to its end afterwards.
+        ZipInputStream zip = new ZipInputStream(new BufferedInputStream(in));
+        try {
             ZipEntry header = zip.getNextEntry();
             if (header == null || !header.getName().equals(Backup.HEADER)) {
                 throw Failure.badInput(file + " is not a backup of Hotfleet");
@@ -85,8 +89,7 @@ public record Restore(Home home) {
             }
             throw new EOFException("the file is truncated");
         } catch (ZipException | EOFException e) {
-            throw Failure.badInput(
-                    "%s is damaged or incomplete (%s); nothing was changed".formatted(file, e.getMessage()));
+            throw BackupSource.damaged(file, e);
         }
     }
 

@@ -19,8 +19,11 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Backups at an interval. The files' names are the only state, so a backup that was missed is made at the next start.
-public record BackupSchedule(Path folder, Duration interval, int keep) {
+///
+/// @param key the file with the public keys that backups are encrypted to
+public record BackupSchedule(Path folder, Duration interval, int keep, Optional<Path> key) {
     private static final int KEEP_DEFAULT = 7;
+    private static final String ENCRYPTED = ".gpg";
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern(
                     "'scheduled-'uuuuMMdd'T'HHmmss'Z.zip'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
@@ -36,7 +39,8 @@ public record BackupSchedule(Path folder, Duration interval, int keep) {
                         interval,
                         settings.get(ServerSetting.BACKUP_KEEP)
                                 .map(Integer::valueOf)
-                                .orElse(KEEP_DEFAULT)));
+                                .orElse(KEEP_DEFAULT),
+ settings.path(ServerSetting.BACKUP_KEY)));
     }
 
     /// @throws Failure if this user cannot write to the folder
@@ -53,13 +57,15 @@ public record BackupSchedule(Path folder, Duration interval, int keep) {
         }
     }
 
-    /// Older backups are deleted only after the new one is complete.
+    /// Older backups are deleted only after the new one is complete. A backup is also due when encryption has been turned
+    /// on or off, so that a fault shows at once.
     ///
     /// @param backUp writes a backup to the given file
     public void runIfDue(Instant now, Consumer<Path> backUp) throws IOException {
         prepare();
         List<Path> earlier = upTo(now);
-        if (!earlier.isEmpty() && earlier.getLast().compareTo(file(now.minus(interval))) > 0) {
+        if (!earlier.isEmpty() && time(earlier.getLast()).compareTo(NAME.format(now.minus(interval))) > 0
+ && earlier.getLast().toString().endsWith(ENCRYPTED) == key.isPresent()) {
             return;
         }
         long needed = RESERVE_BYTES + (earlier.isEmpty() ? 0 : Files.size(earlier.getLast()));
@@ -75,14 +81,19 @@ public record BackupSchedule(Path folder, Duration interval, int keep) {
     /// Oldest first. A file from a clock that was ahead must not suspend the schedule.
     private List<Path> upTo(Instant now) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.getFileName().toString().matches("scheduled-\\d{8}T\\d{6}Z\\.zip"))
-                    .filter(file -> file.compareTo(file(now)) <= 0)
+            return files.filter(file -> file.getFileName().toString().matches("scheduled-\\d{8}T\\d{6}Z\\.zip(\\.gpg)?"))
+                    .filter(file -> time(file).compareTo(NAME.format(now)) <= 0)
                     .sorted()
                     .toList();
         }
     }
 
     private Path file(Instant time) {
-        return folder.resolve(NAME.format(time));
+        return folder.resolve(NAME.format(time) + (key.isPresent() ? ENCRYPTED : ""));
+    }
+
+    /// The part of the name that sorts by time.
+    private static String time(Path file) {
+        return file.getFileName().toString().replace(ENCRYPTED, "");
     }
 }

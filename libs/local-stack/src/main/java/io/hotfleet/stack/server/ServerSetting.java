@@ -19,6 +19,7 @@ public enum ServerSetting {
     BACKUP_EVERY,
     BACKUP_FOLDER,
     BACKUP_KEEP,
+    BACKUP_KEY,
     IMPORT_EVERY;
 
     private static final Duration INTERVAL_MIN = Duration.ofMinutes(15);
@@ -31,7 +32,7 @@ public enum ServerSetting {
     /// The setting without which this one has no effect.
     Optional<ServerSetting> parent() {
         return switch (this) {
-            case URL, BACKUP_EVERY, IMPORT_EVERY -> Optional.empty();
+            case URL, BACKUP_EVERY, BACKUP_KEY, IMPORT_EVERY -> Optional.empty();
             case TLS_CERT -> Optional.of(URL);
             case TLS_KEY, TLS_PASSWORD_FILE, TLS_CA -> Optional.of(TLS_CERT);
             case BACKUP_FOLDER, BACKUP_KEEP -> Optional.of(BACKUP_EVERY);
@@ -42,7 +43,7 @@ public enum ServerSetting {
     String normalise(String value) {
         return switch (this) {
             case URL -> address(value);
-            case TLS_CERT, TLS_KEY, TLS_PASSWORD_FILE, TLS_CA, BACKUP_FOLDER ->
+            case TLS_CERT, TLS_KEY, TLS_PASSWORD_FILE, TLS_CA, BACKUP_FOLDER, BACKUP_KEY ->
                 Path.of(require(!value.isBlank(), value, "a path"))
                         .toAbsolutePath()
                         .toString();

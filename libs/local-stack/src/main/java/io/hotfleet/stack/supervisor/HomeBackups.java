@@ -1,5 +1,7 @@
 package io.hotfleet.stack.supervisor;
 
+import io.hotfleet.stack.backup.BackupSource;
+import io.hotfleet.stack.backup.BackupTarget;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Installation;
@@ -27,8 +29,13 @@ public record HomeBackups(Home home) {
         void run() throws IOException;
     }
 
+    /// With the saved key, if there is one.
+    public void backUp(Path file) {
+        backUp(BackupTarget.of(home, file));
+    }
+
     /// A running stack keeps serving.
-    public void backUp(Path target) {
+    public void backUp(BackupTarget target) {
         requireEmbeddedDatabase();
         Optional<StackStatus.Member> database = SupervisorClient.find(home).flatMap(SupervisorClient::status).stream()
                 .flatMap(status -> status.members().stream())
@@ -50,7 +57,7 @@ public record HomeBackups(Home home) {
         }
     }
 
-    public void restore(Path file, boolean replace, Consumer<String> progress) {
+    public void restore(BackupSource file, boolean replace, Consumer<String> progress) {
         requireEmbeddedDatabase();
         try {
             whileStopped(
@@ -61,7 +68,7 @@ public record HomeBackups(Home home) {
         }
     }
 
-    private void backUpStopped(Path target) throws IOException {
+    private void backUpStopped(BackupTarget target) throws IOException {
         if (!new DataDirectory(home).exists()) {
             throw Failure.of("there is nothing to back up: no stack has run in " + home.folder());
         }

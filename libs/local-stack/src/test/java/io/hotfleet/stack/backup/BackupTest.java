@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.util.Map;
+import java.util.Optional;
+import io.hotfleet.stack.server.ServerSetting;
+import io.hotfleet.stack.server.ServerSettings;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Version;
 import io.hotfleet.stack.postgres.DatabaseAddress;
@@ -68,7 +72,7 @@ class BackupTest {
             CompletableFuture<Void> client = CompletableFuture.runAsync(() -> write(server, committed, done));
             await().atMost(Duration.ofMinutes(2)).until(() -> committed.get() >= 20);
             committedBefore = committed.get();
-            new Backup(original).writeRunning(server, backup);
+            new Backup(original).writeRunning(server, BackupTarget.of(original, backup));
             done.set(true);
             return client.join();
         });
@@ -95,7 +99,7 @@ class BackupTest {
     void emptyHomeGetsAConsistentDatabaseTheKeysAndTheImports() throws Exception {
         Home home = home();
 
-        new Restore(home).from(backup, false, messages::add);
+        new Restore(home).from(BackupSource.of(backup), false, messages::add);
 
         assertThat(entries(home)).isGreaterThanOrEqualTo(committedBefore);
         assertThat(home.folder().resolve("signing-key.json")).hasContent("key");
@@ -109,17 +113,17 @@ class BackupTest {
     void existingDataIsReplacedOnlyWithForceAndIsSavedFirst() throws IOException {
         Home home = home();
         Restore restore = new Restore(home);
-        restore.from(backup, false, messages::add);
+        restore.from(BackupSource.of(backup), false, messages::add);
         String firstId = restore.id().orElseThrow();
         Path later = Files.writeString(home.folder().resolve("tokens.json"), "issued later");
 
-        assertThatThrownBy(() -> restore.from(backup, false, messages::add)).hasMessageContaining("--force");
+        assertThatThrownBy(() -> restore.from(BackupSource.of(backup), false, messages::add)).hasMessageContaining("--force");
         assertThat(later).exists();
-        restore.from(backup, true, messages::add);
+        restore.from(BackupSource.of(backup), true, messages::add);
 
         assertThat(later).doesNotExist();
         assertThat(restore.id()).isPresent().get().isNotEqualTo(firstId);
-        restore.from(home.folder().resolve("backups/before-restore.zip"), true, messages::add);
+        restore.from(BackupSource.of(home.folder().resolve("backups/before-restore.zip")), true, messages::add);
         assertThat(later).hasContent("issued later");
         assertThat(home.folder().resolve("backups/before-restore-2.zip")).exists();
     }
@@ -136,25 +140,25 @@ class BackupTest {
                 Files.write(folder.resolve("changed.zip"), changed),
                 zip("0.1.0", "home/../../outside.json"),
                 zip("0.1.0", "home/log/supervisor.log"))) {
-            assertThatThrownBy(() -> new Restore(home).from(file, true, messages::add))
+            assertThatThrownBy(() -> new Restore(home).from(BackupSource.of(file), true, messages::add))
                     .hasMessageContaining("is damaged or incomplete");
         }
         assertThatThrownBy(() ->
-                        new Restore(home).from(Files.writeString(folder.resolve("a.txt"), "text"), true, messages::add))
+                        new Restore(home).from(BackupSource.of(Files.writeString(folder.resolve("a.txt"), "text")), true, messages::add))
                 .hasMessageEndingWith("is not a backup of Hotfleet");
         assertThat(home.folder().toFile().list()).containsOnly("log", "run");
     }
 
     @Test
     void backupOfANewerVersionIsRefused() {
-        assertThatThrownBy(() -> new Restore(home()).from(zip("10.0.0", "end"), false, messages::add))
+        assertThatThrownBy(() -> new Restore(home()).from(BackupSource.of(zip("10.0.0", "end")), false, messages::add))
                 .hasMessageContaining("is from Hotfleet 10.0.0, and this is " + Version.number());
     }
 
     @Test
     void upgradeSavesTheDataOnceAndTheOlderVersionThenRefusesIt() throws Exception {
         Home home = home();
-        new Restore(home).from(backup, false, messages::add);
+        new Restore(home).from(BackupSource.of(backup), false, messages::add);
         DataVersion next = new DataVersion("10.0.0");
 
         DataVersion.adopt(home, next, messages::add);
@@ -164,9 +168,37 @@ class BackupTest {
         assertThat(messages).singleElement().asString().endsWith(saved.toString());
         assertThatThrownBy(() -> DataVersion.adopt(home, messages::add))
                 .hasMessageContaining("is from Hotfleet 10.0.0");
-        new Restore(home).from(saved, true, messages::add);
+        new Restore(home).from(BackupSource.of(saved), true, messages::add);
         DataVersion.adopt(home, messages::add);
         assertThat(entries(home)).isGreaterThanOrEqualTo(committedBefore);
+    }
+
+    @Test
+    void savedKeyEncryptsEveryBackupAndTheWholeFileIsVerifiedFirst() throws Exception {
+        Home home = home();
+        Restore restore = new Restore(home);
+        restore.from(BackupSource.of(backup), false, messages::add);
+        Gpg gpg = new Gpg(folder);
+        Path key = gpg.generate("ops", "future-default", "default", "never", "");
+        Optional<PrivateKeys> own = Optional.of(new PrivateKeys(gpg.exportPrivate("ops", ""), "unused"::toCharArray));
+        gpg.close();
+        ServerSettings.NONE.with(Map.of(ServerSetting.BACKUP_KEY, key.toString())).save(home);
+        Path encrypted = folder.resolve("backup.zip.gpg");
+        new Backup(home).writeStopped(BackupTarget.of(home, encrypted));
+        byte[] changed = Files.readAllBytes(encrypted);
+        changed[changed.length - 1] ^= 1;
+        BackupSource damaged = new BackupSource(Files.write(folder.resolve("changed.gpg"), changed), own);
+
+        assertThatThrownBy(() -> restore.from(damaged, true, messages::add)).hasMessageContaining("integrity check");
+        assertThat(messages).isEmpty();
+        restore.from(new BackupSource(encrypted, own), true, messages::add);
+
+        assertThat(entries(home)).isGreaterThanOrEqualTo(committedBefore);
+        assertThatThrownBy(() -> restore.from(
+                        BackupSource.of(home.folder().resolve("backups/before-restore.zip.gpg")), true, messages::add))
+                .hasMessageContaining("is encrypted; name the private key with --key");
+        Files.delete(key);
+        assertThatThrownBy(() -> BackupTarget.of(home, encrypted)).hasMessageContaining(key + " is not a file");
     }
 
     private Home home() {

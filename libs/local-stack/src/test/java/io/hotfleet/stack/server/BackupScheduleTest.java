@@ -3,6 +3,7 @@ package io.hotfleet.stack.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Optional;
 import io.hotfleet.stack.Failure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,7 +24,7 @@ class BackupScheduleTest {
     @Test
     void keepsTheNewestAndLeavesOtherFilesAlone() throws IOException {
         List.of("before-restore.zip", "scheduled-20990101T000000Z.zip").forEach(name -> create(folder.resolve(name)));
-        BackupSchedule schedule = new BackupSchedule(folder, Duration.ofDays(1), 2);
+        BackupSchedule schedule = new BackupSchedule(folder, Duration.ofDays(1), 2, Optional.empty());
 
         for (int hour = 0; hour < 4 * 24; hour++) {
             schedule.runIfDue(START.plus(Duration.ofHours(hour)), BackupScheduleTest::create);
@@ -39,7 +40,7 @@ class BackupScheduleTest {
 
     @Test
     void failedBackupDeletesNothing() throws IOException {
-        BackupSchedule schedule = new BackupSchedule(folder, Duration.ofHours(1), 1);
+        BackupSchedule schedule = new BackupSchedule(folder, Duration.ofHours(1), 1, Optional.empty());
         schedule.runIfDue(START, BackupScheduleTest::create);
 
         assertThatThrownBy(() -> schedule.runIfDue(START.plusSeconds(3_600), _ -> {
@@ -48,6 +49,19 @@ class BackupScheduleTest {
                 .isInstanceOf(Failure.class);
 
         assertThat(folder.toFile().list()).containsExactly("scheduled-20270101T020000Z.zip");
+    }
+
+    @Test
+    void newKeyIsUsedAtOnceAndUnencryptedBackupsAgeOut() throws IOException {
+        new BackupSchedule(folder, Duration.ofDays(1), 2, Optional.empty()).runIfDue(START, BackupScheduleTest::create);
+        BackupSchedule schedule = new BackupSchedule(folder, Duration.ofDays(1), 2, Optional.of(Path.of("key.asc")));
+
+        for (int hour = 1; hour <= 25; hour++) {
+            schedule.runIfDue(START.plus(Duration.ofHours(hour)), BackupScheduleTest::create);
+        }
+
+        assertThat(folder.toFile().list())
+                .containsExactlyInAnyOrder("scheduled-20270101T030000Z.zip.gpg", "scheduled-20270102T030000Z.zip.gpg");
     }
 
     private static void create(Path file) {
