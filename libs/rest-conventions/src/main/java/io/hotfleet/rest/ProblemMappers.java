@@ -37,8 +37,10 @@ public class ProblemMappers {
     private final List<FailureTranslator> translators;
     private final CurrentVertxRequest request;
     private final AllowedMethods methods;
+    private final SecurityLog security;
 
-    ProblemMappers(@All List<FailureTranslator> translators, CurrentVertxRequest request, AllowedMethods methods) {
+    ProblemMappers(@All List<FailureTranslator> translators, CurrentVertxRequest request, AllowedMethods methods, SecurityLog security) {
+ this.security = security;
         this.translators = List.copyOf(translators);
         this.request = request;
         this.methods = methods;
@@ -46,6 +48,10 @@ public class ProblemMappers {
 
     @ServerExceptionMapper
     public Response problem(ProblemException e) {
+        RoutingContext call = request.getCurrent();
+        if (call != null) {
+            security.answered(call, e);
+        }
         Response.ResponseBuilder answer = answer(e.problem());
         if (e.retryAfter() != null) {
             answer.header(HttpHeaders.RETRY_AFTER, e.retryAfter().toSeconds());

@@ -1,5 +1,6 @@
 package io.hotfleet.licensing.onboarding;
 
+import io.hotfleet.rest.SecurityLog;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.access.Proof;
 import io.hotfleet.domain.eligibility.Verdict;
@@ -34,8 +35,10 @@ class ConnectResource {
     private final Connections connections;
     private final MachineKeys keys;
     private final AuditTrail trail;
+    private final SecurityLog security;
 
-    ConnectResource(Connections connections, MachineKeys keys, AuditTrail trail) {
+    ConnectResource(Connections connections, MachineKeys keys, AuditTrail trail, SecurityLog security) {
+        this.security = security;
         this.keys = keys;
         this.trail = trail;
         this.connections = connections;
@@ -79,12 +82,12 @@ class ConnectResource {
         Uni<String> key = request.headers().contains(Proof.DPOP)
                 ? keys.proven(request)
                 : Uni.createFrom().nullItem();
-        return key.flatMap(thumbprint -> connect(secret, new Applicant(body.connection(), thumbprint, audited)));
+        return key.flatMap(thumbprint -> connect(secret, new Applicant(body.connection(), thumbprint, audited), SecurityLog.address(request)));
     }
 
-    private Uni<RestResponse<Answer>> connect(Secret secret, Applicant applicant) {
+    private Uni<RestResponse<Answer>> connect(Secret secret, Applicant applicant, String address) {
         Uni<NodeToken> token =
-                applicant.thumbprint() == null ? Uni.createFrom().nullItem() : keys.token(applicant.thumbprint());
+                applicant.thumbprint() == null ? Uni.createFrom().nullItem() : keys.token(applicant.thumbprint(), issued -> security.issued(issued, address));
         return connections.connect(secret, applicant).flatMap(connected -> token.map(made -> answer(connected, made)));
     }
 

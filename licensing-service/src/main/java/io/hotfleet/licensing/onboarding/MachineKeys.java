@@ -98,11 +98,13 @@ class MachineKeys {
                 .map(holders -> holders.stream().findFirst().orElseThrow(MachineKeys::unknown));
     }
 
-    Uni<NodeToken> token(String thumbprint) {
+    /// @param issued receives a description of the token for the log
+    Uni<NodeToken> token(String thumbprint, Consumer<String> issued) {
         return holder(pool, thumbprint)
                 .map(holder ->
                         Caller.node(holder.fleet().value(), holder.machine().value(), thumbprint))
-                .flatMap(node -> vertx.executeBlocking(() -> signing.nodeToken(node, validity), false))
+                .flatMap(node -> vertx.executeBlocking(() -> signing.nodeToken(node, validity), false)
+.invoke(() -> issued.accept("the token of machine " + node.subject())))
                 .map(token -> new NodeToken(token, Proof.DPOP, validity.toSeconds()));
     }
 

@@ -1,5 +1,6 @@
 package io.hotfleet.licensing.onboarding;
 
+import io.hotfleet.rest.SecurityLog;
 import io.hotfleet.access.Proof;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpServerRequest;
@@ -20,8 +21,10 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "onboarding")
 class NodeTokenResource {
     private final MachineKeys keys;
+    private final SecurityLog security;
 
-    NodeTokenResource(MachineKeys keys) {
+    NodeTokenResource(MachineKeys keys, SecurityLog security) {
+        this.security = security;
         this.keys = keys;
     }
 
@@ -36,6 +39,6 @@ class NodeTokenResource {
             description = "A proof of the machine's key (RFC 9449)",
             schema = @Schema(type = SchemaType.STRING))
     public Uni<NodeToken> renew(@Context HttpServerRequest request) {
-        return keys.proven(request).flatMap(keys::token);
+        return keys.proven(request).flatMap(key -> keys.token(key, token -> security.renewed(token, SecurityLog.address(request))));
     }
 }

@@ -1,5 +1,7 @@
 package io.hotfleet.licensing.onboarding;
 
+import io.hotfleet.rest.CurrentCaller;
+import io.hotfleet.rest.SecurityLog;
 import io.hotfleet.licensing.fleet.Fleet;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.PageRequest;
@@ -22,8 +24,12 @@ class Tokens implements PanacheRepositoryBase<OnboardingToken, UUID> {
     private static final UUID FIRST = new UUID(0, 0);
 
     private final Clock clock;
+    private final CurrentCaller caller;
+    private final SecurityLog security;
 
-    Tokens(Clock clock) {
+    Tokens(Clock clock, CurrentCaller caller, SecurityLog security) {
+        this.caller = caller;
+        this.security = security;
         this.clock = clock;
     }
 
@@ -36,7 +42,9 @@ class Tokens implements PanacheRepositoryBase<OnboardingToken, UUID> {
         token.createdAt = clock.instant();
         token.expiresAt = token.createdAt.plus(request.validity());
         token.usesMax = request.uses();
-        return Panache.withTransaction(() -> persist(token));
+        String receiver = caller.get().subject();
+        return Panache.withTransaction(() -> persist(token))
+                .invoke(() -> security.issued("onboarding token %s of fleet %s".formatted(token.id, token.fleet), receiver));
     }
 
     Uni<List<OnboardingToken>> page(FleetId fleet, PageRequest paging) {

@@ -149,21 +149,20 @@ class AccessCheck {
     }
 
     private void judge(RoutingContext call, Caller caller) {
+        CurrentCaller.set(call, operations.acting(call.request().method().name(), call.normalizedPath(), caller));
         switch (verdict(call, caller)) {
             case ADMITTED -> {
-                CurrentCaller.set(
-                        call, operations.acting(call.request().method().name(), call.normalizedPath(), caller));
                 watchStream(call);
                 call.next();
             }
             case NO_SUCH_FLEET ->
-                refusals.answer(
+                refusals.conceal(
                         call,
                         new ProblemException(
                                 ProblemType.FLEET_NOT_FOUND,
                                 "The fleet does not exist, or the token is not valid for it."));
             case NOTHING_THERE ->
-                refusals.answer(call, new ProblemException(ProblemType.NOT_FOUND, "No resource exists at this path."));
+                refusals.conceal(call, new ProblemException(ProblemType.NOT_FOUND, "No resource exists at this path."));
             case FORBIDDEN, TOKEN_NEEDED ->
                 refusals.answer(
                         call,

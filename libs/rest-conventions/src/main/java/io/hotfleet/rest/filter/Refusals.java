@@ -1,5 +1,6 @@
 package io.hotfleet.rest.filter;
 
+import io.hotfleet.rest.SecurityLog;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotfleet.rest.Problem;
@@ -15,8 +16,10 @@ import jakarta.inject.Singleton;
 @Singleton
 public class Refusals {
     private final ObjectMapper json;
+    private final SecurityLog security;
 
-    Refusals(ObjectMapper json) {
+    Refusals(ObjectMapper json, SecurityLog security) {
+        this.security = security;
         this.json = json;
     }
 
@@ -24,6 +27,7 @@ public class Refusals {
     /// come again keeps it, or the answer could be lost under a client that still writes; so does who speaks
     /// HTTP/2, whose other requests share it.
     public void answer(RoutingContext call, ProblemException refused) {
+        security.answered(call, refused);
         HttpServerResponse response = call.response()
                 .setStatusCode(refused.type().status())
                 .putHeader(HttpHeaders.CONTENT_TYPE, Problem.MEDIA_TYPE);
@@ -42,6 +46,12 @@ public class Refusals {
             request.resume();
         }
         response.end(text(refused.problem()));
+    }
+
+    /// The caller learns only that nothing is there, but the log shows a refusal.
+    void conceal(RoutingContext call, ProblemException notFound) {
+        security.refused(call, notFound.type().status(), String.valueOf(notFound.getMessage()));
+        answer(call, notFound);
     }
 
     private String text(Problem problem) {
