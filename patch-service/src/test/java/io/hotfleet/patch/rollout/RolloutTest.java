@@ -147,7 +147,7 @@ class RolloutTest extends LiveTest {
 
         assertThat(borne).isEqualTo("RUNNING 0 of 3");
         assertThat(stopped.get("state").asText()).isEqualTo("STOPPED");
-        assertThat(stopped.get("reason").asText()).isEqualTo("ring 0: 2 of 3 machines failed; the limit is 1");
+        assertThat(stopped.get("reason").asText()).isEqualTo("ring all: 2 of 3 machines failed; the limit is 1");
         assertThat(meanwhile).isEmpty();
         assertThat(fleet.commands())
                 .as("two retries, and the command that the stop withdrew")

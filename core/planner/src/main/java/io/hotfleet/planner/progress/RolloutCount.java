@@ -158,7 +158,7 @@ public final class RolloutCount {
 
     /// Why failed installations stop the rollout; empty if they do not.
     public Optional<Message> breach(Policy policy, Rollout rollout) {
-        return progress().breach(policy.failureGate(), rollout.accepted(), trying.cardinality());
+        return progress().breach(policy.failureGate(), policy::ringName, rollout.accepted(), trying.cardinality());
     }
 
     public BatchCount batches() {

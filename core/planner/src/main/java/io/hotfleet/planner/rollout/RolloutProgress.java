@@ -1,5 +1,6 @@
 package io.hotfleet.planner.rollout;
 
+import java.util.function.IntFunction;
 import io.hotfleet.domain.fleet.FailureGate;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.RolloutReason;
@@ -246,7 +247,7 @@ public record RolloutProgress(List<Ring> rings) {
     /// Empty while every ring bears its failures; those that were accepted do not count.
     ///
     /// @param trying how many installations are under way; failures are reported sooner than successes
-    public Optional<Message> breach(FailureGate gate, int[] accepted, int trying) {
+    public Optional<Message> breach(FailureGate gate, IntFunction<String> ringName, int[] accepted, int trying) {
         if (gate != null && gate.isAuto()) {
             int failed = 0;
             int tried = trying;
@@ -261,7 +262,7 @@ public record RolloutProgress(List<Ring> rings) {
         for (Ring ring : rings) {
             if (gate != null && ring.failed() > 0 && ring.failed() > ring.failuresMax(gate, accepted)) {
                 return Optional.of(RolloutReason.FAILURE_LIMIT.of(
-                        ring.ring(), ring.failed(), ring.machines(), ring.failuresMax(gate, accepted)));
+                        ringName.apply(ring.ring()), ring.failed(), ring.machines(), ring.failuresMax(gate, accepted)));
             }
         }
         return Optional.empty();

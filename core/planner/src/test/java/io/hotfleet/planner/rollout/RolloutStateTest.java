@@ -41,7 +41,7 @@ class RolloutStateTest {
             value = {
                 "RUNNING,  under way, RUNNING,  -",
                 "RUNNING,  waiting,   HELD,     quorum",
-                "RUNNING,  failing,   STOPPED,  'ring 0: 2 of 4 machines failed; the limit is 1'",
+                "RUNNING,  failing,   STOPPED,  'ring pilot: 2 of 4 machines failed; the limit is 1'",
                 "RUNNING,  done,      FINISHED, -",
                 "RUNNING,  given up,  FINISHED, 1 of 4 machines failed on every attempt",
                 "HELD,     under way, RUNNING,  -",
@@ -61,7 +61,7 @@ class RolloutStateTest {
         RolloutState next = RolloutState.of(from, Message.english("why"))
                 .next(
                         counts,
-                        counts.breach(GATE, new int[0], 0).orElse(null),
+                        counts.breach(GATE, List.of("pilot", "broad")::get, new int[0], 0).orElse(null),
                         progress.equals("waiting") ? Message.english("quorum") : null);
 
         assertThat(next.name()).isEqualTo(to);

@@ -113,7 +113,7 @@ public final class Composer {
                 "[Hotfleet] %s: %s".formatted(fleet, headline),
                 paragraphs,
                 words.text("open"),
-                words.text("footer", words.time(now), words.zone(), target.target(), fleet));
+                words.text("footer", words.timeAndZone(now), target.target(), fleet));
     }
 
     private @Nullable String link(FleetId fleet, String page) {

@@ -1,5 +1,7 @@
 package io.hotfleet.patch.webhook.message;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +14,9 @@ public record Message(String subject, List<Paragraph> paragraphs, String linkLab
 
     /// Keeps a line below SMTP's limit of 998 bytes.
     private static final int LINE_CHARACTERS_MAX = 700;
+
+    /// What a mail program or Teams would turn into a link: a URL, a name that begins with `www`, or a UNC path.
+    private static final Pattern LINK = Pattern.compile("(?i)(:(?=//)|\\bwww\\.|\\\\(?=\\\\\\w))[^\\s]*");
 
     public Message {
         subject = line(subject);
@@ -30,9 +35,10 @@ public record Message(String subject, List<Paragraph> paragraphs, String linkLab
         }
     }
 
-    /// Reasons and names come from people and machines, and must not add a header or a line of their own.
+    /// Reasons and names come from people and machines, and must not add a header, a line or a link of their own.
     private static String line(String text) {
-        String cut = text.length() > LINE_CHARACTERS_MAX ? text.substring(0, LINE_CHARACTERS_MAX - 1) + "…" : text;
-        return cut.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]+", " ").strip();
+        String plain = LINK.matcher(text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]+", " ").strip())
+                .replaceAll(link -> Matcher.quoteReplacement(link.group().replaceAll("(?<!\\[)([:.]|\\\\(?=\\\\))(?=[\\w/\\\\])", "[$1]")));
+        return plain.length() > LINE_CHARACTERS_MAX ? plain.substring(0, LINE_CHARACTERS_MAX - 1) + "…" : plain;
     }
 }

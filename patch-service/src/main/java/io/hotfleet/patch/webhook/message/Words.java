@@ -1,5 +1,7 @@
 package io.hotfleet.patch.webhook.message;
 
+import io.hotfleet.domain.message.Passage;
+import java.util.stream.Collectors;
 import io.hotfleet.api.MessageTarget;
 import io.hotfleet.api.SharedTexts;
 import io.hotfleet.domain.message.Message;
@@ -28,8 +30,11 @@ record Words(Locale locale, ZoneId zone) {
         return new MessageFormat(Objects.requireNonNull(texts().getProperty(code), code), locale).format(arguments);
     }
 
+    /// What an agent or another server has written is quoted, so that nobody takes it for Hotfleet's advice.
     String text(Message message) {
-        return message.text(locale, zone);
+        return message.passages(locale).stream()
+                .map(passage -> passage.kind() == Passage.Kind.ENGLISH ? text("quoted", passage.value()) : passage.text(locale, zone))
+                .collect(Collectors.joining());
     }
 
     /// A value without a text, such as an imported product, is shown as it is.
@@ -38,11 +43,17 @@ record Words(Locale locale, ZoneId zone) {
     }
 
     String reason(Message why) {
-        return text("reason", why.text(locale, zone));
+        return text("reason", text(why));
     }
 
     String time(Instant time) {
         return TimeText.withWeekday(time, locale, zone);
+    }
+
+    /// Also with the zone's full name, unless the time already has it.
+    String timeAndZone(Instant time) {
+        String text = time(time);
+        return text.endsWith(" UTC") ? text : "%s (%s)".formatted(text, zone);
     }
 
     String rollout(Rollout.Key key, String kbs) {
