@@ -83,15 +83,21 @@ final class AccessTokens {
         JsonNode body = parse(response.body());
         String value = body.path("access_token").asText();
         if (response.statusCode() / 100 != 2 || !value.matches("[!-~]+")) {
-            String error = body.path("error").asText();
             throw new DeliveryFailed(
                     "oauth.tokenUrl returned status %d%s and no access token; check clientId and the client's secret"
-                            .formatted(response.statusCode(), ERRORS.contains(error) ? " (" + error + ")" : ""),
+                            .formatted(response.statusCode(), codes(body)),
                     0,
                     transport.rejection(response).retryAfter());
         }
         long seconds = Math.clamp(body.path("expires_in").asLong(DEFAULT_LIFETIME_SECONDS), 0, LIFETIME_SECONDS_MAX);
         return new Token(value, now.plusSeconds(seconds).minus(MARGIN));
+    }
+
+    /// Entra ID adds a number, which distinguishes an expired secret from a wrong one.
+    private static String codes(JsonNode body) {
+        String error = body.path("error").asText();
+        JsonNode number = body.path("error_codes").path(0);
+        return ERRORS.contains(error) ? " (" + error + (number.isInt() ? ", AADSTS" + number.intValue() : "") + ")" : "";
     }
 
     private JsonNode parse(String body) {

@@ -1,5 +1,6 @@
 package io.hotfleet.patch.webhook;
 
+import java.util.Optional;
 import io.hotfleet.patch.webhook.message.Message;
 import io.vertx.ext.mail.MailClient;
 import io.vertx.ext.mail.MailMessage;
@@ -24,21 +25,29 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @Singleton
 final class Email {
-    private static final int SECONDS_MAX = 45;
+    static final int SECONDS_MAX = 45;
     private static final String HOST = "quarkus.mailer.host";
 
     private final MailClient client;
+    private final OAuthMail oauth;
     private final Config config;
 
-    Email(MailClient client, Config config) {
+    Email(MailClient client, OAuthMail oauth, Config config) {
+        this.oauth = oauth;
         this.client = client;
         this.config = config;
+    }
+
+    /// @throws DeliveryFailed if the settings are incomplete
+    void requireConfigured() {
+        sender();
+        oauth.client();
     }
 
     /// The host has a default, `localhost`, where a relay that nobody set up may accept mail and keep it.
     ///
     /// @throws DeliveryFailed unless a server and a sender are configured
-    String sender() {
+    private String sender() {
         return config.getOptionalValue("quarkus.mailer.from", String.class)
                 .filter(_ -> config.getConfigValue(HOST).getSourceOrdinal() > 0)
                 .orElseThrow(() -> new DeliveryFailed(
@@ -59,8 +68,9 @@ final class Email {
                 .addHeader("Auto-Submitted", "auto-generated")
                 .addHeader("X-Auto-Response-Suppress", "OOF, AutoReply");
         config.getOptionalValue("quarkus.mailer.bounce-address", String.class).ifPresent(mail::setBounceAddress);
+        Optional<OAuthClient> application = oauth.client();
         try {
-            List<String> accepted = client.sendMail(mail)
+            List<String> accepted = application.map(one -> oauth.send(one, mail)).orElseGet(() -> client.sendMail(mail))
                     .toCompletionStage()
                     .toCompletableFuture()
                     .orTimeout(SECONDS_MAX, TimeUnit.SECONDS)
@@ -70,7 +80,7 @@ final class Email {
                     .filter(recipient -> !accepted.contains(recipient))
                     .toList();
         } catch (CompletionException e) {
-            throw new DeliveryFailed("mail server %s: %s".formatted(config.getValue(HOST, String.class), cause(e)));
+            throw new DeliveryFailed("mail server %s: %s".formatted(config.getValue(HOST, String.class), cause(e, application.isPresent())));
         }
     }
 
@@ -91,12 +101,12 @@ final class Email {
     }
 
     /// Of a server's reply only the codes are shown, because its text may quote the credentials.
-    private static String cause(CompletionException failure) {
+    private static String cause(CompletionException failure, boolean withOAuth) {
         Throwable direct = Objects.requireNonNullElse(failure.getCause(), failure);
         for (Throwable cause = direct; cause != null; cause = cause.getCause()) {
             switch (cause) {
                 case SMTPException reply -> {
-                    return refusal(reply);
+                    return refusal(reply, withOAuth);
                 }
                 case SSLException _ -> {
                     return "the TLS handshake failed; check the host's name, quarkus.mailer.tls, and that the certificate's issuer is trusted";
@@ -116,12 +126,15 @@ final class Email {
         }
         String text = Objects.requireNonNullElse(
                 direct.getMessage(), direct.getClass().getSimpleName());
+        if (withOAuth && text.contains("STARTTLS")) {
+            return "it does not offer both STARTTLS and XOAUTH2, which OAuth requires; for Microsoft 365, use smtp.office365.com and port 587";
+        }
         return text.contains("STARTTLS")
                 ? "it does not offer STARTTLS; for a relay without TLS, set quarkus.mailer.start-tls to DISABLED"
                 : text;
     }
 
-    private static String refusal(SMTPException reply) {
+    private static String refusal(SMTPException reply, boolean withOAuth) {
         String status = java.util.regex.Pattern.compile("(?<![\\d.])[45]\\.\\d{1,3}\\.\\d{1,3}(?![\\d.])")
                 .matcher(reply.getReplyMessage())
                 .results()
@@ -130,9 +143,21 @@ final class Email {
                 .orElse("");
         return "it replied with " + reply.getReplyCode() + status
                 + switch (reply.getReplyCode()) {
-                    case 530, 534, 535 -> "; check quarkus.mailer.username and quarkus.mailer.password";
+                    case 530, 534, 535 -> "; " + signInAdvice(status.strip(), withOAuth);
                     case 550, 551, 553, 554 -> "; check the recipients, and that the sender may use this server";
                     default -> "";
                 };
+    }
+
+    /// Microsoft 365 replies with 5.7.139 if a policy forbids the sign-in, but also if the password is wrong.
+    static String signInAdvice(String status, boolean withOAuth) {
+        if (!status.equals("5.7.139")) {
+            return withOAuth
+                    ? "check that the application has the permission SMTP.SendAsApp, and access to the sender's mailbox (docs/integrations/messages.md)"
+                    : "check quarkus.mailer.username and quarkus.mailer.password";
+        }
+        return withOAuth
+                ? "Microsoft 365 does not allow SMTP for this mailbox; turn on its option Authenticated SMTP, and check the tenant's policies"
+                : "Microsoft 365 has turned off passwords or SMTP for this mailbox, or the password is wrong; set up OAuth as docs/integrations/messages.md describes";
     }
 }

@@ -40,7 +40,7 @@ final class Messenger {
     void requireUsable(MessageTarget.Settings settings, @Nullable String url) {
         try {
             if (isEmail(settings)) {
-                email.sender();
+                email.requireConfigured();
             } else {
                 teams.address(address(settings, url));
             }

@@ -1,5 +1,13 @@
 package io.hotfleet.patch.testing;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Optional;
+import org.subethamail.smtp.AuthenticationHandler;
+import org.subethamail.smtp.AuthenticationHandlerFactory;
+import org.subethamail.smtp.MessageContext;
+import org.subethamail.smtp.RejectException;
+import org.subethamail.smtp.auth.MultipleAuthenticationHandlerFactory;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
@@ -23,12 +31,21 @@ import org.subethamail.smtp.helper.SimpleMessageListener;
 import org.subethamail.smtp.server.SMTPServer;
 
 /// A real SMTP server on loopback that demands STARTTLS and a password. It has no mailbox `gone`.
+///
+/// Like Microsoft 365, it also offers XOAUTH2, as in "Authenticate an IMAP, POP or SMTP connection using OAuth" on
+/// Microsoft Learn.
 public final class MailServer implements QuarkusTestResourceLifecycleManager, SimpleMessageListener {
 
     /// One for each recipient.
     public static final List<MimeMessage> MAILS = new CopyOnWriteArrayList<>();
 
     public static final AtomicBoolean ACCOUNT_LOCKED = new AtomicBoolean();
+
+    /// The decoded responses of XOAUTH2.
+    public static final List<String> OAUTH_ATTEMPTS = new CopyOnWriteArrayList<>();
+
+    /// The server's reply to XOAUTH2; empty if it accepts the token.
+    public volatile String oauthRefusal = "5.7.3 Authentication unsuccessful";
 
     private static final Path KEYS =
             Path.of("target", "mail-" + UUID.randomUUID() + ".p12").toAbsolutePath();
@@ -38,6 +55,11 @@ public final class MailServer implements QuarkusTestResourceLifecycleManager, Si
 
     @Override
     public Map<String, String> start() {
+        AuthenticationHandlerFactory passwords = new EasyAuthenticationHandlerFactory((_, password, _) -> {
+            if (ACCOUNT_LOCKED.get() || !password.equals(PASSWORD)) {
+                throw new LoginFailedException();
+            }
+        });
         server = SMTPServer.port(0)
                 .bindAddress(InetAddress.getLoopbackAddress())
                 .hostName("localhost")
@@ -46,11 +68,7 @@ public final class MailServer implements QuarkusTestResourceLifecycleManager, Si
                 .startTlsSocketFactory(tls())
                 .requireAuth()
                 .insertReceivedHeaders(false)
-                .authenticationHandlerFactory(new EasyAuthenticationHandlerFactory((_, password, _) -> {
-                    if (ACCOUNT_LOCKED.get() || !password.equals(PASSWORD)) {
-                        throw new LoginFailedException();
-                    }
-                }))
+                .authenticationHandlerFactory(new MultipleAuthenticationHandlerFactory(List.of(passwords, new XOAuth2())))
                 .simpleMessageListener(this)
                 .build();
         server.start();
@@ -89,6 +107,38 @@ public final class MailServer implements QuarkusTestResourceLifecycleManager, Si
             MAILS.add(new MimeMessage(null, data));
         } catch (MessagingException e) {
             throw new IOException(e);
+        }
+    }
+
+    /// The server's certificate as PEM.
+    public static String certificate() throws IOException, GeneralSecurityException {
+        byte[] encoded = KeyStore.getInstance(KEYS.toFile(), PASSWORD.toCharArray()).getCertificate("mykey").getEncoded();
+        return "-----BEGIN CERTIFICATE-----\n" + Base64.getMimeEncoder().encodeToString(encoded) + "\n-----END CERTIFICATE-----\n";
+    }
+
+    private final class XOAuth2 implements AuthenticationHandlerFactory, AuthenticationHandler {
+        @Override
+        public List<String> getAuthenticationMechanisms() {
+            return List.of("XOAUTH2");
+        }
+
+        @Override
+        public AuthenticationHandler create() {
+            return this;
+        }
+
+        @Override
+        public Optional<String> auth(String line, MessageContext context) throws RejectException {
+            OAUTH_ATTEMPTS.add(new String(Base64.getDecoder().decode(line.replace("AUTH XOAUTH2 ", "")), StandardCharsets.UTF_8));
+            if (!oauthRefusal.isEmpty()) {
+                throw new RejectException(535, oauthRefusal);
+            }
+            return Optional.empty();
+        }
+
+        @Override
+        public Object getIdentity() {
+            return "application";
         }
     }
 

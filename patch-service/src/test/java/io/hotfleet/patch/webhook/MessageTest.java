@@ -54,6 +54,7 @@ class MessageTest extends LiveTest {
     @BeforeEach
     void emptyTheMailbox() {
         MAILS.clear();
+        MailServer.OAUTH_ATTEMPTS.clear();
         MailServer.ACCOUNT_LOCKED.set(false);
     }
 
@@ -140,7 +141,7 @@ class MessageTest extends LiveTest {
         assertThat(mail())
                 .contains(
                         "1 machine could not begin",
-                        "sql-1: a restart is pending",
+                        "sql-1: “a restart is pending”",
                         "machine restart",
                         "window begins on 22 Jan 2025");
 
@@ -193,11 +194,11 @@ class MessageTest extends LiveTest {
 
         fleet.failed(fleet.commands().getFirst());
 
-        assertThat(mail()).contains("Grund: Ring 0: 1 von 2 Computern fehlgeschlagen");
+        assertThat(mail()).contains("Grund: Ring all: 1 von 2 Computern fehlgeschlagen");
         JsonNode decision = Api.get(fleet.path("/rollouts/" + ROLLOUT + "/decisions"))
                 .get("decisions")
                 .get(0);
-        assertThat(decision.get("reason").asText()).isEqualTo("ring 0: 1 of 2 machines failed; the limit is 0");
+        assertThat(decision.get("reason").asText()).isEqualTo("ring all: 1 of 2 machines failed; the limit is 0");
         assertThat(decision.at("/message/code").asText()).isEqualTo("FAILURE_LIMIT");
     }
 
@@ -298,6 +299,8 @@ class MessageTest extends LiveTest {
                 assertThat(call.body())
                         .contains("The target ops does not get its messages", "535", "quarkus.mailer.password");
             });
+
+            assertThat(MailServer.OAUTH_ATTEMPTS).as("passwords that were sent as a token").isEmpty();
 
             MailServer.ACCOUNT_LOCKED.set(false);
             assertThat(test("ops").get("delivered").asBoolean()).isTrue();
