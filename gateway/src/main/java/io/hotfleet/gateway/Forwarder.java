@@ -59,8 +59,8 @@ final class Forwarder implements Handler<HttpServerRequest> {
             return;
         }
         if (ownsName(host)) {
-            request.response()
-                    .headersEndHandler(_ -> request.response().putHeader("Strict-Transport-Security", HTTPS_FOR_A_YEAR));
+            request.response().headersEndHandler(_ -> request.response()
+                    .putHeader("Strict-Transport-Security", HTTPS_FOR_A_YEAR));
         }
         connections.requestStarted(request.connection());
         request.response().bodyEndHandler(_ -> connections.requestEnded(request.connection()));

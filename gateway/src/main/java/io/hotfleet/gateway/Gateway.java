@@ -100,8 +100,7 @@ final class Gateway extends AbstractVerticle {
     static HttpServerOptions options(RenewableCertificate certificate) {
         HttpServerOptions options = new HttpServerOptions();
         CIPHER_SUITES.forEach(options::addEnabledCipherSuite);
-        return options
-                .setSsl(true)
+        return options.setSsl(true)
                 .setKeyCertOptions(KeyCertOptions.wrap(certificate.factory()))
                 .setEnabledSecureTransportProtocols(Set.of("TLSv1.2", "TLSv1.3"))
                 .setHttp2ClearTextEnabled(false)

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The client offers suites from Microsoft's "TLS Cipher Suites in Windows 10 v1607", which is also Windows Server 2016.
+/// The client offers suites from Microsoft's "TLS Cipher Suites in Windows 10 v1607", which is also Windows Server
+// 2016.
 @Tag("service")
 class CipherSuitesTest {
     private static final String PASSWORD = "for-tests";
@@ -28,7 +29,9 @@ class CipherSuitesTest {
     void windowsServer2016ConnectsWithGcmButNotWithCbc(String algorithm, String signature, @TempDir Path folder)
             throws Exception {
         KeyStore keys = generate(algorithm, folder.resolve("keys.p12"));
-        Buffer pem = Buffer.buffer(block("PRIVATE KEY", keys.getKey("server", PASSWORD.toCharArray()).getEncoded())
+        Buffer pem = Buffer.buffer(block(
+                        "PRIVATE KEY",
+                        keys.getKey("server", PASSWORD.toCharArray()).getEncoded())
                 + block("CERTIFICATE", keys.getCertificate("server").getEncoded()));
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
         trust.init(keys);
@@ -46,7 +49,12 @@ class CipherSuitesTest {
                     .join()
                     .actualPort();
 
-            assertThatThrownBy(() -> negotiate(client, port, prefix + "256_CBC_SHA384", prefix + "128_CBC_SHA", "TLS_DHE_RSA_WITH_AES_256_GCM_SHA384"))
+            assertThatThrownBy(() -> negotiate(
+                            client,
+                            port,
+                            prefix + "256_CBC_SHA384",
+                            prefix + "128_CBC_SHA",
+                            "TLS_DHE_RSA_WITH_AES_256_GCM_SHA384"))
                     .isInstanceOf(SSLHandshakeException.class);
             assertThat(negotiate(client, port, prefix + "256_GCM_SHA384")).startsWith(prefix);
             assertThat(negotiate(client, port, prefix + "128_GCM_SHA256")).startsWith(prefix);
@@ -64,14 +72,28 @@ class CipherSuitesTest {
     }
 
     private static KeyStore generate(String algorithm, Path file) throws Exception {
-        String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-        new ProcessBuilder(keytool, "-genkeypair", "-alias", "server", "-keyalg", algorithm, "-dname", "CN=server", "-keystore", file.toString(), "-storepass", PASSWORD)
+        String keytool =
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
+        new ProcessBuilder(
+                        keytool,
+                        "-genkeypair",
+                        "-alias",
+                        "server",
+                        "-keyalg",
+                        algorithm,
+                        "-dname",
+                        "CN=server",
+                        "-keystore",
+                        file.toString(),
+                        "-storepass",
+                        PASSWORD)
                 .start()
                 .waitFor();
         return KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
     }
 
     private static String block(String type, byte[] content) {
-        return "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n".formatted(type, Base64.getMimeEncoder().encodeToString(content));
+        return "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n"
+                .formatted(type, Base64.getMimeEncoder().encodeToString(content));
     }
 }

@@ -1,18 +1,18 @@
 package io.hotfleet.cli.command;
 
-import io.hotfleet.stack.backup.BackupTarget;
-import io.hotfleet.stack.backup.Recipients;
-import java.nio.file.Path;
-import java.time.Instant;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
+import io.hotfleet.stack.backup.BackupTarget;
+import io.hotfleet.stack.backup.Recipients;
 import io.hotfleet.stack.supervisor.HomeBackups;
 import io.hotfleet.stack.terminal.Messages;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -33,7 +33,8 @@ final class BackupCommand implements Runnable {
     @Option(
             names = "--encrypt-to",
             paramLabel = "FILE",
-            description = "encrypt it to the OpenPGP public keys in this file, or off (default: those of up --backup-key)")
+            description =
+                    "encrypt it to the OpenPGP public keys in this file, or off (default: those of up --backup-key)")
     private @Nullable String key;
 
     @Override
@@ -54,6 +55,7 @@ final class BackupCommand implements Runnable {
                                 .filter(value -> !value.equals("off"))
                                 .map(value -> Recipients.read(Path.of(value), Instant.now())));
         new HomeBackups(home).backUp(target);
-        Messages.print("wrote " + file + target.recipients().map(keys -> ", encrypted to " + keys).orElse(""));
+        Messages.print("wrote " + file
+                + target.recipients().map(keys -> ", encrypted to " + keys).orElse(""));
     }
 }

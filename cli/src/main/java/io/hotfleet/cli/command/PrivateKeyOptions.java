@@ -43,6 +43,7 @@ final class PrivateKeyOptions {
         }
         return Optional.<Console>ofNullable(System.console())
                 .map(console -> console.readPassword("Passphrase of %s: ", key))
-                .orElseThrow(() -> Failure.badInput(key + " has a passphrase; name a file that contains it with --passphrase-file"));
+                .orElseThrow(() -> Failure.badInput(
+                        key + " has a passphrase; name a file that contains it with --passphrase-file"));
     }
 }

@@ -1,14 +1,14 @@
 package io.hotfleet.cli.command;
 
-import io.hotfleet.stack.backup.Recipients;
-import io.hotfleet.stack.terminal.Messages;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
+import io.hotfleet.stack.backup.Recipients;
 import io.hotfleet.stack.server.BackupSchedule;
 import io.hotfleet.stack.server.ServerCertificate;
 import io.hotfleet.stack.server.ServerSetting;
 import io.hotfleet.stack.server.ServerSettings;
 import io.hotfleet.stack.supervisor.HomeBackups;
+import io.hotfleet.stack.terminal.Messages;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.EnumMap;

@@ -1,7 +1,7 @@
 package io.hotfleet.console.upload;
 
-import io.hotfleet.console.session.AsViewer;
 import io.hotfleet.console.page.Trouble;
+import io.hotfleet.console.session.AsViewer;
 import io.hotfleet.rest.SecurityLog;
 import io.hotfleet.rest.client.CallRefused;
 import io.hotfleet.rest.client.Repeated;
@@ -23,7 +23,8 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 
 /// Refuses an upload before it is parsed, unless its sender is signed in. The parser does not limit the headers of a
-/// part (CVE-2026-16308), and writes files to the disk. The console cannot verify a token, so it has patch-service do that.
+/// part (CVE-2026-16308), and writes files to the disk. The console cannot verify a token, so it has patch-service do
+// that.
 @Singleton
 class UploadGate {
     /// The sign-in form needs no token, and is much smaller.

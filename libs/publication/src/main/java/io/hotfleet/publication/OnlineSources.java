@@ -31,8 +31,9 @@ public record OnlineSources(URI pages, URI feed, List<URI> exploited) {
             URI.create("https://learn.microsoft.com/en-us/windows/release-health/"),
             URI.create("https://api.msrc.microsoft.com/cvrf/v3.0/cvrf/"),
             // CISA's site refuses some hosting networks, so its own repository follows.
-            List.of(URI.create("https://www.cisa.gov/sites/default/files/feeds/"),
-            URI.create("https://raw.githubusercontent.com/cisagov/kev-data/develop/")));
+            List.of(
+                    URI.create("https://www.cisa.gov/sites/default/files/feeds/"),
+                    URI.create("https://raw.githubusercontent.com/cisagov/kev-data/develop/")));
 
     private static final List<String> PAGES = List.of("windows-server-release-info", "windows11-release-information");
     private static final DateTimeFormatter DOCUMENT = DateTimeFormatter.ofPattern("uuuu-MMM", Locale.ENGLISH);

@@ -8,7 +8,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.net.URI;
 import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.catalog.ExploitedCve;
 import io.hotfleet.domain.catalog.FixedCves;
@@ -16,6 +15,7 @@ import io.hotfleet.domain.catalog.Vulnerabilities;
 import io.hotfleet.inventory.vendor.VendorDocument;
 import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.publication.Publications.Fix;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -132,12 +132,14 @@ class PublishedCvesTest {
             repository.serve(name, 200, KEV_JSON.getBytes(UTF_8));
             for (int status : List.of(200, 404, 403)) {
                 site.serve(name, status, KEV_JSON.getBytes(UTF_8));
-                assertThat(sources.downloadExploited(HttpClient.newBuilder(), warnings::add)).hasSize(1);
+                assertThat(sources.downloadExploited(HttpClient.newBuilder(), warnings::add))
+                        .hasSize(1);
             }
             assertThat(repository.requests()).hasSize(2);
 
             repository.serve(name, 404, new byte[0]);
-            assertThat(sources.downloadExploited(HttpClient.newBuilder(), warnings::add)).isEmpty();
+            assertThat(sources.downloadExploited(HttpClient.newBuilder(), warnings::add))
+                    .isEmpty();
             assertThat(warnings).singleElement().asString().contains("HTTP 403", repository.address());
         }
     }

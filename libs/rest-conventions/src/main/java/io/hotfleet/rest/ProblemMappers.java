@@ -39,8 +39,12 @@ public class ProblemMappers {
     private final AllowedMethods methods;
     private final SecurityLog security;
 
-    ProblemMappers(@All List<FailureTranslator> translators, CurrentVertxRequest request, AllowedMethods methods, SecurityLog security) {
- this.security = security;
+    ProblemMappers(
+            @All List<FailureTranslator> translators,
+            CurrentVertxRequest request,
+            AllowedMethods methods,
+            SecurityLog security) {
+        this.security = security;
         this.translators = List.copyOf(translators);
         this.request = request;
         this.methods = methods;

@@ -15,7 +15,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Logs what an investigation needs and the audit trail omits: refused requests, and issued tokens. Anybody can cause an
+/// Logs what an investigation needs and the audit trail omits: refused requests, and issued tokens. Anybody can cause
+// an
 /// entry, so their rate is limited.
 @NullMarked
 @Singleton
@@ -61,7 +62,10 @@ public class SecurityLog {
 
     public void refused(RoutingContext call, int status, String reason) {
         String source = address(call.request())
-                + CurrentCaller.of(call).map(Caller::subject).map(name -> " as " + name).orElse("");
+                + CurrentCaller.of(call)
+                        .map(Caller::subject)
+                        .map(name -> " as " + name)
+                        .orElse("");
         refusals.write(source, () -> "Refused %s %s from %s with %d: %s"
                 .formatted(call.request().method(), resource(call.request().path()), source, status, reason));
     }
@@ -88,6 +92,7 @@ public class SecurityLog {
 
     /// Names come from callers, and must not forge a line of their own.
     private static void log(String entry) {
-        LOG.info(entry.substring(0, Math.min(entry.length(), CHARACTERS_MAX)).replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?"));
+        LOG.info(
+                entry.substring(0, Math.min(entry.length(), CHARACTERS_MAX)).replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?"));
     }
 }

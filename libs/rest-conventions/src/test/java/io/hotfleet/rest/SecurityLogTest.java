@@ -47,8 +47,13 @@ class SecurityLogTest {
 
     @Test
     void refusalIsLoggedWithoutWhatCouldBeASecret() {
-        for (String path : List.of("/sign-in/SECRET", "/api/v1/fleets/lab/holds/SECRET", "/samples?access_token=SECRET")) {
-            given().header("Sec-Fetch-Site", "cross-site").header("Authorization", "Bearer SECRET").get(path).then().statusCode(403);
+        for (String path :
+                List.of("/sign-in/SECRET", "/api/v1/fleets/lab/holds/SECRET", "/samples?access_token=SECRET")) {
+            given().header("Sec-Fetch-Site", "cross-site")
+                    .header("Authorization", "Bearer SECRET")
+                    .get(path)
+                    .then()
+                    .statusCode(403);
         }
         given().get("/nowhere").then().statusCode(404);
 

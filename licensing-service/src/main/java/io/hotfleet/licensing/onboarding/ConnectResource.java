@@ -1,6 +1,5 @@
 package io.hotfleet.licensing.onboarding;
 
-import io.hotfleet.rest.SecurityLog;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.access.Proof;
 import io.hotfleet.domain.eligibility.Verdict;
@@ -8,6 +7,7 @@ import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.postgres.audit.AuditTrail;
 import io.hotfleet.postgres.audit.AuditedRequest;
 import io.hotfleet.rest.FleetId;
+import io.hotfleet.rest.SecurityLog;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.Consumes;
@@ -82,12 +82,14 @@ class ConnectResource {
         Uni<String> key = request.headers().contains(Proof.DPOP)
                 ? keys.proven(request)
                 : Uni.createFrom().nullItem();
-        return key.flatMap(thumbprint -> connect(secret, new Applicant(body.connection(), thumbprint, audited), SecurityLog.address(request)));
+        return key.flatMap(thumbprint ->
+                connect(secret, new Applicant(body.connection(), thumbprint, audited), SecurityLog.address(request)));
     }
 
     private Uni<RestResponse<Answer>> connect(Secret secret, Applicant applicant, String address) {
-        Uni<NodeToken> token =
-                applicant.thumbprint() == null ? Uni.createFrom().nullItem() : keys.token(applicant.thumbprint(), issued -> security.issued(issued, address));
+        Uni<NodeToken> token = applicant.thumbprint() == null
+                ? Uni.createFrom().nullItem()
+                : keys.token(applicant.thumbprint(), issued -> security.issued(issued, address));
         return connections.connect(secret, applicant).flatMap(connected -> token.map(made -> answer(connected, made)));
     }
 

@@ -104,7 +104,7 @@ class MachineKeys {
                 .map(holder ->
                         Caller.node(holder.fleet().value(), holder.machine().value(), thumbprint))
                 .flatMap(node -> vertx.executeBlocking(() -> signing.nodeToken(node, validity), false)
-.invoke(() -> issued.accept("the token of machine " + node.subject())))
+                        .invoke(() -> issued.accept("the token of machine " + node.subject())))
                 .map(token -> new NodeToken(token, Proof.DPOP, validity.toSeconds()));
     }
 

@@ -1,7 +1,7 @@
 package io.hotfleet.licensing.onboarding;
 
-import io.hotfleet.rest.SecurityLog;
 import io.hotfleet.access.Proof;
+import io.hotfleet.rest.SecurityLog;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.POST;
@@ -39,6 +39,7 @@ class NodeTokenResource {
             description = "A proof of the machine's key (RFC 9449)",
             schema = @Schema(type = SchemaType.STRING))
     public Uni<NodeToken> renew(@Context HttpServerRequest request) {
-        return keys.proven(request).flatMap(key -> keys.token(key, token -> security.renewed(token, SecurityLog.address(request))));
+        return keys.proven(request)
+                .flatMap(key -> keys.token(key, token -> security.renewed(token, SecurityLog.address(request))));
     }
 }

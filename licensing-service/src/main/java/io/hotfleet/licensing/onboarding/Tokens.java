@@ -1,13 +1,13 @@
 package io.hotfleet.licensing.onboarding;
 
-import io.hotfleet.rest.CurrentCaller;
-import io.hotfleet.rest.SecurityLog;
 import io.hotfleet.licensing.fleet.Fleet;
+import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.PageRequest;
 import io.hotfleet.rest.Parameters;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
+import io.hotfleet.rest.SecurityLog;
 import io.quarkus.hibernate.reactive.panache.Panache;
 import io.quarkus.hibernate.reactive.panache.PanacheRepositoryBase;
 import io.smallrye.mutiny.Uni;
@@ -44,7 +44,8 @@ class Tokens implements PanacheRepositoryBase<OnboardingToken, UUID> {
         token.usesMax = request.uses();
         String receiver = caller.get().subject();
         return Panache.withTransaction(() -> persist(token))
-                .invoke(() -> security.issued("onboarding token %s of fleet %s".formatted(token.id, token.fleet), receiver));
+                .invoke(() ->
+                        security.issued("onboarding token %s of fleet %s".formatted(token.id, token.fleet), receiver));
     }
 
     Uni<List<OnboardingToken>> page(FleetId fleet, PageRequest paging) {

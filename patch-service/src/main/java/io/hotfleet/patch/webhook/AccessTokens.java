@@ -97,7 +97,9 @@ final class AccessTokens {
     private static String codes(JsonNode body) {
         String error = body.path("error").asText();
         JsonNode number = body.path("error_codes").path(0);
-        return ERRORS.contains(error) ? " (" + error + (number.isInt() ? ", AADSTS" + number.intValue() : "") + ")" : "";
+        return ERRORS.contains(error)
+                ? " (" + error + (number.isInt() ? ", AADSTS" + number.intValue() : "") + ")"
+                : "";
     }
 
     private JsonNode parse(String body) {

@@ -1,6 +1,5 @@
 package io.hotfleet.patch.webhook;
 
-import java.util.Optional;
 import io.hotfleet.patch.webhook.message.Message;
 import io.vertx.ext.mail.MailClient;
 import io.vertx.ext.mail.MailMessage;
@@ -11,6 +10,7 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -70,7 +70,9 @@ final class Email {
         config.getOptionalValue("quarkus.mailer.bounce-address", String.class).ifPresent(mail::setBounceAddress);
         Optional<OAuthClient> application = oauth.client();
         try {
-            List<String> accepted = application.map(one -> oauth.send(one, mail)).orElseGet(() -> client.sendMail(mail))
+            List<String> accepted = application
+                    .map(one -> oauth.send(one, mail))
+                    .orElseGet(() -> client.sendMail(mail))
                     .toCompletionStage()
                     .toCompletableFuture()
                     .orTimeout(SECONDS_MAX, TimeUnit.SECONDS)
@@ -80,7 +82,8 @@ final class Email {
                     .filter(recipient -> !accepted.contains(recipient))
                     .toList();
         } catch (CompletionException e) {
-            throw new DeliveryFailed("mail server %s: %s".formatted(config.getValue(HOST, String.class), cause(e, application.isPresent())));
+            throw new DeliveryFailed("mail server %s: %s"
+                    .formatted(config.getValue(HOST, String.class), cause(e, application.isPresent())));
         }
     }
 

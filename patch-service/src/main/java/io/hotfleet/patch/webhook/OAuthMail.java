@@ -46,13 +46,20 @@ final class OAuthMail {
     ///
     /// @throws DeliveryFailed if its settings are incomplete or invalid
     Optional<OAuthClient> client() {
-        if (Stream.of(oauth.tokenUrl(), oauth.clientId(), oauth.clientSecretFile()).allMatch(Optional::isEmpty)) {
+        if (Stream.of(oauth.tokenUrl(), oauth.clientId(), oauth.clientSecretFile())
+                .allMatch(Optional::isEmpty)) {
             return Optional.empty();
         }
         return Optional.of(new OAuthClient(
-                require(oauth.tokenUrl().filter(OAuthMail::isSecure), "token-url", "an https URL, such as https://login.microsoftonline.com/TENANT/oauth2/v2.0/token"),
+                require(
+                        oauth.tokenUrl().filter(OAuthMail::isSecure),
+                        "token-url",
+                        "an https URL, such as https://login.microsoftonline.com/TENANT/oauth2/v2.0/token"),
                 require(oauth.clientId(), "client-id", "the application's ID"),
-                require(oauth.clientSecretFile().filter(name -> name.matches(Target.NAME)), "client-secret-file", "the name of a file in hotfleet.webhooks.secrets, without its folder"),
+                require(
+                        oauth.clientSecretFile().filter(name -> name.matches(Target.NAME)),
+                        "client-secret-file",
+                        "the name of a file in hotfleet.webhooks.secrets, without its folder"),
                 oauth.scope()));
     }
 
@@ -70,7 +77,8 @@ final class OAuthMail {
         try {
             return tokens.get(client);
         } catch (DeliveryFailed e) {
-            throw new DeliveryFailed("no token for the mail server (%s*): %s".formatted(SETTINGS, e.getMessage()), 0, e.retryAfter());
+            throw new DeliveryFailed(
+                    "no token for the mail server (%s*): %s".formatted(SETTINGS, e.getMessage()), 0, e.retryAfter());
         }
     }
 

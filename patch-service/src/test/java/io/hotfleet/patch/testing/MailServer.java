@@ -1,32 +1,32 @@
 package io.hotfleet.patch.testing;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
-import java.util.Optional;
-import org.subethamail.smtp.AuthenticationHandler;
-import org.subethamail.smtp.AuthenticationHandlerFactory;
-import org.subethamail.smtp.MessageContext;
-import org.subethamail.smtp.RejectException;
-import org.subethamail.smtp.auth.MultipleAuthenticationHandlerFactory;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import org.subethamail.smtp.AuthenticationHandler;
+import org.subethamail.smtp.AuthenticationHandlerFactory;
+import org.subethamail.smtp.MessageContext;
+import org.subethamail.smtp.RejectException;
 import org.subethamail.smtp.auth.EasyAuthenticationHandlerFactory;
 import org.subethamail.smtp.auth.LoginFailedException;
+import org.subethamail.smtp.auth.MultipleAuthenticationHandlerFactory;
 import org.subethamail.smtp.helper.SimpleMessageListener;
 import org.subethamail.smtp.server.SMTPServer;
 
@@ -68,7 +68,8 @@ public final class MailServer implements QuarkusTestResourceLifecycleManager, Si
                 .startTlsSocketFactory(tls())
                 .requireAuth()
                 .insertReceivedHeaders(false)
-                .authenticationHandlerFactory(new MultipleAuthenticationHandlerFactory(List.of(passwords, new XOAuth2())))
+                .authenticationHandlerFactory(
+                        new MultipleAuthenticationHandlerFactory(List.of(passwords, new XOAuth2())))
                 .simpleMessageListener(this)
                 .build();
         server.start();
@@ -112,8 +113,11 @@ public final class MailServer implements QuarkusTestResourceLifecycleManager, Si
 
     /// The server's certificate as PEM.
     public static String certificate() throws IOException, GeneralSecurityException {
-        byte[] encoded = KeyStore.getInstance(KEYS.toFile(), PASSWORD.toCharArray()).getCertificate("mykey").getEncoded();
-        return "-----BEGIN CERTIFICATE-----\n" + Base64.getMimeEncoder().encodeToString(encoded) + "\n-----END CERTIFICATE-----\n";
+        byte[] encoded = KeyStore.getInstance(KEYS.toFile(), PASSWORD.toCharArray())
+                .getCertificate("mykey")
+                .getEncoded();
+        return "-----BEGIN CERTIFICATE-----\n" + Base64.getMimeEncoder().encodeToString(encoded)
+                + "\n-----END CERTIFICATE-----\n";
     }
 
     private final class XOAuth2 implements AuthenticationHandlerFactory, AuthenticationHandler {
@@ -129,7 +133,8 @@ public final class MailServer implements QuarkusTestResourceLifecycleManager, Si
 
         @Override
         public Optional<String> auth(String line, MessageContext context) throws RejectException {
-            OAUTH_ATTEMPTS.add(new String(Base64.getDecoder().decode(line.replace("AUTH XOAUTH2 ", "")), StandardCharsets.UTF_8));
+            OAUTH_ATTEMPTS.add(
+                    new String(Base64.getDecoder().decode(line.replace("AUTH XOAUTH2 ", "")), StandardCharsets.UTF_8));
             if (!oauthRefusal.isEmpty()) {
                 throw new RejectException(535, oauthRefusal);
             }

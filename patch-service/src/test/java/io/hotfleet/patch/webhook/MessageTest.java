@@ -300,7 +300,9 @@ class MessageTest extends LiveTest {
                         .contains("The target ops does not get its messages", "535", "quarkus.mailer.password");
             });
 
-            assertThat(MailServer.OAUTH_ATTEMPTS).as("passwords that were sent as a token").isEmpty();
+            assertThat(MailServer.OAUTH_ATTEMPTS)
+                    .as("passwords that were sent as a token")
+                    .isEmpty();
 
             MailServer.ACCOUNT_LOCKED.set(false);
             assertThat(test("ops").get("delivered").asBoolean()).isTrue();

@@ -31,7 +31,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The token endpoint follows "Microsoft identity platform and the OAuth 2.0 client credentials flow" on Microsoft Learn.
+/// The token endpoint follows "Microsoft identity platform and the OAuth 2.0 client credentials flow" on Microsoft
+// Learn.
 @Tag("service")
 class OAuthMailTest {
     private static final String OAUTH = "hotfleet.mail.oauth.";
@@ -57,11 +58,17 @@ class OAuthMailTest {
         Files.writeString(folder.resolve("mail"), SECRET + "\n");
         settings.remove("quarkus.mailer.username");
         settings.putAll(Map.of(
-                "quarkus.mailer.truststore.paths", Files.writeString(folder.resolve("ca.pem"), MailServer.certificate()).toString(),
-                "hotfleet.webhooks.secrets", folder.toString(),
-                OAUTH + "token-url", "http://127.0.0.1:" + entra.getAddress().getPort() + "/contoso/oauth2/v2.0/token",
-                OAUTH + "client-id", "application",
-                OAUTH + "client-secret-file", "mail"));
+                "quarkus.mailer.truststore.paths",
+                Files.writeString(folder.resolve("ca.pem"), MailServer.certificate())
+                        .toString(),
+                "hotfleet.webhooks.secrets",
+                folder.toString(),
+                OAUTH + "token-url",
+                "http://127.0.0.1:" + entra.getAddress().getPort() + "/contoso/oauth2/v2.0/token",
+                OAUTH + "client-id",
+                "application",
+                OAUTH + "client-secret-file",
+                "mail"));
     }
 
     @AfterEach
@@ -152,12 +159,16 @@ class OAuthMailTest {
 
     private static List<String> send(Email email) {
         return email.send(
-                new Message("Test", List.of(), "Open", "Footer"), List.of("ops@contoso.example", "gone@contoso.example"), "1");
+                new Message("Test", List.of(), "Open", "Footer"),
+                List.of("ops@contoso.example", "gone@contoso.example"),
+                "1");
     }
 
     private void issue(HttpExchange exchange) throws IOException {
         try (exchange) {
-            String form = URLDecoder.decode(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+            String form = URLDecoder.decode(
+                    new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8),
+                    StandardCharsets.UTF_8);
             tokenRequests.add(form);
             boolean valid = form.contains("&client_secret=" + SECRET + "&");
             String body = valid ? """

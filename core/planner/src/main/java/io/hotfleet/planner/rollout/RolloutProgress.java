@@ -1,6 +1,5 @@
 package io.hotfleet.planner.rollout;
 
-import java.util.function.IntFunction;
 import io.hotfleet.domain.fleet.FailureGate;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.RolloutReason;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /// How far a rollout is.

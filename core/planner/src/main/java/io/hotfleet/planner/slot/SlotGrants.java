@@ -220,7 +220,8 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
                         .filter(counts -> new HarmLimits(in.policy(), rollout, in.minute())
                                         .exceeded(counts)
                                         .isPresent()
-                                || counts.breach(in.policy().failureGate(), in.policy()::ringName, rollout.accepted(), 0)
+                                || counts.breach(
+                                                in.policy().failureGate(), in.policy()::ringName, rollout.accepted(), 0)
                                         .isPresent())
                         .isPresent();
     }

@@ -2,8 +2,6 @@ package io.hotfleet.stack.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.OutputStream;
-import java.util.Optional;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.OperatingSystem;
 import io.hotfleet.stack.postgres.DataDirectory;
@@ -13,6 +11,7 @@ import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -21,6 +20,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
@@ -120,24 +120,23 @@ public record Backup(Home home) {
     }
 
     private void zip(OutputStream out, DatabaseCopy database) throws IOException {
-            try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(out))) {
-                zip.setLevel(Deflater.BEST_SPEED);
-                add(
-                        zip,
-                        HEADER,
-                        new ByteArrayInputStream(DataVersion.of(home).number().getBytes(UTF_8)));
-                // The home comes first: an import leaves its pending file only after a database has it.
-                for (String file : files()) {
-                    try (InputStream content =
-                            Files.newInputStream(home.folder().resolve(file))) {
-                        add(zip, HOME + file, content);
-                    } catch (NoSuchFileException e) {
-                        // It was removed after the listing.
-                    }
+        try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(out))) {
+            zip.setLevel(Deflater.BEST_SPEED);
+            add(
+                    zip,
+                    HEADER,
+                    new ByteArrayInputStream(DataVersion.of(home).number().getBytes(UTF_8)));
+            // The home comes first: an import leaves its pending file only after a database has it.
+            for (String file : files()) {
+                try (InputStream content = Files.newInputStream(home.folder().resolve(file))) {
+                    add(zip, HOME + file, content);
+                } catch (NoSuchFileException e) {
+                    // It was removed after the listing.
                 }
-                database.into((path, content) -> add(zip, DATABASE + path, content));
-                add(zip, END, InputStream.nullInputStream());
             }
+            database.into((path, content) -> add(zip, DATABASE + path, content));
+            add(zip, END, InputStream.nullInputStream());
+        }
     }
 
     private static void add(ZipOutputStream zip, String path, InputStream content) throws IOException {

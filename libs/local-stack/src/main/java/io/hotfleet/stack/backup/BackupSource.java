@@ -27,7 +27,8 @@ public record BackupSource(Path file, Optional<PrivateKeys> keys) {
         return new BackupSource(file, Optional.empty());
     }
 
-    /// An encrypted file is verified only at its end, so nothing that the reader writes may be used before this returns.
+    /// An encrypted file is verified only at its end, so nothing that the reader writes may be used before this
+    // returns.
     <T> T read(ZipReader<T> reader) throws IOException {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
             if (!isEncrypted(in)) {
@@ -48,8 +49,8 @@ public record BackupSource(Path file, Optional<PrivateKeys> keys) {
     }
 
     static Failure damaged(Path file, Exception cause) {
-        return Failure.badInput(
-                "%s is damaged or incomplete (%s); nothing was changed".formatted(file, Objects.requireNonNullElse(cause.getMessage(), "it ends too early")));
+        return Failure.badInput("%s is damaged or incomplete (%s); nothing was changed"
+                .formatted(file, Objects.requireNonNullElse(cause.getMessage(), "it ends too early")));
     }
 
     @Override

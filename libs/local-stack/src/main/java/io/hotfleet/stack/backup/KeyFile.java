@@ -50,7 +50,8 @@ final class KeyFile {
         return HexFormat.of().withUpperCase().formatHex(key.getFingerprint());
     }
 
-    /// The parser would ignore all but the first of several exports in one file. Windows PowerShell redirects to UTF-16.
+    /// The parser would ignore all but the first of several exports in one file. Windows PowerShell redirects to
+    // UTF-16.
     private static List<byte[]> blocks(byte[] content) {
         boolean utf16 = content.length > 0 && content[0] == (byte) 0xFF;
         List<byte[]> armoured = ARMOUR.matcher(

@@ -1,11 +1,11 @@
 package io.hotfleet.stack.backup;
 
-import java.io.FilterInputStream;
-import java.io.UncheckedIOException;
 import io.hotfleet.stack.Failure;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,8 +54,9 @@ public record PrivateKeys(Path file, Supplier<char[]> passphrase) {
                     }
                 }
             }
-            throw Failure.badInput("%s is encrypted to %s, for which %s has no private key; for a smart card, decrypt it with gpg first"
-                    .formatted(backup, String.join(" and ", wanted), file));
+            throw Failure.badInput(
+                    "%s is encrypted to %s, for which %s has no private key; for a smart card, decrypt it with gpg first"
+                            .formatted(backup, String.join(" and ", wanted), file));
         } catch (UncheckedIOException | Failure e) {
             throw e;
         } catch (PGPException | IOException | RuntimeException e) {
@@ -88,7 +89,8 @@ public record PrivateKeys(Path file, Supplier<char[]> passphrase) {
     }
 
     /// gpg may have compressed or signed the content. A signature is not checked.
-    private static <T> T read(Path backup, PGPPublicKeyEncryptedData data, PGPPrivateKey key, BackupSource.ZipReader<T> reader)
+    private static <T> T read(
+            Path backup, PGPPublicKeyEncryptedData data, PGPPrivateKey key, BackupSource.ZipReader<T> reader)
             throws IOException, PGPException {
         if (!data.isIntegrityProtected() && !data.isAEAD()) {
             throw new PGPException("it has no integrity protection");

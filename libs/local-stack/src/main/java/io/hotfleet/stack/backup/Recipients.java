@@ -82,6 +82,8 @@ public final class Recipients {
     /// The fingerprints, as `gpg --list-keys` shows them.
     @Override
     public String toString() {
-        return keys.stream().map(key -> KeyFile.fingerprint(key.getCertificate())).collect(Collectors.joining(", "));
+        return keys.stream()
+                .map(key -> KeyFile.fingerprint(key.getCertificate()))
+                .collect(Collectors.joining(", "));
     }
 }

@@ -40,7 +40,7 @@ public record BackupSchedule(Path folder, Duration interval, int keep, Optional<
                         settings.get(ServerSetting.BACKUP_KEEP)
                                 .map(Integer::valueOf)
                                 .orElse(KEEP_DEFAULT),
- settings.path(ServerSetting.BACKUP_KEY)));
+                        settings.path(ServerSetting.BACKUP_KEY)));
     }
 
     /// @throws Failure if this user cannot write to the folder
@@ -57,15 +57,17 @@ public record BackupSchedule(Path folder, Duration interval, int keep, Optional<
         }
     }
 
-    /// Older backups are deleted only after the new one is complete. A backup is also due when encryption has been turned
+    /// Older backups are deleted only after the new one is complete. A backup is also due when encryption has been
+    // turned
     /// on or off, so that a fault shows at once.
     ///
     /// @param backUp writes a backup to the given file
     public void runIfDue(Instant now, Consumer<Path> backUp) throws IOException {
         prepare();
         List<Path> earlier = upTo(now);
-        if (!earlier.isEmpty() && time(earlier.getLast()).compareTo(NAME.format(now.minus(interval))) > 0
- && earlier.getLast().toString().endsWith(ENCRYPTED) == key.isPresent()) {
+        if (!earlier.isEmpty()
+                && time(earlier.getLast()).compareTo(NAME.format(now.minus(interval))) > 0
+                && earlier.getLast().toString().endsWith(ENCRYPTED) == key.isPresent()) {
             return;
         }
         long needed = RESERVE_BYTES + (earlier.isEmpty() ? 0 : Files.size(earlier.getLast()));
@@ -81,7 +83,8 @@ public record BackupSchedule(Path folder, Duration interval, int keep, Optional<
     /// Oldest first. A file from a clock that was ahead must not suspend the schedule.
     private List<Path> upTo(Instant now) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.getFileName().toString().matches("scheduled-\\d{8}T\\d{6}Z\\.zip(\\.gpg)?"))
+            return files.filter(
+                            file -> file.getFileName().toString().matches("scheduled-\\d{8}T\\d{6}Z\\.zip(\\.gpg)?"))
                     .filter(file -> time(file).compareTo(NAME.format(now)) <= 0)
                     .sorted()
                     .toList();

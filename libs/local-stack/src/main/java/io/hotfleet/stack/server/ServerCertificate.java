@@ -1,6 +1,5 @@
 package io.hotfleet.stack.server;
 
-import java.util.stream.Stream;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.OperatingSystem;
@@ -15,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Keeps the certificate that the gateway serves current.
 ///
@@ -120,7 +120,9 @@ public record ServerCertificate(Home home) {
     private Material issued(String host, Instant now) throws IOException, GeneralSecurityException {
         Path file = authority(host);
         if (!Files.exists(file)) {
-            write(file, CertificateFiles.pem(CertificateAuthority.create(host, now).root()));
+            write(
+                    file,
+                    CertificateFiles.pem(CertificateAuthority.create(host, now).root()));
         }
         CertifiedKey root = CertificateFiles.read(file);
         Optional<CertifiedKey> usable = current(host)
@@ -137,7 +139,8 @@ public record ServerCertificate(Home home) {
     }
 
     /// Each name has its own authority, and none is ever replaced: after a return to an earlier name, as after a typing
-    /// error, that name's agents connect again. Releases up to 0.3.0 created one for all names, which agents have stored.
+    /// error, that name's agents connect again. Releases up to 0.3.0 created one for all names, which agents have
+    // stored.
     private Path authority(String host) {
         Path unconstrained = folder().resolve("authority.pem");
         return Files.exists(unconstrained)

@@ -1,11 +1,11 @@
 package io.hotfleet.stack.supervisor;
 
-import io.hotfleet.stack.backup.BackupSource;
-import io.hotfleet.stack.backup.BackupTarget;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Installation;
 import io.hotfleet.stack.backup.Backup;
+import io.hotfleet.stack.backup.BackupSource;
+import io.hotfleet.stack.backup.BackupTarget;
 import io.hotfleet.stack.backup.Restore;
 import io.hotfleet.stack.postgres.DataDirectory;
 import io.hotfleet.stack.postgres.DatabaseAddress;

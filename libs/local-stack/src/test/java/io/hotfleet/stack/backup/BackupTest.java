@@ -4,16 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import java.util.Map;
-import java.util.Optional;
-import io.hotfleet.stack.server.ServerSetting;
-import io.hotfleet.stack.server.ServerSettings;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Version;
 import io.hotfleet.stack.postgres.DatabaseAddress;
 import io.hotfleet.stack.postgres.PostgresServer;
 import io.hotfleet.stack.process.Child;
 import io.hotfleet.stack.process.Ports;
+import io.hotfleet.stack.server.ServerSetting;
+import io.hotfleet.stack.server.ServerSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,6 +26,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -117,7 +117,8 @@ class BackupTest {
         String firstId = restore.id().orElseThrow();
         Path later = Files.writeString(home.folder().resolve("tokens.json"), "issued later");
 
-        assertThatThrownBy(() -> restore.from(BackupSource.of(backup), false, messages::add)).hasMessageContaining("--force");
+        assertThatThrownBy(() -> restore.from(BackupSource.of(backup), false, messages::add))
+                .hasMessageContaining("--force");
         assertThat(later).exists();
         restore.from(BackupSource.of(backup), true, messages::add);
 
@@ -143,8 +144,8 @@ class BackupTest {
             assertThatThrownBy(() -> new Restore(home).from(BackupSource.of(file), true, messages::add))
                     .hasMessageContaining("is damaged or incomplete");
         }
-        assertThatThrownBy(() ->
-                        new Restore(home).from(BackupSource.of(Files.writeString(folder.resolve("a.txt"), "text")), true, messages::add))
+        assertThatThrownBy(() -> new Restore(home)
+                        .from(BackupSource.of(Files.writeString(folder.resolve("a.txt"), "text")), true, messages::add))
                 .hasMessageEndingWith("is not a backup of Hotfleet");
         assertThat(home.folder().toFile().list()).containsOnly("log", "run");
     }
@@ -182,7 +183,9 @@ class BackupTest {
         Path key = gpg.generate("ops", "future-default", "default", "never", "");
         Optional<PrivateKeys> own = Optional.of(new PrivateKeys(gpg.exportPrivate("ops", ""), "unused"::toCharArray));
         gpg.close();
-        ServerSettings.NONE.with(Map.of(ServerSetting.BACKUP_KEY, key.toString())).save(home);
+        ServerSettings.NONE
+                .with(Map.of(ServerSetting.BACKUP_KEY, key.toString()))
+                .save(home);
         Path encrypted = folder.resolve("backup.zip.gpg");
         new Backup(home).writeStopped(BackupTarget.of(home, encrypted));
         byte[] changed = Files.readAllBytes(encrypted);

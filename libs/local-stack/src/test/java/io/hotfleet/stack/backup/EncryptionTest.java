@@ -67,10 +67,12 @@ class EncryptionTest {
     @Test
     void eachOfSeveralExportsInOneFileIsARecipient() throws IOException {
         String exports = Files.readString(generate("first")) + Files.readString(generate("second"));
-        Path encrypted = encrypt(Files.writeString(folder.resolve("keys"), "\uFEFF" + exports, StandardCharsets.UTF_16LE));
+        Path encrypted =
+                encrypt(Files.writeString(folder.resolve("keys"), "\uFEFF" + exports, StandardCharsets.UTF_16LE));
 
         for (String name : List.of("first", "second")) {
-            assertThat(decrypt(encrypted, gpg.exportPrivate(name, PASSPHRASE), PASSPHRASE)).isEqualTo(content);
+            assertThat(decrypt(encrypted, gpg.exportPrivate(name, PASSPHRASE), PASSPHRASE))
+                    .isEqualTo(content);
         }
     }
 
@@ -124,6 +126,8 @@ class EncryptionTest {
     }
 
     private static void assertRefused(Path key, Instant now, String message) {
-        assertThatThrownBy(() -> Recipients.read(key, now)).isInstanceOf(Failure.class).hasMessageContaining(message);
+        assertThatThrownBy(() -> Recipients.read(key, now))
+                .isInstanceOf(Failure.class)
+                .hasMessageContaining(message);
     }
 }

@@ -49,7 +49,8 @@ final class Gpg implements AutoCloseable {
 
     private void execute(List<String> command) throws IOException {
         Path log = home.resolve("output");
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+        ProcessBuilder builder =
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().put("GNUPGHOME", home.toString());
         int status;
         try {
@@ -57,6 +58,8 @@ final class Gpg implements AutoCloseable {
         } catch (IOException e) {
             status = abort("GnuPG is not installed");
         }
-        assertThat(status).as(Files.readString(log, StandardCharsets.ISO_8859_1)).isZero();
+        assertThat(status)
+                .as(Files.readString(log, StandardCharsets.ISO_8859_1))
+                .isZero();
     }
 }

@@ -8,15 +8,6 @@ import static io.hotfleet.stack.server.ServerSetting.URL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.security.cert.CertPath;
-import java.security.cert.CertPathValidator;
-import java.security.cert.CertificateFactory;
-import java.security.cert.PKIXParameters;
-import java.security.cert.TrustAnchor;
-import java.util.Date;
-import java.util.Set;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import java.io.IOException;
@@ -28,11 +19,18 @@ import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
+import java.security.cert.CertPath;
+import java.security.cert.CertPathValidator;
+import java.security.cert.CertificateFactory;
+import java.security.cert.PKIXParameters;
+import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
@@ -43,6 +41,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerCertificateTest {
     private static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
@@ -118,7 +118,8 @@ class ServerCertificateTest {
     @ValueSource(strings = {"patch.contoso.example", "192.0.2.1", "[2001:db8::1]"})
     void authorityCanCertifyOnlyItsOwnName(String own) throws Exception {
         CertificateAuthority authority = CertificateAuthority.create(own, NOW);
-        PKIXParameters trust = new PKIXParameters(Set.of(new TrustAnchor(authority.root().certificate(), null)));
+        PKIXParameters trust =
+                new PKIXParameters(Set.of(new TrustAnchor(authority.root().certificate(), null)));
         trust.setRevocationEnabled(false);
         trust.setDate(Date.from(NOW));
         CertPathValidator validator = CertPathValidator.getInstance("PKIX");

@@ -1,10 +1,10 @@
 package io.hotfleet.rest.filter;
 
-import io.hotfleet.rest.SecurityLog;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotfleet.rest.Problem;
 import io.hotfleet.rest.ProblemException;
+import io.hotfleet.rest.SecurityLog;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;

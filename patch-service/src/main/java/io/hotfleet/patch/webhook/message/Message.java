@@ -1,9 +1,9 @@
 package io.hotfleet.patch.webhook.message;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A message in its reader's language, as the outbox stores it. Every text is one line without markup.
@@ -37,8 +37,10 @@ public record Message(String subject, List<Paragraph> paragraphs, String linkLab
 
     /// Reasons and names come from people and machines, and must not add a header, a line or a link of their own.
     private static String line(String text) {
-        String plain = LINK.matcher(text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]+", " ").strip())
-                .replaceAll(link -> Matcher.quoteReplacement(link.group().replaceAll("(?<!\\[)([:.]|\\\\(?=\\\\))(?=[\\w/\\\\])", "[$1]")));
+        String plain = LINK.matcher(
+                        text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]+", " ").strip())
+                .replaceAll(link -> Matcher.quoteReplacement(
+                        link.group().replaceAll("(?<!\\[)([:.]|\\\\(?=\\\\))(?=[\\w/\\\\])", "[$1]")));
         return plain.length() > LINE_CHARACTERS_MAX ? plain.substring(0, LINE_CHARACTERS_MAX - 1) + "…" : plain;
     }
 }

@@ -1,10 +1,9 @@
 package io.hotfleet.patch.webhook.message;
 
-import io.hotfleet.domain.message.Passage;
-import java.util.stream.Collectors;
 import io.hotfleet.api.MessageTarget;
 import io.hotfleet.api.SharedTexts;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.Passage;
 import io.hotfleet.domain.message.TimeText;
 import io.hotfleet.planner.rollout.Rollout;
 import io.quarkus.runtime.annotations.RegisterResources;
@@ -15,6 +14,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.stream.Collectors;
 
 /// The texts and times of messages, in a target's language and time zone.
 @RegisterResources(globs = "texts*")
@@ -33,7 +33,9 @@ record Words(Locale locale, ZoneId zone) {
     /// What an agent or another server has written is quoted, so that nobody takes it for Hotfleet's advice.
     String text(Message message) {
         return message.passages(locale).stream()
-                .map(passage -> passage.kind() == Passage.Kind.ENGLISH ? text("quoted", passage.value()) : passage.text(locale, zone))
+                .map(passage -> passage.kind() == Passage.Kind.ENGLISH
+                        ? text("quoted", passage.value())
+                        : passage.text(locale, zone))
                 .collect(Collectors.joining());
     }
 

@@ -36,7 +36,8 @@ class ForeignTextTest {
 
     @Test
     void agentsTextIsQuoted() {
-        assertThat(UTC.text(CommonText.EXPLAINED.of("web", english("it's {0}")))).isEqualTo("web: “it's {0}”");
+        assertThat(UTC.text(CommonText.EXPLAINED.of("web", english("it's {0}"))))
+                .isEqualTo("web: “it's {0}”");
         assertThat(BERLIN.reason(english("full"))).isEqualTo("Grund: „full“");
     }
 

@@ -16,7 +16,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ExtendWith(SharedStack.class)
 class AnonymousUploadTest {
     @ParameterizedTest
-    @CsvSource({"console, /administration", "console, /sign-in", "patch-service, /api/v1/apply", "node-simulator, /api/v1/checks"})
+    @CsvSource({
+        "console, /administration",
+        "console, /sign-in",
+        "patch-service, /api/v1/apply",
+        "node-simulator, /api/v1/checks"
+    })
     void uploadIsNotParsedWithoutAValidToken(String member, String path) throws Exception {
         String admin = SharedStack.CLI.run("token", "--role=admin").out().strip();
 
@@ -32,7 +37,8 @@ class AnonymousUploadTest {
         if (!token.isEmpty()) {
             request.header("Authorization", "Bearer " + token);
         }
-        try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+        try (HttpClient http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
             return http.send(request.build(), BodyHandlers.discarding()).statusCode();
         }
     }
