@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The client offers suites from Microsoft's "TLS Cipher Suites in Windows 10 v1607", which is also Windows Server
-// 2016.
+/// 2016.
 @Tag("service")
 class CipherSuitesTest {
     private static final String PASSWORD = "for-tests";

@@ -24,7 +24,7 @@ import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 
 /// Refuses an upload before it is parsed, unless its sender is signed in. The parser does not limit the headers of a
 /// part (CVE-2026-16308), and writes files to the disk. The console cannot verify a token, so it has patch-service do
-// that.
+/// that.
 @Singleton
 class UploadGate {
     /// The sign-in form needs no token, and is much smaller.

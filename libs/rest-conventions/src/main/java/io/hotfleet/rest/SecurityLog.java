@@ -16,8 +16,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// Logs what an investigation needs and the audit trail omits: refused requests, and issued tokens. Anybody can cause
-// an
-/// entry, so their rate is limited.
+/// an entry, so their rate is limited.
 @NullMarked
 @Singleton
 public class SecurityLog {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The token endpoint follows "Microsoft identity platform and the OAuth 2.0 client credentials flow" on Microsoft
-// Learn.
+/// Learn.
 @Tag("service")
 class OAuthMailTest {
     private static final String OAUTH = "hotfleet.mail.oauth.";

@@ -28,7 +28,7 @@ public record BackupSource(Path file, Optional<PrivateKeys> keys) {
     }
 
     /// An encrypted file is verified only at its end, so nothing that the reader writes may be used before this
-    // returns.
+    /// returns.
     <T> T read(ZipReader<T> reader) throws IOException {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
             if (!isEncrypted(in)) {

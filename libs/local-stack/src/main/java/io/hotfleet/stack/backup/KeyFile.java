@@ -51,7 +51,7 @@ final class KeyFile {
     }
 
     /// The parser would ignore all but the first of several exports in one file. Windows PowerShell redirects to
-    // UTF-16.
+    /// UTF-16.
     private static List<byte[]> blocks(byte[] content) {
         boolean utf16 = content.length > 0 && content[0] == (byte) 0xFF;
         List<byte[]> armoured = ARMOUR.matcher(

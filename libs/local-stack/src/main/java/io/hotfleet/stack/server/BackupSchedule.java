@@ -58,8 +58,7 @@ public record BackupSchedule(Path folder, Duration interval, int keep, Optional<
     }
 
     /// Older backups are deleted only after the new one is complete. A backup is also due when encryption has been
-    // turned
-    /// on or off, so that a fault shows at once.
+    /// turned on or off, so that a fault shows at once.
     ///
     /// @param backUp writes a backup to the given file
     public void runIfDue(Instant now, Consumer<Path> backUp) throws IOException {

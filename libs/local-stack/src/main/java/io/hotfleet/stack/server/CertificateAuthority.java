@@ -42,8 +42,7 @@ record CertificateAuthority(CertifiedKey root) {
     private static final Duration BACKDATING = Duration.ofDays(1);
 
     /// It can certify only TLS servers with this name, or a name below it. Trusting it therefore gives whoever has its
-    // key
-    /// no power over other names.
+    /// key no power over other names.
     static CertificateAuthority create(String host, Instant now) throws IOException, GeneralSecurityException {
         KeyPair keys = keys();
         // Clients find an authority by its name, so two installations must not share one.

@@ -140,7 +140,7 @@ public record ServerCertificate(Home home) {
 
     /// Each name has its own authority, and none is ever replaced: after a return to an earlier name, as after a typing
     /// error, that name's agents connect again. Releases up to 0.3.0 created one for all names, which agents have
-    // stored.
+    /// stored.
     private Path authority(String host) {
         Path unconstrained = folder().resolve("authority.pem");
         return Files.exists(unconstrained)
