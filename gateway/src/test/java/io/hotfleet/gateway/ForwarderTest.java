@@ -11,9 +11,11 @@ import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
+import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -22,6 +24,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -133,6 +136,17 @@ class ForwarderTest {
     }
 
     @Test
+    void browsersAreToldToUseHttpsOnlyWhereTheNameIsOurs() throws Exception {
+        String header = "Strict-Transport-Security: max-age=31536000";
+
+        assertThat(head("patch.contoso.example")).contains("HTTP/1.1 200 OK", header);
+        assertThat(head("patch.contoso.example:8443")).doesNotContain(header);
+        assertThat(head("localhost")).doesNotContain(header);
+        await(patch.close());
+        assertThat(head("patch.contoso.example:443")).contains("HTTP/1.1 502 Bad Gateway", header);
+    }
+
+    @Test
     void stoppedServiceGivesAProblem() throws Exception {
         await(patch.close());
 
@@ -195,6 +209,18 @@ class ForwarderTest {
             request.response().setChunked(true).write("x");
         };
         return connection;
+    }
+
+    /// The JDK's client does not let a request choose its host.
+    private List<String> head(String host) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.getOutputStream()
+                    .write(("GET /patch HTTP/1.1\r\nHost: " + host + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+            return new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))
+                    .lines()
+                    .takeWhile(line -> !line.isEmpty())
+                    .toList();
+        }
     }
 
     private HttpRequest.Builder request(String path) {

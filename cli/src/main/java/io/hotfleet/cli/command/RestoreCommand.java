@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -25,13 +26,16 @@ final class RestoreCommand implements Runnable {
     @Option(names = "--force", description = "replace existing data, after saving it in the data folder's backups")
     private boolean force;
 
+    @Mixin
+    private PrivateKeyOptions key = new PrivateKeyOptions();
+
     @Override
     public void run() {
         SystemdUnit.of(Home.current()).otherUserHint().ifPresent(Messages::print);
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
             throw Failure.badInput(file + " is not a readable file");
         }
-        new HomeBackups(Home.current()).restore(file, force, Messages::print);
+        new HomeBackups(Home.current()).restore(key.source(file), force, Messages::print);
         Messages.print("restored %s; start the stack with: hotfleet up".formatted(file));
     }
 }

@@ -7,6 +7,7 @@ import io.hotfleet.licensing.fleet.MachineId;
 import io.hotfleet.postgres.audit.AuditTrail;
 import io.hotfleet.postgres.audit.AuditedRequest;
 import io.hotfleet.rest.FleetId;
+import io.hotfleet.rest.SecurityLog;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.Consumes;
@@ -34,8 +35,10 @@ class ConnectResource {
     private final Connections connections;
     private final MachineKeys keys;
     private final AuditTrail trail;
+    private final SecurityLog security;
 
-    ConnectResource(Connections connections, MachineKeys keys, AuditTrail trail) {
+    ConnectResource(Connections connections, MachineKeys keys, AuditTrail trail, SecurityLog security) {
+        this.security = security;
         this.keys = keys;
         this.trail = trail;
         this.connections = connections;
@@ -80,12 +83,14 @@ class ConnectResource {
         Uni<String> key = request.headers().contains(Proof.DPOP)
                 ? keys.proven(request)
                 : Uni.createFrom().nullItem();
-        return key.flatMap(thumbprint -> connect(secret, new Applicant(body.connection(), thumbprint, audited)));
+        return key.flatMap(thumbprint ->
+                connect(secret, new Applicant(body.connection(), thumbprint, audited), SecurityLog.address(request)));
     }
 
-    private Uni<RestResponse<Answer>> connect(Secret secret, Applicant applicant) {
-        Uni<NodeToken> token =
-                applicant.thumbprint() == null ? Uni.createFrom().nullItem() : keys.token(applicant.thumbprint());
+    private Uni<RestResponse<Answer>> connect(Secret secret, Applicant applicant, String address) {
+        Uni<NodeToken> token = applicant.thumbprint() == null
+                ? Uni.createFrom().nullItem()
+                : keys.token(applicant.thumbprint(), issued -> security.issued(issued, address));
         return connections.connect(secret, applicant).flatMap(connected -> token.map(made -> answer(connected, made)));
     }
 

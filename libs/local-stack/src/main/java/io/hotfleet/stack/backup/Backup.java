@@ -11,6 +11,7 @@ import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -19,13 +20,15 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/// Writes a backup: a zip file that only its owner can read, and that exists whole or not at all.
+/// Writes a backup: a zip file that only its owner can read, and that exists whole or not at all. With [Recipients],
+/// it is encrypted as it is written.
 ///
 /// Its entries are [#HEADER] with the data's version, the home's files below [#HOME], PostgreSQL's below [#DATABASE],
 /// and the empty [#END], by which a truncated file is recognised.
@@ -44,12 +47,12 @@ public record Backup(Home home) {
         void into(DataDirectory.Sink sink) throws IOException;
     }
 
-    public void writeRunning(DatabaseAddress admin, Path target) throws IOException {
+    public void writeRunning(DatabaseAddress admin, BackupTarget target) throws IOException {
         write(target, sink -> new DataDirectory(home).copyRunning(admin, sink));
     }
 
     /// The caller holds the home's lock.
-    public void writeStopped(Path target) throws IOException {
+    public void writeStopped(BackupTarget target) throws IOException {
         write(target, new DataDirectory(home)::copyStopped);
     }
 
@@ -58,11 +61,13 @@ public record Backup(Home home) {
         Path folder = home.folder().resolve("backups");
         OperatingSystem.current().createPrivateFolder(folder);
         PrivateFile.giveToOwnerOfFolder(folder);
-        Path target = folder.resolve(name + ".zip");
+        Optional<Recipients> recipients = BackupTarget.savedRecipients(home);
+        String extension = recipients.isPresent() ? ".zip.gpg" : ".zip";
+        Path target = folder.resolve(name + extension);
         for (int number = 2; Files.exists(target); number++) {
-            target = folder.resolve(name + "-" + number + ".zip");
+            target = folder.resolve(name + "-" + number + extension);
         }
-        writeStopped(target);
+        writeStopped(new BackupTarget(target, recipients));
         return target;
     }
 
@@ -92,36 +97,45 @@ public record Backup(Home home) {
                         || FOLDERS.stream().anyMatch(folder -> path.startsWith(folder + "/")));
     }
 
-    private void write(Path target, DatabaseCopy database) throws IOException {
-        Path fresh = Files.createTempFile(target.toAbsolutePath().getParent(), ".backup", ".new");
+    private void write(BackupTarget target, DatabaseCopy database) throws IOException {
+        Path fresh = Files.createTempFile(target.file().toAbsolutePath().getParent(), ".backup", ".new");
         // Ctrl-C ends the process without running the finally block.
         fresh.toFile().deleteOnExit();
         try {
-            try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(fresh)))) {
-                zip.setLevel(Deflater.BEST_SPEED);
-                add(
-                        zip,
-                        HEADER,
-                        new ByteArrayInputStream(DataVersion.of(home).number().getBytes(UTF_8)));
-                // The home comes first: an import leaves its pending file only after a database has it.
-                for (String file : files()) {
-                    try (InputStream content =
-                            Files.newInputStream(home.folder().resolve(file))) {
-                        add(zip, HOME + file, content);
-                    } catch (NoSuchFileException e) {
-                        // It was removed after the listing.
-                    }
+            try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(fresh))) {
+                if (target.recipients().isPresent()) {
+                    target.recipients().get().encrypt(out, content -> zip(content, database));
+                } else {
+                    zip(out, database);
                 }
-                database.into((path, content) -> add(zip, DATABASE + path, content));
-                add(zip, END, InputStream.nullInputStream());
             }
             try (FileChannel written = FileChannel.open(fresh, StandardOpenOption.WRITE)) {
                 written.force(true);
             }
             PrivateFile.giveToOwnerOfFolder(fresh);
-            Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(fresh, target.file(), StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(fresh);
+        }
+    }
+
+    private void zip(OutputStream out, DatabaseCopy database) throws IOException {
+        try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(out))) {
+            zip.setLevel(Deflater.BEST_SPEED);
+            add(
+                    zip,
+                    HEADER,
+                    new ByteArrayInputStream(DataVersion.of(home).number().getBytes(UTF_8)));
+            // The home comes first: an import leaves its pending file only after a database has it.
+            for (String file : files()) {
+                try (InputStream content = Files.newInputStream(home.folder().resolve(file))) {
+                    add(zip, HOME + file, content);
+                } catch (NoSuchFileException e) {
+                    // It was removed after the listing.
+                }
+            }
+            database.into((path, content) -> add(zip, DATABASE + path, content));
+            add(zip, END, InputStream.nullInputStream());
         }
     }
 
