@@ -800,7 +800,7 @@
       </activation>
       <properties>
         <skipTests>true</skipTests>
-        <system-tests.groups>!(${system-tests.default} | long | slow | packages | wine | keycloak | cluster | scenarios | native-sources)</system-tests.groups>
+        <system-tests.groups>!(${system-tests.default} | long | slow | packages | wine | keycloak | directory | cluster | scenarios | native-sources)</system-tests.groups>
         <!-- Four test classes share the processors. -->
         <test.timeout>20m</test.timeout>
         <surefire.timeout>7200</surefire.timeout>

@@ -83,6 +83,31 @@ use_headless_shell() {
   fi
 }
 
+has_samba() {
+  has samba && has ldbmodify && has ip && has openssl && [ -d /usr/share/samba/setup/ad-schema ]
+}
+
+# The packages would start a file server on this machine, and enable it for the next boot. They are installed in a
+# private mount namespace, in which Debian's helpers for starting and enabling services do nothing.
+install_samba() {
+  printf '#!/bin/sh\nexit 0\n' >"$logs/ignore"
+  chmod +x "$logs/ignore"
+  # shellcheck disable=SC2016 # the inner shell expands them
+  DEBIAN_FRONTEND=noninteractive unshare --mount sh -ec '
+    for helper in invoke-rc.d update-rc.d deb-systemd-invoke deb-systemd-helper; do
+      ! path=$(command -v "$helper") || mount --bind "$0" "$path"
+    done
+    apt-get install -q -y -o DPkg::Lock::Timeout=300 --no-install-recommends --no-upgrade "$@"' \
+    "$logs/ignore" samba-ad-dc samba-ad-provision ldb-tools iproute2 openssl
+}
+
+use_samba() {
+  if ! has_samba && has apt-get; then
+    quietly apt-get update -q && quietly install_samba
+  fi
+  has_samba
+}
+
 use_kubernetes_clients() {
   use_program HOTFLEET_TEST_KUBECTL kubectl kubernetes-client 'the tests of the manifests'
   [ -z "${HOTFLEET_TEST_KUBECTL:-}" ] || use_program HOTFLEET_TEST_HELM helm kubernetes-helm 'the tests of the chart'

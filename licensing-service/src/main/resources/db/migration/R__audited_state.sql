@@ -26,6 +26,9 @@ begin
         select s.id::text, to_json(s) from (
             select id, label, expires_at, revoked_at, uses_max from onboarding_token
             where fleet = $2 and (id::text = lower($3[1]) or $3 = '{}' and created_at >= $4)) s;
+    when 'session' then return query
+        select s.id, json_build_object('user', s.name, 'sid', s.sid, 'granted', s.granted, 'ends_at', s.ends_at)
+        from user_session s where s.id = $3[1];
     when 'price-plan', 'image' then return query
         select e.key, e.content::json from imported_entry e where e.section = case $1 when 'image' then 'images' else 'pricePlans' end;
     end case;

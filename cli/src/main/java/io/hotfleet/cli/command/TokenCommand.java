@@ -5,13 +5,18 @@ import io.hotfleet.access.Role;
 import io.hotfleet.access.Share;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
+import io.hotfleet.stack.Service;
+import io.hotfleet.stack.access.AccessLog;
 import io.hotfleet.stack.access.ClusterKey;
 import io.hotfleet.stack.access.IssuedToken;
 import io.hotfleet.stack.access.IssuedTokens;
 import io.hotfleet.stack.access.KeyRotation;
 import io.hotfleet.stack.access.KeyStore;
+import io.hotfleet.stack.access.SignInLink;
 import io.hotfleet.stack.access.StackKey;
 import io.hotfleet.stack.process.Kubectl;
+import io.hotfleet.stack.supervisor.StackStatus;
+import io.hotfleet.stack.supervisor.SupervisorClient;
 import io.hotfleet.stack.terminal.Messages;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -21,7 +26,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /// Tokens for others than this command line.
 @Command(
@@ -32,6 +39,7 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  curl -H \"Authorization: Bearer $(hotfleet token)\" http://127.0.0.1:8082/api/v1/releases",
+            "  hotfleet token --role admin --link",
             "  hotfleet token --role admin --kubectl \"kubectl -n hotfleet\"",
             "",
             "Anyone who has the token can use it until it expires or is revoked with --revoke."
@@ -71,8 +79,14 @@ final class TokenCommand implements Callable<Integer> {
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description = "the name of the token's user (default: your user name)")
+            description = "the name of the token's user (default: your user name, also under sudo)")
     private String name;
+
+    @Option(
+            names = "--link",
+            description = "print a link that signs one browser in to the console for 12 hours; it expires after 15"
+                    + " minutes, and works even if the identity provider does not")
+    private boolean link;
 
     @Option(names = "--list", description = "list the unexpired tokens instead of creating one")
     private boolean list;
@@ -104,8 +118,15 @@ final class TokenCommand implements Callable<Integer> {
                             + " (default: the local stack)")
     private String kubectl;
 
+    @Spec
+    private CommandSpec spec;
+
     @Override
     public Integer call() {
+        if (link) {
+            System.out.println(link());
+            return 0;
+        }
         KeyStore store = kubectl == null ? new StackKey(Home.current()) : new ClusterKey(Kubectl.of(kubectl));
         KeyRotation keys = new KeyRotation(store, kubectl == null ? FILE_SPREAD : SECRET_SPREAD);
         if (rotate) {
@@ -132,6 +153,30 @@ final class TokenCommand implements Callable<Integer> {
         if (days < 1 || days > DAYS_MAX) {
             throw Failure.badInput("--days must be between 1 and %d, not %d".formatted(DAYS_MAX, days));
         }
+        return tokens.issue(caller(), Duration.ofDays(days));
+    }
+
+    private String link() {
+        for (String other : List.of("--days", "--list", "--machine", "--revoke", "--rotate-key", "--retire-keys")) {
+            if (spec.commandLine().getParseResult().hasMatchedOption(other)) {
+                throw Failure.badInput("--link cannot be combined with " + other);
+            }
+        }
+        if (kubectl != null) {
+            throw Failure.badInput("--link works only for a local stack; on Kubernetes, omit it and enter the token on"
+                    + " the console's page /sign-in");
+        }
+        Caller person = caller();
+        Home home = Home.current();
+        StackStatus status = SupervisorClient.find(home)
+                .flatMap(SupervisorClient::status)
+                .filter(running -> running.members().stream()
+                        .anyMatch(member -> member.name().equals(Service.CONSOLE.module())))
+                .orElseThrow(() -> Failure.of("the console is not running; start it with hotfleet up"));
+        return new SignInLink(home).make(status.publicUrl(Service.CONSOLE), person);
+    }
+
+    private Caller caller() {
         if (fleets.stream().anyMatch(String::isBlank)) {
             throw Failure.badInput("--fleet must be the name of a fleet, or * for all fleets");
         }
@@ -140,8 +185,7 @@ final class TokenCommand implements Callable<Integer> {
                     "--machine requires --role node and no other role, because other roles apply to whole fleets");
         }
         Share share = machines == null ? Share.WHOLE : new Share(machines);
-        String user = name == null ? System.getProperty("user.name") : name;
-        return tokens.issue(new Caller(user, roles, fleets, share, Optional.empty()), Duration.ofDays(days));
+        return new Caller(name == null ? AccessLog.shellUser() : name, roles, fleets, share, Optional.empty());
     }
 
     private static void print(List<IssuedToken> tokens) {

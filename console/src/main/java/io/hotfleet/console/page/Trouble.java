@@ -12,6 +12,11 @@ import java.util.function.Supplier;
 public enum Trouble {
     SIGNED_OUT(401),
     LINK_USED(410),
+    SIGN_IN_REFUSED(401),
+    NO_GRANT(403),
+    TOO_MANY_ATTEMPTS(429),
+    DIRECTORY_AWAY(503),
+    PROVIDER_FAILED(503),
     FORBIDDEN(403),
     NOT_FOUND(404),
     CONFLICT(409),
@@ -56,6 +61,17 @@ public enum Trouble {
     }
 
     private TemplateInstance page(Rejection rejection) {
-        return new TroublePage(name().toLowerCase(Locale.ROOT), this == SIGNED_OUT || this == LINK_USED, rejection);
+        boolean asksToSignIn =
+                switch (this) {
+                    case SIGNED_OUT,
+                            LINK_USED,
+                            SIGN_IN_REFUSED,
+                            NO_GRANT,
+                            TOO_MANY_ATTEMPTS,
+                            DIRECTORY_AWAY,
+                            PROVIDER_FAILED -> true;
+                    default -> false;
+                };
+        return new TroublePage(name().toLowerCase(Locale.ROOT), asksToSignIn, rejection);
     }
 }

@@ -5,7 +5,7 @@ import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.container.ContainerRequestContext;
-import jakarta.ws.rs.core.HttpHeaders;
+import java.util.Optional;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 
 /// Where Quarkus has signed somebody in at an identity provider, their access token takes the place of a [Session].
@@ -13,12 +13,13 @@ import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 class ProviderSession {
     @ServerRequestFilter(preMatching = true)
     public void adopt(ContainerRequestContext request, RoutingContext routing) {
-        if (routing.user() instanceof QuarkusHttpUser user) {
-            AccessTokenCredential access = user.getSecurityIdentity().getCredential(AccessTokenCredential.class);
-            if (access != null) {
-                request.getHeaders().remove(HttpHeaders.COOKIE);
-                request.getHeaders().putSingle(HttpHeaders.AUTHORIZATION, "Bearer " + access.getToken());
-            }
-        }
+        token(routing).ifPresent(token -> Session.actWith(token, request));
+    }
+
+    static Optional<String> token(RoutingContext routing) {
+        return routing.user() instanceof QuarkusHttpUser user
+                ? Optional.ofNullable(user.getSecurityIdentity().getCredential(AccessTokenCredential.class))
+                        .map(AccessTokenCredential::getToken)
+                : Optional.empty();
     }
 }

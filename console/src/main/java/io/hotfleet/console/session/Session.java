@@ -1,5 +1,8 @@
 package io.hotfleet.console.session;
 
+import io.vertx.core.http.Cookie;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.NewCookie;
@@ -8,10 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A session is the person's token in a cookie: no script reads it, no page of another site sends it, and it ends with
-/// the browser or with the token, whichever comes first.
+/// A session is the person's token, or the secret of a directory session, in a cookie. No script reads it, and it ends
+/// with the browser or with the token, whichever comes first. Another site can have it sent only with a link, so that a
+/// link in a message opens its page; no GET changes anything.
 final class Session {
-    private static final String COOKIE = "hotfleet-session=";
+    static final String NAME = "hotfleet-session";
+    private static final String COOKIE = NAME + "=";
     private static final String SCHEME = "Bearer ";
 
     private Session() {}
@@ -40,14 +45,27 @@ final class Session {
                 .findFirst();
     }
 
+    /// The cookie's value as the browser sent it.
+    static Optional<String> of(RoutingContext call) {
+        return Optional.ofNullable(call.request().getCookie(NAME))
+                .map(Cookie::getValue)
+                .filter(value -> !value.isEmpty());
+    }
+
+    /// Makes the rest of the request see only this token.
+    static void actWith(String token, ContainerRequestContext request) {
+        request.getHeaders().remove(HttpHeaders.COOKIE);
+        request.getHeaders().putSingle(HttpHeaders.AUTHORIZATION, SCHEME + token);
+    }
+
     private static NewCookie cookie(String value, int maxAgeSeconds, boolean isSecure) {
-        return new NewCookie.Builder(COOKIE.substring(0, COOKIE.length() - 1))
+        return new NewCookie.Builder(NAME)
                 .value(value)
                 .path("/")
                 .maxAge(maxAgeSeconds)
                 .httpOnly(true)
                 .secure(isSecure)
-                .sameSite(NewCookie.SameSite.STRICT)
+                .sameSite(NewCookie.SameSite.LAX)
                 .build();
     }
 }

@@ -6,27 +6,35 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /// One-time links. Whoever makes one leaves a token in a file that is named after the SHA-256 of the link's code, so
 /// that the folder's listing opens nothing; the first to come with the code takes the file away.
 @Singleton
 class SignInLinks {
-    private final Optional<Path> folder;
+    static final Duration VALIDITY = Duration.ofMinutes(15);
 
-    SignInLinks(SignInConfig config) {
+    private final Optional<Path> folder;
+    private final Clock clock;
+
+    SignInLinks(SignInConfig config, Clock clock) {
+        this.clock = clock;
         this.folder = config.signInFolder();
     }
 
-    /// The token behind the code; nothing if there is none, or somebody was faster.
+    /// The token behind the code; nothing if there is none, it has expired, or somebody was faster.
     Optional<String> redeem(String code) {
         return folder.flatMap(links -> take(links.resolve(Sha256.of(code))));
     }
 
-    private static Optional<String> take(Path link) {
+    private Optional<String> take(Path link) {
         try {
             String token = Files.readString(link).strip();
-            return Files.deleteIfExists(link) ? Optional.of(token) : Optional.empty();
+            Instant end = Files.getLastModifiedTime(link).toInstant().plus(VALIDITY);
+            return Files.deleteIfExists(link) && clock.instant().isBefore(end) ? Optional.of(token) : Optional.empty();
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {

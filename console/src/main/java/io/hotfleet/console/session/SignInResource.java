@@ -1,11 +1,18 @@
 package io.hotfleet.console.session;
 
+import io.hotfleet.access.DirectorySession;
 import io.hotfleet.console.page.Trouble;
+import io.hotfleet.rest.client.CallRefused;
+import io.quarkus.logging.Log;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import io.smallrye.mutiny.Uni;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HEAD;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.ProcessingException;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -13,27 +20,45 @@ import jakarta.ws.rs.core.UriBuilder;
 import jakarta.ws.rs.core.UriInfo;
 import java.net.URI;
 import java.util.regex.Pattern;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestForm;
 import org.jboss.resteasy.reactive.RestQuery;
 
 /// The way in and out.
 @Path("/sign-in")
 @Produces(MediaType.TEXT_HTML)
+@RunOnVirtualThread
 class SignInResource {
     private static final URI FIRST_PAGE = URI.create("/");
     private static final URI WAY_IN = URI.create("/sign-in");
     private static final Pattern TOKEN = Pattern.compile("[\\w.~+/=-]{1,4000}");
+    private static final int TOO_MANY_REQUESTS = 429;
 
     private final SignInLinks links;
     private final UriInfo address;
+    private final SignIn signIn;
+    private final SignIns licensing;
+    private final DirectoryTokens tokens;
+    private final RoutingContext call;
 
-    SignInResource(SignInLinks links, UriInfo address) {
+    SignInResource(
+            SignInLinks links,
+            UriInfo address,
+            SignIn signIn,
+            @RestClient SignIns licensing,
+            DirectoryTokens tokens,
+            RoutingContext call) {
         this.links = links;
         this.address = address;
+        this.signIn = signIn;
+        this.licensing = licensing;
+        this.tokens = tokens;
+        this.call = call;
     }
 
+    /// @param next the page that follows, which [SignIn] reads
     @GET
-    public Response ask() {
+    public Response ask(@RestQuery String next) {
         return Trouble.SIGNED_OUT.answer();
     }
 
@@ -51,27 +76,66 @@ class SignInResource {
         URI first = fleet == null
                 ? FIRST_PAGE
                 : UriBuilder.fromPath("/fleets/{fleet}").build(fleet);
-        return links.redeem(code).map(token -> enter(token, first)).orElseGet(Trouble.LINK_USED::answer);
+        return links.redeem(code).map(token -> begin(token, first)).orElseGet(Trouble.LINK_USED::answer);
     }
 
     /// For a console that is deployed, where no launcher prints links.
     @POST
-    public Response enter(@RestForm String token) {
-        return enter(token, FIRST_PAGE);
+    public Response enter(@RestForm String token, @RestQuery String next) {
+        return begin(token, URI.create(signIn.next()));
     }
 
-    private Response enter(String token, URI first) {
+    @POST
+    @Path("directory")
+    public Response enterWithPassword(@RestForm String user, @RestForm String password, @RestQuery String next) {
+        try {
+            DirectorySession session = await(licensing.begin(new SignIns.Credentials(user, password), caller()));
+            return seeOther(URI.create(signIn.next()), session.secret());
+        } catch (CallRefused e) {
+            return switch (e.status()) {
+                case 400, 401 -> Trouble.SIGN_IN_REFUSED.answer();
+                case 403 -> Trouble.NO_GRANT.answer();
+                case 429 -> Trouble.TOO_MANY_ATTEMPTS.answer();
+                default -> Trouble.DIRECTORY_AWAY.answer();
+            };
+        } catch (ProcessingException e) {
+            return Trouble.DIRECTORY_AWAY.answer();
+        }
+    }
+
+    private Response begin(String token, URI first) {
         String told = token == null ? "" : token.strip();
-        return TOKEN.matcher(told).matches()
-                ? Response.seeOther(first)
-                        .cookie(Session.begin(told, isSecure()))
-                        .build()
-                : Trouble.SIGNED_OUT.answer();
+        if (!TOKEN.matcher(told).matches()) {
+            return Trouble.SIGNED_OUT.answer();
+        }
+        try {
+            await(licensing.record("Bearer " + told, caller()));
+        } catch (CallRefused | ProcessingException e) {
+            // The next page explains an invalid token. An outage must not lock out the person who comes to repair it.
+            if (!(e instanceof CallRefused refused) || refused.status() >= TOO_MANY_REQUESTS) {
+                Log.warnf("A sign-in with a token or link from %s is missing from the audit trail: %s", caller(), e);
+            }
+        }
+        return seeOther(first, told);
+    }
+
+    private Response seeOther(URI first, String session) {
+        return Response.seeOther(first)
+                .cookie(Session.begin(session, isSecure()))
+                .build();
     }
 
     @POST
     @Path("end")
     public Response leave() {
+        DirectoryTokens.secret(call).ifPresent(secret -> {
+            tokens.forget(secret);
+            try {
+                await(licensing.end("Bearer " + secret));
+            } catch (CallRefused | ProcessingException e) {
+                Log.warnf("A browser has signed out, but its session could not be deleted: %s", e.toString());
+            }
+        });
         return Response.seeOther(WAY_IN).cookie(Session.end(isSecure())).build();
     }
 
@@ -82,6 +146,16 @@ class SignInResource {
     @Path("ended")
     public Response ended(@RestQuery String state) {
         return Response.seeOther(FIRST_PAGE).build();
+    }
+
+    /// The browser's address, as `X-Forwarded-For` has it.
+    private String caller() {
+        String host = call.request().remoteAddress().host();
+        return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
+    }
+
+    private static <T> T await(Uni<T> response) {
+        return response.await().indefinitely();
     }
 
     private boolean isSecure() {

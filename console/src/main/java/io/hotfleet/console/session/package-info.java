@@ -1,3 +1,3 @@
-/// Who looks: a token in a cookie, taken from a one-time link, a form or an identity provider, and sent along with
-/// every call to the services, which judge it. The console itself keeps nothing.
+/// Who looks: a token from a one-time link, a form, Active Directory or an identity provider, which is sent along with
+/// every call to the services. They judge it; the console has no key and stores nothing.
 package io.hotfleet.console.session;

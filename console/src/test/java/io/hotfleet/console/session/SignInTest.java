@@ -1,8 +1,10 @@
 package io.hotfleet.console.session;
 
 import static io.restassured.RestAssured.given;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
@@ -15,6 +17,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullAndEmptySource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The console by itself: the services that it asks are away.
 @QuarkusTest
@@ -28,6 +33,8 @@ class SignInTest {
             // nobody can listen there
             return Map.of(
                     "hotfleet.patch.url",
+                    "http://127.0.0.1:1",
+                    "hotfleet.licensing.url",
                     "http://127.0.0.1:1",
                     PROVIDER + "issuer",
                     "staff",
@@ -72,6 +79,59 @@ class SignInTest {
                 .post("/sign-in")
                 .then()
                 .statusCode(401)
+                .cookies(Map.of());
+    }
+
+    @Test
+    void aSignInLeadsToThePageThatWasLinked() {
+        given().queryParam("next", "/fleets/lab/machines?name=a%20b&gate=VBS")
+                .get("/sign-in")
+                .then()
+                .body(containsString(
+                        "action=\"/sign-in?next=%2Ffleets%2Flab%2Fmachines%3Fname%3Da%2520b%26gate%3DVBS\""));
+        given().redirects()
+                .follow(false)
+                .queryParam("next", "/fleets/lab/machines?name=a%20b&gate=VBS")
+                .formParam("token", "a.b.c")
+                .post("/sign-in")
+                .then()
+                .statusCode(303)
+                .header("Location", endsWith("/fleets/lab/machines?name=a%20b&gate=VBS"))
+                .header("Set-Cookie", allOf(containsString("SameSite=Lax"), containsString("HttpOnly")));
+    }
+
+    @ParameterizedTest
+    @NullAndEmptySource
+    @ValueSource(
+            strings = {
+                "https://elsewhere.example/",
+                "//elsewhere.example",
+                "/\\elsewhere.example",
+                "/\t/elsewhere.example",
+                "/.//elsewhere.example",
+                "javascript:alert(1)",
+                "/\"><script>",
+                "/sign-in/code",
+                "/%73ign-in/code",
+                "/fleets/../sign-in/code",
+                "/sign-out"
+            })
+    void aSignInLeadsNeitherToAnotherSiteNorToAnotherSession(String next) {
+        assertThat(SignIn.ownPage(next)).isEqualTo("/");
+    }
+
+    @Test
+    void aDirectorySessionThatCannotBeCheckedShowsNothing() {
+        given().cookie("hotfleet-session", "hfs_unknown")
+                .get("/fleets")
+                .then()
+                .statusCode(503)
+                .body(containsString("Your account cannot be checked"));
+        given().formParam("user", "anna")
+                .formParam("password", "secret")
+                .post("/sign-in/directory")
+                .then()
+                .statusCode(503)
                 .cookies(Map.of());
     }
 

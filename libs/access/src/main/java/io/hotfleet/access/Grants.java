@@ -1,5 +1,6 @@
 package io.hotfleet.access;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 import org.jose4j.jwt.JwtClaims;
 import org.jose4j.jwt.MalformedClaimException;
 import org.jose4j.jwt.consumer.InvalidJwtException;
+import org.jose4j.keys.resolvers.VerificationKeyResolver;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -21,10 +23,17 @@ import org.jspecify.annotations.Nullable;
 /// claim of ours. Nothing else in a token grants access.
 @NullMarked
 public final class Grants implements ClaimMapping {
-    private static final Pattern GRANT = Pattern.compile("(.*\\S)\\s*=\\s*(admin|operator|viewer)((?::[^\\s:=*]+)*)");
+    private static final String ROLE = "(admin|operator|viewer)((?::[^\\s:=*,]+)*)";
+    private static final Pattern GRANT = Pattern.compile("(.*\\S)\\s*=\\s*" + ROLE);
     private static final Pattern ENTRA = Pattern.compile("https://login\\.microsoftonline\\.com/([^/]+)/v2\\.0");
     private static final Pattern GUID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
-    private static final String GROUPS = "groups";
+
+    /// A distinguished name contains commas too, but each of its parts has exactly one equals sign.
+    private static final Pattern DIRECTORY_GRANT = Pattern.compile(
+            "\\G\\s*(S-1(?:-\\d+)+|(?i:CN=(?:(?:[^,=\\\\]|\\\\.)++,\\s*\\w+=)*?(?<=DC=))[\\w-]+)\\s*=\\s*" + ROLE
+                    + "\\s*(?:,|$)");
+
+    static final String GROUPS = "groups";
 
     private final String issuer;
     private final String rolesClaim;
@@ -38,15 +47,44 @@ public final class Grants implements ClaimMapping {
     /// @param entries each `HOLDER=ROLE` for all fleets, or `HOLDER=ROLE:FLEET:FLEET`
     /// @throws IllegalArgumentException if an entry or the issuer cannot work
     public Grants(String issuer, String rolesClaim, List<String> entries) {
+        this(entries.stream().map(Grants::parse).toList(), issuer, rolesClaim);
+    }
+
+    private Grants(List<Grant> grants, String issuer, String rolesClaim) {
         Matcher entra = ENTRA.matcher(issuer);
         this.issuer = issuer;
         this.rolesClaim = rolesClaim;
-        this.grants = entries.stream().map(Grants::parse).toList();
+        this.grants = grants;
         this.tenant = entra.matches() ? entra.group(1) : null;
         if (tenant != null && !GUID.matcher(tenant).matches()) {
             throw new IllegalArgumentException(
                     "the issuer must contain the directory (tenant) ID in lower case, not '%s'".formatted(tenant));
         }
+    }
+
+    /// For the tokens of Active Directory sessions, which licensing-service issues.
+    ///
+    /// @param text entries separated by commas, each with a group's SID or distinguished name as its holder
+    /// @throws IllegalArgumentException if it names a group in another way, because short names are not unique
+    public static Grants ofDirectory(String text) {
+        List<Grant> grants = new ArrayList<>();
+        Matcher parts = DIRECTORY_GRANT.matcher(text);
+        int end = 0;
+        while (parts.find()) {
+            grants.add(grant(parts));
+            end = parts.end();
+        }
+        if (grants.isEmpty() || !text.substring(end).isBlank()) {
+            throw new IllegalArgumentException(
+                    "'%s' must begin with GROUP=ROLE or GROUP=ROLE:FLEET, with a SID or distinguished name such as CN=Patching,DC=contoso,DC=example and the role admin, operator or viewer; separate grants with commas"
+                            .formatted(text.substring(end).strip()));
+        }
+        return new Grants(grants, TokenIssuer.DIRECTORY, TokenIssuer.ROLES);
+    }
+
+    /// The groups and app roles that have a grant, as they are written.
+    public List<String> holders() {
+        return grants.stream().map(Grant::holder).distinct().toList();
     }
 
     private static Grant parse(String entry) {
@@ -56,6 +94,10 @@ public final class Grants implements ClaimMapping {
                     "the grant '%s' must be GROUP=ROLE or GROUP=ROLE:FLEET, with the role admin, operator or viewer; separate grants with commas"
                             .formatted(entry.strip()));
         }
+        return grant(parts);
+    }
+
+    private static Grant grant(Matcher parts) {
         String id = parts.group(1).toLowerCase(Locale.ROOT);
         return new Grant(
                 GUID.matcher(id).matches() ? id : parts.group(1),
@@ -67,7 +109,9 @@ public final class Grants implements ClaimMapping {
 
     /// @param keys where the provider publishes them
     public List<TokenIssuer> issuers(String audience, String keys) {
-        PublishedKeys published = new PublishedKeys(keys, new ProviderKeysClient(System.getenv()));
+        VerificationKeyResolver published = issuer.equals(TokenIssuer.DIRECTORY)
+                ? TokenIssuer.published(keys)
+                : new PublishedKeys(keys, new ProviderKeysClient(System.getenv()));
         return names().stream()
                 .map(name -> new TokenIssuer(name, audience, this, published, Set.of()))
                 .toList();
@@ -133,13 +177,17 @@ public final class Grants implements ClaimMapping {
     /// Entra ID's `sub` appears nowhere in its portal, whereas the object ID does. A user's name can change, so the
     /// audit trail gets both.
     private String subject(JwtClaims claims) throws MalformedClaimException {
-        return issuer + "#"
-                + (tenant != null && claims.hasClaim("oid") ? claims.getStringClaimValue("oid") : claims.getSubject())
-                + Stream.of("preferred_username", "unique_name")
+        return subject(
+                tenant != null && claims.hasClaim("oid") ? claims.getStringClaimValue("oid") : claims.getSubject(),
+                Stream.of("preferred_username", "unique_name")
                         .map(claims::getClaimValueAsString)
                         .filter(Objects::nonNull)
-                        .findFirst()
-                        .map(name -> " (" + name.replaceAll("\\p{Cc}", " ") + ")")
-                        .orElse("");
+                        .findFirst());
+    }
+
+    /// How the audit trail names a user of this issuer.
+    public String subject(String id, Optional<String> name) {
+        return issuer + "#" + id
+                + name.map(text -> " (" + text.replaceAll("\\p{Cc}", " ") + ")").orElse("");
     }
 }

@@ -28,6 +28,10 @@ public record Operations(List<Operation> rows) {
             POST   /api/v1/connect everybody
             POST   /api/v1/node-tokens everybody
             PUT    /api/v1/node-facts everybody
+            POST   /api/v1/sessions everybody
+            POST   /api/v1/sessions/current/token everybody
+            DELETE /api/v1/sessions/current everybody
+            POST   /api/v1/sign-ins viewer
             POST   /api/v1/eligibility viewer
             GET    /api/v1/fleets viewer
             GET    /api/v1/fleets/{fleet} viewer

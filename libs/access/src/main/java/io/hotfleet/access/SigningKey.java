@@ -1,6 +1,7 @@
 package io.hotfleet.access;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -31,6 +32,21 @@ public final class SigningKey {
     /// The key of licensing-service, for the tokens of single machines.
     public static SigningKey ofOnboarding(EllipticCurveJsonWebKey key) {
         return new SigningKey(key, TokenIssuer.ONBOARDING);
+    }
+
+    /// A token for a user of Active Directory. It names groups instead of roles, so each service applies its [Grants].
+    ///
+    /// @param key of licensing-service
+    public static String directoryToken(
+            EllipticCurveJsonWebKey key, String sid, String name, List<String> groups, Instant end) {
+        JwtClaims claims = new JwtClaims();
+        claims.setIssuer(TokenIssuer.DIRECTORY);
+        claims.setAudience(TokenIssuer.AUDIENCE);
+        claims.setSubject(sid);
+        claims.setExpirationTime(NumericDate.fromSeconds(end.getEpochSecond()));
+        claims.setClaim("preferred_username", name);
+        claims.setStringListClaim(Grants.GROUPS, groups);
+        return new SigningKey(key, TokenIssuer.DIRECTORY).sign(claims);
     }
 
     public static SigningKey generate() {

@@ -28,6 +28,9 @@ public record TokenIssuer(
     /// The `iss` of the tokens that onboarding gives to machines.
     static final String ONBOARDING = "hotfleet-onboarding";
 
+    /// The `iss` of the tokens that licensing-service gives to users of Active Directory.
+    static final String DIRECTORY = "hotfleet-directory";
+
     static final int ANSWER_MAX_MS = 3_000;
 
     /// The one that has a [SigningKey].
@@ -67,7 +70,7 @@ public record TokenIssuer(
     }
 
     /// Like other calls between the services, this one ignores the proxy variables.
-    private static VerificationKeyResolver published(String address) {
+    static VerificationKeyResolver published(String address) {
         Get get = new Get();
         get.setConnectTimeout(ANSWER_MAX_MS);
         get.setReadTimeout(ANSWER_MAX_MS);

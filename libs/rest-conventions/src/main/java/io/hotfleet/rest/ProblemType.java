@@ -16,6 +16,9 @@ public enum ProblemType {
     /// The bearer token is missing, expired, revoked or from an untrusted issuer.
     /// Fix: Send a valid [token](access.md).
     UNAUTHENTICATED(401, "Authentication required"),
+    /// Active Directory did not accept the user name and password, or the session has ended.
+    /// Fix: [Sign in](access.md#active-directory) again. The log of licensing-service has the reason.
+    SIGN_IN_REFUSED(401, "The sign-in was refused"),
     /// The token lacks the role that the operation requires, or is limited to some fleets.
     /// Fix: Use a token with the [required role](roles.md).
     FORBIDDEN(403, "Permission denied"),
@@ -58,7 +61,7 @@ public enum ProblemType {
     /// The caller has exceeded its [request rate](limits.md).
     /// Fix: Retry after the time in `Retry-After`.
     TOO_MANY_REQUESTS(429, "Too many requests"),
-    /// The headers together exceed 16,384 characters.
+    /// The headers together exceed 60,000 characters.
     /// Fix: Send fewer or shorter headers, such as a token with fewer claims.
     HEADERS_TOO_LARGE(431, "The headers are too large"),
     /// The service failed unexpectedly.

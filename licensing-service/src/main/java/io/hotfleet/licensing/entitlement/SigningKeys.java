@@ -11,6 +11,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.hibernate.reactive.mutiny.Mutiny;
@@ -51,6 +52,11 @@ public class SigningKeys implements PanacheRepositoryBase<SigningKey, String> {
     /// A token that patch-service believes of one machine.
     public String nodeToken(Caller node, Duration validity) {
         return io.hotfleet.access.SigningKey.ofOnboarding(current).token(node, validity);
+    }
+
+    /// See [io.hotfleet.access.SigningKey#directoryToken].
+    public String directoryToken(String sid, String name, List<String> groups, Instant end) {
+        return io.hotfleet.access.SigningKey.directoryToken(current, sid, name, groups, end);
     }
 
     public boolean isReady() {

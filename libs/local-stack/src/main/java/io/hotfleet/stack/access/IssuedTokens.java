@@ -25,11 +25,20 @@ public record IssuedTokens(KeyStore store) {
 
     /// @throws Failure if there is no key yet
     public String issue(Caller caller, Duration validity) {
+        return issue("the token", caller, validity, IN_FORCE_MAX);
+    }
+
+    /// The limit on tokens does not apply, because a link is the way in when everything else fails.
+    String issueForLink(Caller caller, Duration validity) {
+        return issue("a sign-in link with the token", caller, validity, Integer.MAX_VALUE);
+    }
+
+    private String issue(String what, Caller caller, Duration validity, int inForceMax) {
         SigningKey key = key(store.read());
         String id = UUID.randomUUID().toString().substring(ID_BEGIN);
         IssuedToken token = IssuedToken.of(id, caller, Instant.now().plus(validity), key.id());
         change(tokens -> {
-            if (tokens.size() >= IN_FORCE_MAX) {
+            if (tokens.size() >= inForceMax) {
                 throw Failure.of("the limit of %,d unexpired tokens is reached; reuse a token, or use an identity"
                                 .formatted(IN_FORCE_MAX)
                         + " provider");
@@ -38,6 +47,8 @@ public record IssuedTokens(KeyStore store) {
             more.add(token);
             return more;
         });
+        store.log("issued %s %s for %s: roles %s, fleets %s, until %s"
+                .formatted(what, id, token.name(), token.roles(), token.fleets(), token.end()));
         return key.token(id, caller, validity);
     }
 
@@ -58,6 +69,7 @@ public record IssuedTokens(KeyStore store) {
                     .map(token -> token.id().equals(id) ? token.takenBack() : token)
                     .toList();
         });
+        store.log("revoked the token " + id);
     }
 
     private void change(UnaryOperator<List<IssuedToken>> change) {

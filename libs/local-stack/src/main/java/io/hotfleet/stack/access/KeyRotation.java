@@ -29,12 +29,14 @@ public record KeyRotation(KeyStore store, Duration spread) {
             files.put(KeyFile.SIGNING, next.secret());
             return IssuedTokens.published(files);
         });
+        store.log("rotated the signing key");
     }
 
     /// Ends all tokens of former keys, once services have had the time to sign with the present one.
     public void retire() {
         awaitSpread();
         store.change(files -> PublicKeys.of(files).byId().size() == 1 ? files : IssuedTokens.withoutFormerKeys(files));
+        store.log("revoked the tokens of earlier signing keys");
     }
 
     private void awaitSpread() {

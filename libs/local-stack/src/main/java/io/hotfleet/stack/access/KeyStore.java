@@ -10,4 +10,7 @@ public interface KeyStore {
 
     /// Changes what is there, while nobody else does.
     void change(UnaryOperator<Map<KeyFile, String>> change);
+
+    /// Records that a token was issued or revoked. Kubernetes has its own audit log of changes to a Secret.
+    default void log(String event) {}
 }

@@ -20,7 +20,7 @@ import java.util.HexFormat;
 import java.util.Set;
 
 /// Links that sign in to the console of this stack, once each. The console finds the person's token in a file that is
-/// named after the SHA-256 of the link's code, and takes it away.
+/// named after the SHA-256 of the link's code, and takes it away. It ignores a file that is older than 15 minutes.
 public record SignInLink(Home home) {
     private static final Duration SESSION = Duration.ofHours(12);
 
@@ -33,7 +33,10 @@ public record SignInLink(Home home) {
     ///
     /// @param console its address
     public String make(String console, Role role) {
-        Caller person = new Caller(System.getProperty("user.name"), Set.of(role), Set.of(Caller.ALL_FLEETS));
+        return make(console, new Caller(AccessLog.shellUser(), Set.of(role), Set.of(Caller.ALL_FLEETS)));
+    }
+
+    public String make(String console, Caller person) {
         String code = Passwords.generate();
         try {
             Files.createDirectories(folder());
@@ -48,7 +51,7 @@ public record SignInLink(Home home) {
 
     /// One that can be listed and revoked, as any that somebody was given.
     private String token(Caller person) {
-        return new IssuedTokens(new StackKey(home)).issue(person, SESSION);
+        return new IssuedTokens(new StackKey(home)).issueForLink(person, SESSION);
     }
 
     /// Links that nobody has followed while their tokens held.

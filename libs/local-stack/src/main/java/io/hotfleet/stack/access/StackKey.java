@@ -94,6 +94,11 @@ public record StackKey(Home home) implements KeyStore {
         }
     }
 
+    @Override
+    public void log(String event) {
+        new AccessLog(home).append(event);
+    }
+
     private Path path(KeyFile file) {
         return home.folder().resolve(file.file());
     }

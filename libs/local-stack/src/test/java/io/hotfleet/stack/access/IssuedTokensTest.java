@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,6 +36,49 @@ class IssuedTokensTest {
     void start() {
         stack = new StackKey(new Home(folder, folder));
         tokens = new IssuedTokens(stack);
+    }
+
+    @Test
+    void issuedAndRevokedTokensAreLoggedWithoutTheirSecret() throws IOException {
+        stack.prepare();
+        String token = tokens.issue(new Caller("anna\nforged", Set.of(Role.ADMIN), Set.of("lab")), DAY);
+        String id = tokens.list().getFirst().id();
+        tokens.revoke(id);
+        String link = new SignInLink(stack.home()).make("https://console", BEN);
+
+        assertThat(Files.readAllLines(stack.home().log("tokens")))
+                .noneMatch(line -> line.contains(token) || line.contains(link.substring(link.lastIndexOf('/') + 1)))
+                .allMatch(line -> line.contains("Z " + AccessLog.shellUser() + " "))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains(id + " for anna forged: roles [admin], fleets [lab]"),
+                        line -> assertThat(line).endsWith("revoked the token " + id),
+                        line -> assertThat(line).contains("issued a sign-in link", "for " + BEN.subject()));
+    }
+
+    @Test
+    void aFullLogIsRotated() throws IOException {
+        stack.prepare();
+        Path log = stack.home().log("tokens");
+        Files.createDirectories(log.getParent());
+        Files.write(log, new byte[(int) AccessLog.BYTES_MAX]);
+
+        tokens.issue(ANNA, DAY);
+
+        assertThat(Files.readAllLines(log)).hasSize(1);
+        assertThat(log.resolveSibling("tokens.log.1")).hasSize(AccessLog.BYTES_MAX);
+    }
+
+    @Test
+    void aSignInLinkIsCreatedEvenAtTheLimitOfTokens() throws IOException {
+        stack.prepare();
+        tokens.issue(ANNA, DAY);
+        String one = stack.read().get(KeyFile.TOKENS).replaceAll("^\\[|]$", "");
+        Files.writeString(
+                folder.resolve("tokens.json"),
+                Collections.nCopies(IssuedTokens.IN_FORCE_MAX, one).toString());
+
+        assertThatThrownBy(() -> tokens.issue(BEN, DAY)).hasMessageContaining("limit");
+        assertThat(new SignInLink(stack.home()).make("https://console", BEN)).startsWith("https://console/sign-in/");
     }
 
     @Test

@@ -30,6 +30,18 @@ interface AccessConfig {
     /// OpenID Connect providers, each under a name of your choice.
     Map<String, Provider> providers();
 
+    Directory directory();
+
+    interface Directory {
+        /// Roles for the groups of [Active Directory](../access.md#active-directory), each as `GROUP=ROLE` or
+        /// `GROUP=ROLE:FLEET`, with the group's SID or distinguished name. Setting it enables that sign-in.
+        Optional<String> grants();
+
+        /// The URL at which licensing-service publishes the keys of the directory users' tokens.
+        @WithDefault("${hotfleet.licensing.url:http://127.0.0.1:8081}/.well-known/jwks.json")
+        String keys();
+    }
+
     interface Provider {
         /// The issuer (`iss`) of an identity provider's tokens. `NAME` is a name of your choice.
         String issuer();

@@ -7,7 +7,8 @@ import java.util.Map;
 
 /// Refuses headers before the server does, which would answer without a problem.
 final class HeaderCheck implements Check {
-    static final int CHARACTERS_MAX = 16_384;
+    /// A session at an identity provider has two tokens in its cookies, and each may list 200 groups.
+    static final int CHARACTERS_MAX = 60_000;
 
     @Override
     public void require(HttpServerRequest request) {

@@ -8,6 +8,7 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// The configured identity providers.
@@ -15,11 +16,28 @@ import org.jspecify.annotations.NullMarked;
 @Singleton
 public class IdentityProviders {
     private final List<Grants> grants;
+    private final Optional<Grants> directory;
 
     IdentityProviders(AccessConfig config) {
-        grants = config.providers().entrySet().stream()
-                .flatMap(provider -> grants(provider.getKey(), provider.getValue()).stream())
+        directory = directory(config);
+        grants = Stream.concat(
+                        directory.stream(),
+                        config.providers().entrySet().stream()
+                                .flatMap(provider -> grants(provider.getKey(), provider.getValue()).stream()))
                 .toList();
+    }
+
+    /// Empty unless users sign in with Active Directory.
+    public Optional<Grants> directory() {
+        return directory;
+    }
+
+    private static Optional<Grants> directory(AccessConfig config) {
+        try {
+            return config.directory().grants().map(Grants::ofDirectory);
+        } catch (IllegalArgumentException e) {
+            throw new ConfigurationException("hotfleet.access.directory.grants: " + e.getMessage());
+        }
     }
 
     /// See [Grants#unverified].
@@ -40,6 +58,9 @@ public class IdentityProviders {
                                 provider.roles(),
                                 provider.fleets(),
                                 provider.keys())))));
+        directory(config)
+                .ifPresent(granted -> issuers.addAll(
+                        granted.issuers(TokenIssuer.AUDIENCE, config.directory().keys())));
         return issuers;
     }
 

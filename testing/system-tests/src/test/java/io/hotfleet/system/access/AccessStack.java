@@ -53,14 +53,27 @@ final class AccessStack implements BeforeAllCallback {
 
     /// As the owner of its tables.
     static Connection database(Service service) throws IOException, SQLException {
-        String port = Files.readAllLines(CLI.home().resolve("database/postmaster.pid"))
-                .get(3)
-                .strip();
+        return database(CLI, service);
+    }
+
+    static Connection database(Cli stack, Service service) throws IOException, SQLException {
         String name = service.database();
         return DriverManager.getConnection(
-                "jdbc:postgresql://127.0.0.1:" + port + "/" + name,
+                "jdbc:postgresql://127.0.0.1:" + databasePort(stack) + "/" + name,
                 name,
-                file("secrets.json").path(name).asText());
+                databasePassword(stack, service));
+    }
+
+    static String databasePort(Cli stack) throws IOException {
+        return Files.readAllLines(stack.home().resolve("database/postmaster.pid"))
+                .get(3)
+                .strip();
+    }
+
+    static String databasePassword(Cli stack, Service service) throws IOException {
+        return Json.parse(Files.readString(stack.home().resolve("secrets.json")))
+                .path(service.database())
+                .asText();
     }
 
     static JsonNode file(String name) throws IOException {

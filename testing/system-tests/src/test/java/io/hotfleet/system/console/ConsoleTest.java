@@ -118,7 +118,7 @@ class ConsoleTest {
     }
 
     @Test
-    void aLinkSignsInOnceWithACookieThatNoScriptAndNoOtherSiteCanUse() {
+    void aLinkSignsInOnceWithACookieThatNoScriptAndNoFormOfAnotherSiteCanUse() {
         String link = Visitor.link("viewer");
         Page first = visitor.signedOut(new NewContextOptions());
         Page second = visitor.signedOut(new NewContextOptions());
@@ -129,9 +129,9 @@ class ConsoleTest {
 
         Cookie session = first.context().cookies().getFirst();
         assertThat(session.httpOnly).isTrue();
-        assertThat(session.sameSite).isEqualTo(SameSiteAttribute.STRICT);
+        assertThat(session.sameSite).isEqualTo(SameSiteAttribute.LAX);
         assertThat(again).isEqualTo(410);
-        assertThat(second.locator("main").textContent()).contains("hotfleet up");
+        assertThat(second.locator("main").textContent()).contains("hotfleet token --link");
         assertThat(second.context().cookies()).isEmpty();
         // that is what the browser says of the answer 410
         visitor.complaints().removeIf(complaint -> complaint.contains("410"));

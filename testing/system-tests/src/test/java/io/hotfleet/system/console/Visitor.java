@@ -107,7 +107,7 @@ public final class Visitor implements AutoCloseable {
     }
 
     /// What axe finds serious in the page in the dark and in the light, and whether a phone is wide enough.
-    List<String> barriers(Page page, String name) {
+    public List<String> barriers(Page page, String name) {
         List<String> found = new ArrayList<>();
         page.waitForLoadState();
         page.evaluate(AXE);

@@ -49,6 +49,9 @@ class AuditedTest {
                         "HeartbeatResource.heartbeats",
                         "ReportResource.reports",
                         "SignalResource.store",
+                        // they only continue or end a recorded sign-in
+                        "SessionResource.end",
+                        "SessionResource.token",
                         // it arrives every minute
                         "AlertResource.heartbeat",
                         // nodes ask until they may
@@ -59,6 +62,8 @@ class AuditedTest {
                         "MaintenanceEventResource.take",
                         // recorded within its transaction
                         "NodeFactsResource.put",
+                        "SessionResource.begin",
+                        "SessionResource.record",
                         "ConnectResource.connect");
     }
 }

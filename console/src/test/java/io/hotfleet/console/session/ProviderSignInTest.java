@@ -1,0 +1,86 @@
+package io.hotfleet.console.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.hamcrest.Matchers.allOf;
+import static org.hamcrest.Matchers.containsString;
+
+import io.quarkus.test.common.WithTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.RestAssured;
+import io.restassured.response.Response;
+import io.restassured.specification.RequestSpecification;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+@QuarkusTest
+@WithTestResource(ProviderDouble.class)
+class ProviderSignInTest {
+    private final Map<String, String> cookies = new HashMap<>();
+
+    @Test
+    void aUserWithTwoHundredGroupsArrivesAtTheLinkedPageAndSignsOut() {
+        String location =
+                signIn("/help?access_token=x", UnaryOperator.identity()).header("Location");
+        while (location.contains("code=")) {
+            location = get(location).header("Location");
+        }
+
+        assertThat(location).endsWith("/help?access_token=x");
+        assertThat(String.join("", cookies.values())).hasSizeGreaterThan(30_000);
+        get(location)
+                .then()
+                .statusCode(200)
+                .body(allOf(containsString("id=\"role\">Operator"), containsString("/sign-out")));
+        get("/sign-out").then().statusCode(302).header("Location", containsString("/logout?"));
+    }
+
+    @Test
+    void anExpiredClientSecretIsExplainedWithTheWayIn() {
+        Response response = signIn("/", _ -> ProviderDouble.SECRET_EXPIRED);
+
+        response.then()
+                .statusCode(503)
+                .body(allOf(containsString("client secret"), containsString("hotfleet token --link")));
+    }
+
+    @Test
+    void aTokenBypassesTheProviderUntilItIsRefused() {
+        get("/sign-in").then().statusCode(401).body(containsString("Sign in with your work account"));
+        keep(request().formParam("token", "a.b.c").post("/sign-in")).then().statusCode(303);
+
+        get("/help").then().statusCode(200);
+        get("/calendar").then().statusCode(401).body(containsString("href=\"/calendar\">Sign in with"));
+        get("/calendar").then().statusCode(302).header("Location", containsString("/authorize?"));
+    }
+
+    /// @param code makes the authorisation code from the nonce
+    private Response signIn(String page, UnaryOperator<String> code) {
+        String provider = get(page).header("Location");
+        return get(
+                "/?state=%s&code=%s".formatted(parameter(provider, "state"), code.apply(parameter(provider, "nonce"))));
+    }
+
+    private static String parameter(String url, String name) {
+        return url.replaceFirst(".*[?&]" + name + "=([^&]*).*", "$1");
+    }
+
+    private Response get(String address) {
+        return keep(request().get(address));
+    }
+
+    private RequestSpecification request() {
+        return RestAssured.given()
+                .urlEncodingEnabled(false)
+                .redirects()
+                .follow(false)
+                .cookies(cookies);
+    }
+
+    private Response keep(Response response) {
+        cookies.putAll(response.cookies());
+        cookies.values().removeIf(String::isEmpty);
+        return response;
+    }
+}
