@@ -5,7 +5,7 @@ import io.hotfleet.console.page.Trouble;
 import io.hotfleet.rest.client.CallRefused;
 import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.RoutingContext;
-import jakarta.inject.Singleton;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// Exchanges the secret of an Active Directory session for a token, which then takes the place of the [Session].
 /// The cookie is small however many groups the user has, and any replica can serve it.
-@Singleton
+@ApplicationScoped
 @NullMarked
 class DirectoryTokens {
     private static final int CACHED_MAX = 1_000;

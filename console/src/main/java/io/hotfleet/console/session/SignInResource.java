@@ -12,7 +12,6 @@ import jakarta.ws.rs.HEAD;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.ProcessingException;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -33,6 +32,7 @@ class SignInResource {
     private static final URI WAY_IN = URI.create("/sign-in");
     private static final Pattern TOKEN = Pattern.compile("[\\w.~+/=-]{1,4000}");
     private static final int TOO_MANY_REQUESTS = 429;
+    private static final int UNAVAILABLE = 503;
 
     private final SignInLinks links;
     private final UriInfo address;
@@ -98,8 +98,6 @@ class SignInResource {
                 case 429 -> Trouble.TOO_MANY_ATTEMPTS.answer();
                 default -> Trouble.DIRECTORY_AWAY.answer();
             };
-        } catch (ProcessingException e) {
-            return Trouble.DIRECTORY_AWAY.answer();
         }
     }
 
@@ -110,9 +108,9 @@ class SignInResource {
         }
         try {
             await(licensing.record("Bearer " + told, caller()));
-        } catch (CallRefused | ProcessingException e) {
+        } catch (CallRefused e) {
             // The next page explains an invalid token. An outage must not lock out the person who comes to repair it.
-            if (!(e instanceof CallRefused refused) || refused.status() >= TOO_MANY_REQUESTS) {
+            if (e.status() >= TOO_MANY_REQUESTS) {
                 Log.warnf("A sign-in with a token or link from %s is missing from the audit trail: %s", caller(), e);
             }
         }
@@ -132,7 +130,7 @@ class SignInResource {
             tokens.forget(secret);
             try {
                 await(licensing.end("Bearer " + secret));
-            } catch (CallRefused | ProcessingException e) {
+            } catch (CallRefused e) {
                 Log.warnf("A browser has signed out, but its session could not be deleted: %s", e.toString());
             }
         });
@@ -154,8 +152,12 @@ class SignInResource {
         return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
     }
 
+    /// @throws CallRefused also if there is no response
     private static <T> T await(Uni<T> response) {
-        return response.await().indefinitely();
+        return response.onFailure(failure -> !(failure instanceof CallRefused))
+                .transform(failure -> new CallRefused("licensing-service", "the request", UNAVAILABLE, failure.toString()))
+                .await()
+                .indefinitely();
     }
 
     private boolean isSecure() {
