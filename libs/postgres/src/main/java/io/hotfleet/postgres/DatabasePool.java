@@ -1,22 +1,24 @@
 package io.hotfleet.postgres;
 
 import io.quarkus.reactive.pg.client.PgPoolCreator;
+import io.quarkus.runtime.ShutdownEvent;
 import io.vertx.pgclient.PgBuilder;
 import io.vertx.pgclient.PgConnectOptions;
+import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.SqlConnectOptions;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 
-/// Connections that give up soon where nobody answers: a server that comes back may have another address, which only
-/// the next attempt finds out. The driver's own minute would keep every place of the pool busy with the former one.
+/// Connections that a [ServerWatch] closes when their server is cut off.
 ///
 /// And sessions that the server ends soon where the client is cut off in the middle of a transaction: it would keep its
 /// locks for two hours, in which no other leader could begin.
 @Singleton
 final class DatabasePool implements PgPoolCreator {
-    private static final int CONNECT_MS_MAX = 3_000;
-
     /// A longer statement is planned anew each time; joined writes have more than the driver's 2,048.
     private static final int PREPARED_CHARACTERS_MAX = 16_384;
 
@@ -29,6 +31,7 @@ final class DatabasePool implements PgPoolCreator {
             "idle_in_transaction_session_timeout", "60s");
 
     private final PrimaryServer primary;
+    private final List<ServerWatch> watches = new CopyOnWriteArrayList<>();
 
     DatabasePool(PrimaryServer primary) {
         this.primary = primary;
@@ -37,14 +40,22 @@ final class DatabasePool implements PgPoolCreator {
     @Override
     public Pool create(Input input) {
         PgConnectOptions server = input.pgConnectOptionsList().getFirst();
-        server.setConnectTimeout(CONNECT_MS_MAX)
-                .setTcpKeepAlive(true)
-                .setPreparedStatementCacheSqlLimit(PREPARED_CHARACTERS_MAX);
+        server.setTcpKeepAlive(true).setPreparedStatementCacheSqlLimit(PREPARED_CHARACTERS_MAX);
         SESSION.forEach(server::addProperty);
+        ServerWatch watch = new ServerWatch(() -> primary.find(input.vertx(), server)
+                .map(found -> new PgConnectOptions(found).addProperty("application_name", ServerWatch.APPLICATION))
+                .compose(found -> PgConnection.connect(input.vertx(), found)));
+        watches.add(watch);
+        watch.start();
         return PgBuilder.pool()
+                .withConnectHandler(watch::add)
                 .with(input.poolOptions())
                 .connectingTo(() -> primary.find(input.vertx(), server).map(SqlConnectOptions.class::cast))
                 .using(input.vertx())
                 .build();
+    }
+
+    void stop(@Observes ShutdownEvent event) {
+        watches.forEach(ServerWatch::stop);
     }
 }

@@ -38,7 +38,10 @@ public final class PrimaryServer {
     }
 
     /// The same options with the primary's address. All servers are asked at once, so that none waits for a dead one.
-    public Future<PgConnectOptions> find(Vertx vertx, PgConnectOptions named) {
+    ///
+    /// The options stop connecting after seconds, not the driver's minute, because the primary may have moved.
+    public Future<PgConnectOptions> find(Vertx vertx, PgConnectOptions options) {
+        PgConnectOptions named = new PgConnectOptions(options).setConnectTimeout(ANSWER_MS_MAX);
         if (standbys.isEmpty()) {
             return Future.succeededFuture(named);
         }
@@ -56,7 +59,7 @@ public final class PrimaryServer {
     }
 
     private static Future<PgConnectOptions> ifPrimary(Vertx vertx, PgConnectOptions server) {
-        return PgConnection.connect(vertx, new PgConnectOptions(server).setConnectTimeout(ANSWER_MS_MAX))
+        return PgConnection.connect(vertx, server)
                 .compose(session -> session.query("select true where not pg_is_in_recovery()")
                         .execute()
                         .onComplete(_ -> session.close()))
