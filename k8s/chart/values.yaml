@@ -137,6 +137,8 @@ database:
       instances: 3
       postgresql:
         synchronous: {method: any, number: 1}
+        # Enough for the default maxReplicas: docs/scale.md.
+        parameters: {max_connections: "200"}
       affinity: {topologyKey: topology.kubernetes.io/zone, podAntiAffinityType: preferred}
       resources:
         requests: {cpu: 500m, memory: 1Gi}

@@ -10,6 +10,8 @@ spec:
     labels: {app: postgres, app.kubernetes.io/part-of: hotfleet}
   postgresql:
     synchronous: {method: any, number: 1}
+    # The default of 100 is too few for the most replicas that scaling.yaml allows.
+    parameters: {max_connections: "200"}
   affinity: {topologyKey: topology.kubernetes.io/zone, podAntiAffinityType: preferred}
   resources:
     requests: {cpu: 500m, memory: 1Gi}
