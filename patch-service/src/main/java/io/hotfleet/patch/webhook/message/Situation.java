@@ -184,9 +184,9 @@ record Situation(
         }
     }
 
-    /// A rollout that no machine needed is finished in its first version.
+    /// A rollout that no machine needed is finished in its first version, or when an undo has taken all its machines.
     private void addEnd(Kind kind, Rollout rollout, RolloutProgress.Ring total) {
-        if (rollout.version() > 1) {
+        if (rollout.version() > 1 && (kind != Kind.FINISHED || total.machines() > 0)) {
             ends.add(Map.entry(rollout.changed(), change(kind, rollout, total)));
         }
     }
