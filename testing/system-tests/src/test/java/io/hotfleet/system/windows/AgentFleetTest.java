@@ -89,17 +89,20 @@ class AgentFleetTest {
     private List<Server> createFleet(String fleet) throws IOException {
         List<Server> servers = new ArrayList<>();
         List<String> machines = new ArrayList<>();
+        List<String> members = new ArrayList<>();
         for (int number = 1; number <= SERVERS; number++) {
             String name = fleet + "-" + number;
             Server server = Server.create(SHELL, network.resolve(name), name);
             server.given("$Fake.hotfixes = @('%s'); $Fake.offers = @{ %s = 'restart' }; Update-FakeBuild"
                     .formatted(WindowsFleet.DECEMBER, BASELINE));
             servers.add(server);
+            members.add(WindowsFleet.UNLICENSED.formatted(name));
             machines.add("{\"machine\": \"%s\", \"product\": \"windows-server-2025\", \"kb\": \"%s\"}"
                     .formatted(name, WindowsFleet.DECEMBER));
         }
         String clock = "{\"clock\": {\"at\": \"%s\", \"factor\": 1}}".formatted(START);
         call("PUT", "licensing", fleet, clock);
+        call("PUT", "licensing", fleet + "/machines", members.toString());
         call("PUT", "patch", fleet, clock);
         call("PUT", "patch", fleet + "/machines", machines.toString());
         return servers;

@@ -28,6 +28,10 @@ final class WindowsFleet implements AfterEachCallback {
     static final String DECEMBER = "KB5048667";
     static final String FEBRUARY = "/rollouts/2025-02-windows-server-2025";
 
+    /// A machine as licensing-service has it before its agent reports.
+    static final String UNLICENSED = """
+            {"machine": "%s", "facts": {"product": "windows-server-2025", "licence": "disabled", "optIn": false}}""";
+
     private static final Map<Cli, Apis> APIS = new ConcurrentHashMap<>();
 
     private final String path = "fleets/windows-" + UUID.randomUUID();
@@ -125,10 +129,7 @@ final class WindowsFleet implements AfterEachCallback {
     /// Downloads the fleet's agent package into a new folder. It enrols only machines that licensing-service has.
     void unpack(Path folder, String... options) throws IOException {
         if (licensing("GET", "/machines", null).path("items").isEmpty()) {
-            licensing(
-                    "PUT",
-                    "/machines",
-                    each("{\"machine\": \"%s\", \"facts\": {\"product\": \"windows-server-2025\"}}"));
+            licensing("PUT", "/machines", each(UNLICENSED));
         }
         String zip = folder + ".zip";
         Cli.Result result =
