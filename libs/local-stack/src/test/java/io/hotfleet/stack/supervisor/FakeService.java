@@ -1,6 +1,5 @@
 package io.hotfleet.stack.supervisor;
 
-import java.net.URI;
 import com.sun.net.httpserver.HttpServer;
 import io.hotfleet.stack.Service;
 import java.io.IOException;
@@ -8,6 +7,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.jar.Attributes;
