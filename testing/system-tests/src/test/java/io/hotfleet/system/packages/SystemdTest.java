@@ -51,6 +51,8 @@ class SystemdTest {
                 folder);
         Files.copy(deb, server.file("/srv/" + deb.getFileName()));
         Files.writeString(server.file("/etc/hosts"), "127.0.0.1 localhost patch.contoso.example\n");
+        // sudo prints a warning unless it can resolve the host name.
+        Files.writeString(server.file("/etc/hostname"), "localhost\n");
         server.boot();
 
         String link = server.run(block("sudo apt install ").replaceFirst("hotfleet_\\S+", "" + deb.getFileName()))
