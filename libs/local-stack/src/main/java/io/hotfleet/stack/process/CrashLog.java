@@ -13,7 +13,9 @@ final class CrashLog {
     private static final int CHARS_MAX = 400;
     private static final List<Pattern> REASONS = List.of(
             Pattern.compile("Caused by: ((?:(?!\\\\[nr])[^\\n\"])+)"),
-            Pattern.compile("\"level\":\"ERROR\".*?\"message\":\"((?:[^\"\\\\]|\\\\.)*)\""));
+            Pattern.compile("\"level\":\"ERROR\".*?\"message\":\"((?:[^\"\\\\]|\\\\.)*)\""),
+            // an invalid setting
+            Pattern.compile("SRCFG\\d+: ([^\\n\\r]+)"));
 
     private CrashLog() {}
 

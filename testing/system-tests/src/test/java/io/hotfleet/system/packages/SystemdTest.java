@@ -53,6 +53,10 @@ class SystemdTest {
         Files.writeString(server.file("/etc/hosts"), "127.0.0.1 localhost patch.contoso.example\n");
         // sudo prints a warning unless it can resolve the host name.
         Files.writeString(server.file("/etc/hostname"), "localhost\n");
+        // Both save processor time. LinuxPackagesTest covers the creation of start caches.
+        Files.writeString(
+                server.file("/etc/default/hotfleet"),
+                "HOTFLEET_JAVA_OPTIONS=-XX:TieredStopAtLevel=1\nHOTFLEET_LEARN=0\n");
         server.boot();
 
         String link = server.run(block("sudo apt install ").replaceFirst("hotfleet_\\S+", "" + deb.getFileName()))
