@@ -10,7 +10,7 @@ import io.hotfleet.rest.filter.BodyCheck;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
-import jakarta.inject.Singleton;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
@@ -25,7 +25,7 @@ import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 /// Refuses an upload before it is parsed, unless its sender is signed in. The parser does not limit the headers of a
 /// part (CVE-2026-16308), and writes files to the disk. The console cannot verify a token, so it has patch-service do
 /// that.
-@Singleton
+@ApplicationScoped // Filters are created before a REST client can be, and the proxy defers that.
 class UploadGate {
     /// The sign-in form needs no token, and is much smaller.
     private static final long ANONYMOUS_BYTES_MAX = 65_536;
