@@ -15,6 +15,7 @@ import io.vertx.core.Vertx;
 import io.vertx.ext.mail.MailClient;
 import io.vertx.ext.mail.MailConfig;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +54,8 @@ class OAuthMailTest {
         MailServer.OAUTH_ATTEMPTS.clear();
         settings.putAll(smtp.start());
         smtp.oauthRefusal = "";
-        entra = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/contoso/oauth2/v2.0/token", this::issue);
+        entra = HttpServer.create(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/contoso/oauth2/v2.0/token", this::issue);
         entra.start();
         Files.writeString(folder.resolve("mail"), SECRET + "\n");
         settings.remove("quarkus.mailer.username");
