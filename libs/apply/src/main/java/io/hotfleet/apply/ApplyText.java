@@ -25,8 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The result of `apply` as text. Only warnings and later updates can move behind the [Fold]; risks and changes never
-// do.
+/// The result of `apply` as text. Risks and changes never move behind the [Fold].
 final class ApplyText {
 
     private static final int NAMES_SHOWN_MAX = 3;

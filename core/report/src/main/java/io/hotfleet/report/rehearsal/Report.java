@@ -133,8 +133,7 @@ public record Report(
     /// @param steps with the placeholders filled in that have one value for all machines; empty in a report of an
     ///     earlier version
     /// @param resourceIds by name, for the named machines whose Azure resource is known
-    /// @param afterUpgrade how many of `machines` need it only once their Windows version can hotpatch; absent if
-    // none
+    /// @param afterUpgrade how many of `machines` need it only once their Windows version can hotpatch, if any
     /// @param namesWithoutUpgrade the first of the other machines, if `afterUpgrade` is present
     public record WorkItem(
             String remedy,
