@@ -97,7 +97,7 @@ record PlanText(PlanSections words) {
 
     private Section rings() {
         List<Row> rows = words.grouped(entry -> entry.start() != null, Entry::ring).stream()
-                .sorted(Comparator.comparing(
+                .sorted(Comparator.comparingInt(
                         ring -> words.plan().rings().indexOf(ring.getFirst().ring())))
                 .map(ring -> {
                     List<LocalDate> nights = ring.stream()
