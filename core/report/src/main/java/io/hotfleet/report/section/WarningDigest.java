@@ -61,16 +61,10 @@ public record WarningDigest(List<String> lines, boolean complete) {
                     ? english.get(index)
                     : List.of(diagnostic.code(), diagnostic.arguments().getOrDefault("issue", ""));
             Harm harm = diagnostic == null ? Harm.UNRATED : Harm.of(diagnostic);
-            Alike earlier = groups.putIfAbsent(
-                    kind,
-                    new Alike(
-                            harm,
-                            texts.get(index),
-                            Stream.ofNullable(diagnostic)
-                                    .flatMap(WarningDigest::subjects)
-                                    .limit(SUBJECTS_MAX)
-                                    .toList(),
-                            new ArrayList<>()));
+            List<String> named = diagnostic == null
+                    ? List.of()
+                    : subjects(diagnostic).limit(SUBJECTS_MAX).toList();
+            Alike earlier = groups.putIfAbsent(kind, new Alike(harm, texts.get(index), named, new ArrayList<>()));
             if (earlier != null && diagnostic != null) {
                 earlier.others().add(diagnostic);
             }
@@ -119,8 +113,9 @@ public record WarningDigest(List<String> lines, boolean complete) {
         if (!named.isEmpty()) {
             return named.stream();
         }
-        return warning.machines().isEmpty()
-                ? Stream.ofNullable(warning.location()).map(Object::toString)
+        Diagnostic.FileLocation location = warning.location();
+        return warning.machines().isEmpty() && location != null
+                ? Stream.of(location.toString())
                 : warning.machines().stream();
     }
 
