@@ -76,6 +76,15 @@ final class SetupOptions {
             throw Failure.badInput(Objects.toString(
                     proposal.problem(), "--from takes tables and exports, but one of the files is a fleet file"));
         }
+        if (rings.isEmpty() && !proposal.exemptGroups().isEmpty()) {
+            throw Failure.badInput(
+                    "the patch group %s seems to list servers that must not be patched automatically, but every server of a fleet gets updates; delete their rows, or accept this with --rings %s"
+                            .formatted(
+                                    String.join(", ", proposal.exemptGroups()),
+                                    proposal.groups().stream()
+                                            .map(SetupProposal.PatchGroup::name)
+                                            .collect(Collectors.joining(","))));
+        }
         String command = Stream.of(
                         Stream.of("hotfleet", "apply", "--dry-run", output.standardOutput() ? "FILE" : name),
                         files.stream(),
@@ -110,7 +119,8 @@ final class SetupOptions {
                     .propose(LocalFiles.sources(columns.files(files)), LocalVendorData.current());
         } catch (InvalidInput e) {
             InvalidInput.Violation first = e.violations().getFirst();
-            throw Failure.badInput(first.where().replace("/", "--") + " " + first.detail());
+            throw Failure.badInput(
+                    first.where().replace("/", "--").replace("testWindow", "test-window") + " " + first.detail());
         } catch (FleetInvalid e) {
             throw Failure.badInput(String.valueOf(e.getMessage()));
         }

@@ -2,6 +2,7 @@ package io.hotfleet.domain.apply;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// What uploaded tables contain, and the fleet file to apply beside them.
@@ -31,5 +32,23 @@ public record SetupProposal(
     /// @param meaning empty if the column is not read
     public record TableColumn(String heading, String meaning, List<String> examples) {}
 
-    public record PatchGroup(String name, int machines) {}
+    public record PatchGroup(String name, int machines) {
+        private static final Pattern EXEMPT = Pattern.compile(
+                "(?i).*(?<!\\p{L})(manual|manuell|by.?hand|exclu|exempt|ausgeschlossen|ausgenommen|ausnahme"
+                        + "|(no|not|don.?t|never|nicht|nie|kein\\p{L}*).?(auto\\p{L}*.?)?(patch|update|reboot|restart|neustart)).*"
+                        + "|none|never|no|keine?|nie|nein");
+
+        /// Whether its name says that its servers are not to be patched automatically.
+        public boolean seemsExempt() {
+            return EXEMPT.matcher(name).matches();
+        }
+    }
+
+    /// Every machine of a fleet gets updates, so these groups become rings only if the user confirms it.
+    public List<String> exemptGroups() {
+        return groups.stream()
+                .filter(group -> group.machines() > 0 && group.seemsExempt())
+                .map(PatchGroup::name)
+                .toList();
+    }
 }

@@ -1,6 +1,7 @@
 package io.hotfleet.inventory.setup;
 
 import io.hotfleet.domain.InvalidInput;
+import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.apply.SetupProposal;
 import io.hotfleet.domain.apply.SetupProposal.PatchGroup;
 import io.hotfleet.domain.cluster.MachineGroup;
@@ -9,6 +10,8 @@ import io.hotfleet.domain.fleet.FailureGate;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
+import io.hotfleet.domain.fleet.ScheduleText;
+import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.ring.NamePatterns;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.Fleet;
@@ -18,6 +21,7 @@ import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.inventory.reader.TableSurvey;
 import io.hotfleet.inventory.table.Column;
+import io.hotfleet.windows.HostName;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -27,6 +31,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -58,13 +63,14 @@ public record FleetSetup(
     private static final Policy.Ring PILOT =
             new Policy.Ring("pilot", 5, 2 * PatchGroups.SOAK_MINUTES, null, null, null, 1, null, null);
     private static final Policy.Ring BROAD = new Policy.Ring("broad", 100, 0, null, null, null, null, 50.0, 60);
-    private static final Pattern CONTROLLER_NAME = Pattern.compile("(?i)([^.]*[-_])?dc[-_]?[0-9]+(\\..*)?");
+    private static final Pattern CONTROLLER_NAME = Pattern.compile("(?i)[^.]*dc[-_]?[0-9]+(\\..*)?");
     private static final String RING = "ring=";
     private static final int EXAMPLES = 3;
     private static final int WINDOWS_MAX = 20;
 
     /// @throws InvalidInput if an answer is not acceptable
     public SetupProposal propose(List<Source> files, VendorData vendor) {
+        checkAnswers();
         List<String> mappings = new ArrayList<>(files.getFirst().columns());
         List<TableSurvey.Found> columns = TableSurvey.of(files);
         if (test.isEmpty() && mappings.stream().noneMatch(FleetSetup::mapsRing)) {
@@ -94,7 +100,9 @@ public record FleetSetup(
             columns.stream()
                     .filter(column -> column.meaning().equals(Column.Other.RING.label()))
                     .forEach(column -> column.values().forEach((cell, rows) -> cells.merge(cell, rows, Integer::sum)));
-            List<PatchGroup> groups = PatchGroups.of(cells, rings);
+            List<PatchGroup> named = PatchGroups.of(cells, rings);
+            List<PatchGroup> groups =
+                    hasFleetFile || named.isEmpty() ? named : counted(named, mapped(files, mappings), vendor);
             List<String> controllers = controllers(tables);
             String text = zone == null || hasFleetFile ? null : text(policy(zone, groups, tables), controllers);
             Fleet result = text == null ? tables : beside(text, mapped(files, mappings), vendor);
@@ -116,6 +124,45 @@ public record FleetSetup(
             return new SetupProposal(
                     shown, meanings, mappings, e.getMessage(), null, 0, 0, List.of(), List.of(), List.of(), null);
         }
+    }
+
+    /// Reading the written file would find these faults too, but would name a line that the user has never seen.
+    private void checkAnswers() {
+        if (!HostName.isValid(fleet)) {
+            throw new InvalidInput("/fleet", "\"%s\" is not %s".formatted(fleet, HostName.ACCEPTED));
+        }
+        check("/zone", zone, ScheduleText::zone);
+        check("/window", window, FleetSetup::requireTimes);
+        check("/testWindow", testWindow, FleetSetup::requireTimes);
+    }
+
+    private static void check(String pointer, @Nullable String answer, Consumer<String> reader) {
+        try {
+            if (answer != null) {
+                reader.accept(answer);
+            }
+        } catch (IllegalArgumentException e) {
+            throw new InvalidInput(pointer, "\"%s\" is not accepted: %s".formatted(answer, e.getMessage()));
+        }
+    }
+
+    /// A new fleet has no named schedules.
+    private static void requireTimes(String answer) {
+        if (Window.parse(answer).name() != null) {
+            throw new IllegalArgumentException(ScheduleText.EXPECTED);
+        }
+    }
+
+    /// Counts machines instead of rows, which may be repeated or have a product that Hotfleet does not patch.
+    private static List<PatchGroup> counted(List<PatchGroup> groups, List<Source> tables, VendorData vendor) {
+        FleetText text = new FleetText();
+        text.section("fleet", "count");
+        text.policy(Policy.DEFAULT.with(PolicySetting.RINGS, PatchGroups.rings(groups)));
+        return beside(text.toString(), tables, vendor).policy().rings().stream()
+                .map(ring -> new PatchGroup(
+                        Objects.requireNonNull(ring.name()),
+                        ring.assigned() == null ? 0 : ring.assigned().size()))
+                .toList();
     }
 
     /// A window that would fall back to UTC is written without a zone, because it will get the fleet's.
@@ -141,10 +188,15 @@ public record FleetSetup(
     }
 
     private Policy policy(String timeZone, List<PatchGroup> groups, Fleet tables) {
-        if (window == null && tables.machines().stream().anyMatch(machine -> machine.window() == null)) {
+        List<String> without = tables.machines().stream()
+                .filter(machine -> machine.window() == null)
+                .map(Machine::name)
+                .toList();
+        if (window == null && !without.isEmpty()) {
             throw new InvalidInput(
                     "/window",
-                    "is missing, and the tables do not give every machine one; specify one such as \"saturday 22:00-04:00\"");
+                    "is missing, and the tables have none for %s; specify one such as \"saturday 22:00-04:00\""
+                            .formatted(ChangeWords.names(without)));
         }
         List<Policy.Ring> chosen = rings(groups, tables);
         Policy policy = PROTECTED
@@ -163,12 +215,7 @@ public record FleetSetup(
             }
             int ungrouped = tables.machines().size()
                     - groups.stream().mapToInt(PatchGroup::machines).sum();
-            // Machines without a group must not become test servers.
-            return PatchGroups.rings(
-                    ungrouped > 0 && (groups.size() == 1 || PatchGroups.allComeEarly(groups))
-                            ? Stream.concat(groups.stream(), Stream.of(new PatchGroup("others", ungrouped)))
-                                    .toList()
-                            : groups);
+            return PatchGroups.rings(PatchGroups.withOthers(groups, Math.max(0, ungrouped)));
         }
         for (String entry : test) {
             NamePatterns pattern = NamePatterns.of(List.of(entry));

@@ -6,6 +6,7 @@ import io.hotfleet.domain.apply.SetupProposal.PatchGroup;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.document.Headings;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +35,8 @@ final class PatchGroups {
         return HEADING.matcher(Headings.key(heading)).matches();
     }
 
-    /// Test groups first, and critical ones last. Spellings that differ only in case or punctuation are one group.
+    /// Test groups first, and critical and exempt ones last. Spellings that differ only in case or punctuation are one
+    /// group.
     ///
     /// @param order every group, to replace that order; or empty
     static List<PatchGroup> of(Map<String, Integer> cells, List<String> order) {
@@ -69,8 +71,11 @@ final class PatchGroups {
     /// The largest later group of production servers also takes the machines that have no group.
     static List<Policy.Ring> rings(List<PatchGroup> groups) {
         PatchGroup broad = groups.subList(1, groups.size()).reversed().stream()
-                .filter(group -> rank(group) >= PRODUCTION)
+                .filter(group -> rank(group) >= PRODUCTION && !group.seemsExempt())
                 .max(Comparator.comparingInt(PatchGroup::machines))
+                .or(() -> groups.reversed().stream()
+                        .filter(group -> !group.seemsExempt())
+                        .findFirst())
                 .orElse(groups.getLast());
         return groups.stream()
                 .map(group -> new Policy.Ring(
@@ -78,11 +83,24 @@ final class PatchGroups {
                 .toList();
     }
 
-    static boolean allComeEarly(List<PatchGroup> groups) {
-        return groups.stream().allMatch(group -> rank(group) < PRODUCTION);
+    /// Adds a group for the machines that have none, unless a later production group takes them. They must not
+    /// become test servers.
+    static List<PatchGroup> withOthers(List<PatchGroup> groups, int ungrouped) {
+        if (ungrouped == 0
+                || groups.stream().skip(1).anyMatch(group -> rank(group) >= PRODUCTION && !group.seemsExempt())) {
+            return groups;
+        }
+        List<PatchGroup> all = new ArrayList<>(groups);
+        long exempt =
+                groups.reversed().stream().takeWhile(PatchGroup::seemsExempt).count();
+        all.add(groups.size() - (int) exempt, new PatchGroup("others", ungrouped));
+        return all;
     }
 
     private static int rank(PatchGroup group) {
+        if (group.seemsExempt()) {
+            return PRODUCTION + 2;
+        }
         String name = group.name().toLowerCase(Locale.ROOT);
         List<Pattern> early = List.of(TEST, TRIAL, PILOT);
         return IntStream.range(0, early.size())

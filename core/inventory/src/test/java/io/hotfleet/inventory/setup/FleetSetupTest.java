@@ -31,6 +31,9 @@ class FleetSetupTest {
     Kritisch,Büro,Pre-Prod,Testsystem | Testsystem,Pre-Prod,Büro,Kritisch
     Latest,Critical,Non-critical,Dev  | Dev,Latest,Non-critical,Critical
     Test,-,Test                       | Test,others
+    Prod B,Do not patch,Dev,Prod A    | Dev,Prod-A,Prod-B,Do-not-patch
+    Welle 1,Manuell,Test,Kritisch     | Test,Welle-1,Kritisch,Manuell
+    Test,-,Excluded                   | Test,others,Excluded
     Prod,Prod                         | Prod
     """)
     void patchGroupsBecomeRingsWithTestGroupsFirst(String cells, String rings) {
@@ -79,6 +82,57 @@ class FleetSetupTest {
         assertThatThrownBy(() -> fleet(PLAIN, List.of("test-*"), List.of())).hasMessageContaining("matches no machine");
         assertThatThrownBy(() -> fleet(PLAIN, List.of(), List.of("Prod")))
                 .hasMessageContaining("each patch group once");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Do not patch,true",
+        "Don't reboot,true",
+        "NoPatch,true",
+        "Manual,true",
+        "Nicht patchen,true",
+        "Keine,true",
+        "Non-critical,false",
+        "North,false",
+        "Reno patch,false",
+        "Patch group 1,false"
+    })
+    void groupsThatSeemExemptFromPatchingAreNamed(String group, boolean exempt) {
+        String table = "Server,Patch group\na1,Test\na2,Prod\na3," + group + "\n";
+        assertThat(propose(table, List.of(), List.of()).exemptGroups()).hasSize(exempt ? 1 : 0);
+    }
+
+    @Test
+    void rowOfAnUnsupportedProductMakesNoTestServerOfAMachineWithoutAGroup() {
+        String table = "Server,OS,Patch group\nold,Windows Server 2012 R2,Test\n"
+                + "t1,Windows Server 2025 Standard,Test\nerp,Windows Server 2025 Standard,\n";
+        assertThat(propose(table, List.of(), List.of()).groups())
+                .containsExactly(new SetupProposal.PatchGroup("Test", 1));
+        assertThat(fleet(table, List.of(), List.of()).policy().rings())
+                .extracting(Policy.Ring::name)
+                .containsExactly("Test", "others");
+    }
+
+    @Test
+    void controllersAreRecognisedAfterAnyPrefix() {
+        assertThat(propose("Server\nSRVDC01\nnycaddc2\ndcom1\n", List.of(), List.of())
+                        .controllers())
+                .containsExactly("SRVDC01", "nycaddc2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    My fleet | UTC          | Sat 22:00 6h    |          | /fleet: "My fleet"
+    f        | Europe/Berln | Sat 22:00 6h    |          | /zone: "Europe/Berln"
+    f        | UTC          | third Wednesday |          | /window: "third Wednesday"
+    f        | UTC          | Sat 22:00 6h    | Saturday | /testWindow: "Saturday"
+    f        | UTC          |                 |          | /window: is missing, and the tables have none for lab-1, DC01
+    """)
+    void faultyAnswerIsNamedInsteadOfALineOfTheWrittenFile(
+            String name, String zone, String window, String testWindow, String message) {
+        FleetSetup setup = new FleetSetup(name, zone, List.of(), List.of(), window, testWindow, false);
+        assertThatThrownBy(() -> setup.propose(List.of(source("a.csv", PLAIN, List.of())), VendorFiles.shipped()))
+                .hasMessageStartingWith(message);
     }
 
     @Test
