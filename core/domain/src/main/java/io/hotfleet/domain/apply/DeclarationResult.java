@@ -60,14 +60,18 @@ public record DeclarationResult(
                 review);
     }
 
-    /// With the changes in licensing-service.
+    /// With the changes in licensing-service. It also stores retired machines, so it cannot say which are extra.
     public DeclarationResult and(boolean alsoChanged, List<Change> more) {
         return new DeclarationResult(
                 created,
                 changed || alsoChanged,
                 at,
                 paused,
-                Changes.merged(changes, more),
+                Changes.merged(
+                        changes,
+                        more.stream()
+                                .filter(change -> change.action() != Change.Action.EXTRA)
+                                .toList()),
                 next,
                 policy,
                 untestedClusters,
