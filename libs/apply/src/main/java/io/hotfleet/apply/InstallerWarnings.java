@@ -7,17 +7,22 @@ import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.fleet.ClusteredRole;
+import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.FleetRings;
 import io.hotfleet.inventory.Machine;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Warns of updates that nobody installs, and of Azure installing them without a slot. Neither can harm a simulation.
 final class InstallerWarnings {
@@ -32,7 +37,7 @@ final class InstallerWarnings {
             warnings.add(Diagnostic.of(DiagnosticCode.OTHER_UPDATES_NOT_INSTALLED));
         }
         if (policy.installsOtherUpdates() && policy.otherUpdates() == Policy.OtherUpdates.WITH_RESTART) {
-            warnings.addAll(shortWindows(declared.fleet()));
+            warnings.addAll(shortWindows(declared, policy));
         }
         // The bypass flag of a VM's export is what the portal calls Customer Managed Schedules.
         Set<String> scheduled = declared.assessment().diagnostics().stream()
@@ -51,19 +56,23 @@ final class InstallerWarnings {
         return warnings;
     }
 
-    private static List<Diagnostic> shortWindows(Fleet fleet) {
+    private static List<Diagnostic> shortWindows(DeclaredFleet declared, Policy policy) {
+        Fleet fleet = declared.fleet();
+        IntFunction<@Nullable MaintenanceWindow> ringWindow = ringWindows(declared, policy);
         Map<String, Cluster> clusters =
                 fleet.clusters().stream().collect(Collectors.toMap(Cluster::name, cluster -> cluster));
         Assumptions assumed = fleet.assumptions();
         List<String> names = new ArrayList<>();
         long longest = 0;
-        for (Machine machine : fleet.machines()) {
+        for (int i = 0; i < fleet.machines().size(); i++) {
+            Machine machine = fleet.machines().get(i);
             Cluster cluster = clusters.get(machine.cluster());
-            Window window = cluster == null ? machine.window() : cluster.window();
+            Window own = cluster == null ? machine.window() : cluster.window();
+            MaintenanceWindow window = own == null ? ringWindow.apply(i) : own.resolve();
             long seconds = assumed.longestSeconds(
                             assumed.cumulativeInstall(), true, cluster == null ? 0 : rolesPerNode(cluster))
                     + assumed.furtherInstall().longestSeconds();
-            if (window != null && seconds > window.resolve().seconds()) {
+            if (window != null && seconds > window.seconds()) {
                 names.add(machine.name());
                 longest = Math.max(longest, seconds);
             }
@@ -72,6 +81,19 @@ final class InstallerWarnings {
                 ? List.of()
                 : List.of(Diagnostic.of(DiagnosticCode.WINDOW_OMITS_OTHER_UPDATES, Math.ceilDiv(longest, 60))
                         .about(names));
+    }
+
+    /// By a machine's position in the files. Tables alone do not show which of several rings it is in.
+    private static IntFunction<@Nullable MaintenanceWindow> ringWindows(DeclaredFleet declared, Policy policy) {
+        if (policy.allRingWindows().isEmpty()) {
+            return _ -> null;
+        }
+        Map<String, MaintenanceWindow> byName = new HashMap<>();
+        for (int ring = 0; ring < policy.rings().size(); ring++) {
+            byName.put(policy.ringName(ring), policy.windowOfRing(ring));
+        }
+        FleetRings rings = declared.assessment().rings(FleetRings.DEFAULT_SEED);
+        return machine -> byName.get(policy.rings().size() == 1 ? policy.ringName(0) : rings.of(machine));
     }
 
     private static int rolesPerNode(Cluster cluster) {
