@@ -72,6 +72,11 @@ public record FreezeCalendar(Policy policy, List<Period> periods) {
                         || window.at(Math.max(minute, period.start())).start() < until);
     }
 
+    /// The end of the window that is open or comes next, apart from those that freezes cover entirely.
+    public long endOfNext(MaintenanceWindow window, int ring, long minute) {
+        return window.at(open(window, ring, minute).start()).end();
+    }
+
     /// The first stretch from a minute on in which the window is open and the ring is not frozen.
     ///
     /// @param window null for any time

@@ -1,6 +1,7 @@
 package io.hotfleet.patch.fleet.edit;
 
 import io.hotfleet.domain.fleet.ClusteredRole;
+import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.time.Minutes;
@@ -62,9 +63,10 @@ record Chores(LiveTransaction in) {
         });
     }
 
-    /// Holds each machine until the end of the window that is open, or else of the next one.
+    /// Holds each machine until the end of the window that is open, or else of the next one that is not frozen.
     void skipNextWindow(List<String> machines, String reason, String by) {
         Holds holds = new Holds(in);
+        FreezeCalendar freezes = FreezeCalendar.of(in.plan().definition().policy());
         units(machines).forEach((machine, unit) -> {
             MaintenanceWindow window = unit.window();
             if (window == null) {
@@ -80,7 +82,7 @@ record Chores(LiveTransaction in) {
                         ProblemType.LIMIT_REACHED,
                         "A fleet can have at most %,d holds. Hold a ring instead.".formatted(Holds.HOLDS_MAX));
             }
-            Instant end = Minutes.instant(window.at(Minutes.of(in.real())).end());
+            Instant end = Minutes.instant(freezes.endOfNext(window, unit.ring(), Minutes.of(in.real())));
             if (holds.find(name)
                     .filter(hold -> machine.equals(hold.machine())
                             && (hold.until() == null || !hold.until().isBefore(end)))
