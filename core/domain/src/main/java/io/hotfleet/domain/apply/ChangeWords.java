@@ -8,6 +8,7 @@ import io.hotfleet.domain.fleet.HealthCheck;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
+import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.ChangeText;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
@@ -85,7 +86,7 @@ public final class ChangeWords {
             return ChangeText.VALUE_NONE.of();
         }
         return switch (field) {
-            case "window" -> Message.verbatim(MaintenanceWindow.parse(text).spelled());
+            case "window" -> Window.of(MaintenanceWindow.parse(text)).words();
             case "ring", "roles", "machines", "witnessHost", "withoutVote" -> names(List.of(text.split(",", -1)));
             default -> ChangeText.value(text);
         };

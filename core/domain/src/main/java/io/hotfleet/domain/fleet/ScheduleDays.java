@@ -70,6 +70,16 @@ public final class ScheduleDays {
         return monthly(words);
     }
 
+    static String inGerman(Recurrence days) {
+        String word = GERMAN.get(days.day().getValue() - 1);
+        String day = Character.toUpperCase(word.charAt(0)) + word.substring(1);
+        return switch (days) {
+            case Weekly unused -> day;
+            case AfterPatchTuesday after -> "Patchday+" + after.days();
+            case NthWeekday nth -> (nth.ordinal() < 0 ? "letzter" : nth.ordinal() + ".") + " " + day;
+        };
+    }
+
     /// Also in the plural, and abbreviated to two or more letters.
     static DayOfWeek weekday(String word) {
         String key = word.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");

@@ -5,8 +5,11 @@ import io.hotfleet.domain.fleet.MaintenanceWindow.NthWeekday;
 import io.hotfleet.domain.fleet.MaintenanceWindow.Recurrence;
 import io.hotfleet.domain.fleet.MaintenanceWindow.Rule;
 import io.hotfleet.domain.fleet.MaintenanceWindow.Weekly;
+import io.hotfleet.domain.message.CommonText;
+import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.time.WindowsZones;
 import java.time.DateTimeException;
+import java.time.DayOfWeek;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -17,6 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +97,16 @@ public record ScheduleText(List<Rule> rules, @Nullable String zone) {
         }
     }
 
+    /// In each language, as [#parse] reads it.
+    static Message words(List<Rule> rules) {
+        return CommonText.BILINGUAL.of(print(rules), print(rules, ScheduleDays::inGerman, "täglich"));
+    }
+
     static String print(List<Rule> rules) {
+        return print(rules, ScheduleText::print, "daily");
+    }
+
+    private static String print(List<Rule> rules, Function<Recurrence, String> days, String daily) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < rules.size(); i++) {
             Rule rule = rules.get(i);
@@ -102,10 +115,11 @@ public record ScheduleText(List<Rule> rules, @Nullable String zone) {
                     && rule.recurrence() instanceof Weekly
                     && next.recurrence() instanceof Weekly
                     && times(rule).equals(times(next));
-            text.append(print(rule.recurrence()))
+            text.append(days.apply(rule.recurrence()))
                     .append(shared ? ", " : " " + times(rule) + (next == null ? "" : "; "));
         }
-        return text.toString().replace(String.join(", ", Window.DAYS), "daily");
+        String week = Stream.of(DayOfWeek.values()).map(Weekly::new).map(days).collect(Collectors.joining(", "));
+        return text.toString().replace(week, daily);
     }
 
     static String print(Recurrence days) {

@@ -1,6 +1,8 @@
 package io.hotfleet.domain.fleet;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.hotfleet.domain.message.CommonText;
+import io.hotfleet.domain.message.Message;
 import java.time.DayOfWeek;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -83,6 +85,15 @@ public record Window(
     /// What [#parse] reads back.
     public String text() {
         return name != null ? name : ScheduleText.print(stated().rules()) + (zone == null ? "" : " " + zone);
+    }
+
+    /// Its rules and zone in the reader's language, or its name if it has only that.
+    public Message words() {
+        if (schedule == null && start == null) {
+            return Message.verbatim(name);
+        }
+        Message rules = ScheduleText.words(stated().rules());
+        return zone == null ? rules : CommonText.SPACED.of(rules, zone);
     }
 
     /// The same in a zone, unless it has its own or follows a named schedule.

@@ -7,6 +7,8 @@ public enum CommonText implements MessageCode {
     TIME("{0}", "{0}"),
     DURATION("{0}", "{0}"),
     NUMBER("{0}", "{0}"),
+    /// The same text in English and in German, for what no pattern can express.
+    BILINGUAL("{0}", "{0}"),
     JOINED("{0}", "{0}"),
     SPACED("{0} {1}", "{0} {1}"),
     EXPLAINED("{0}: {1}", "{0}: {1}"),

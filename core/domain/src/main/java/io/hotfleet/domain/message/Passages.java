@@ -52,6 +52,7 @@ final class Passages {
                 format.setMaximumFractionDigits(DECIMALS_MAX);
                 add(format.format(new BigDecimal(first.toString())));
             }
+            case BILINGUAL -> add(!forApi && TimeText.isGerman(locale) ? arguments.getLast() : first);
             case JOINED -> {
                 for (int i = 1; i < arguments.size(); i++) {
                     if (i > 1) {

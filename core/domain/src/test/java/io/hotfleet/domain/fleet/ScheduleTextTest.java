@@ -3,7 +3,9 @@ package io.hotfleet.domain.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,5 +67,21 @@ class ScheduleTextTest {
             assertThat(MaintenanceWindow.parse(stored).text()).isEqualTo(stored);
         }
         assertThat(Window.parse("Sat 22:00-04:00").resolve().text()).isEqualTo("saturday 22:00 6 UTC");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            third wednesday 22:00-04:00 Europe/Berlin | 3. Mittwoch 22:00-04:00 Europe/Berlin
+            last sunday 01:00 90m | letzter Sonntag 01:00 1h30m
+            daily 02:00-04:00 | täglich 02:00-04:00
+            wed, fri 09:00 3h; patch-tuesday+3 22:00-04:00 | Mittwoch, Freitag 09:00 3h; Patchday+3 22:00-04:00
+            saturday 22:00 6 UTC | Samstag 22:00 6h UTC
+            weekend | weekend
+            """)
+    void isWordedInGermanAsItCanBeEntered(String written, String german) {
+        Window window = Window.parse(written);
+        assertThat(window.words().text(Locale.GERMAN, ZoneOffset.UTC)).isEqualTo(german);
+        assertThat(window.words()).hasToString(window.text());
+        assertThat(Window.parse(german)).isEqualTo(window);
     }
 }

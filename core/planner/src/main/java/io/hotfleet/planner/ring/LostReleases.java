@@ -172,9 +172,9 @@ public record LostReleases(Message cause, Message remedy, List<Integer> units) {
 
     private static Stream<Message> windows(
             LayoutSearch.Layout layout, Map<Cohort, List<Integer>> cohorts, Topology topology) {
-        record Move(int ring, String from, String to) {}
-        Map<Move, List<Integer>> moves =
-                new TreeMap<>(Comparator.comparingInt(Move::ring).thenComparing(Move::from));
+        record Move(int ring, Message from, Message to) {}
+        Map<Move, List<Integer>> moves = new TreeMap<>(Comparator.comparingInt(Move::ring)
+                .thenComparing(move -> move.from().toString()));
         cohorts.forEach((cohort, units) -> {
             MaintenanceWindow from = cohort.window();
             if (from != null) {
@@ -194,16 +194,18 @@ public record LostReleases(Message cause, Message remedy, List<Integer> units) {
                         names(move.getValue(), topology)));
     }
 
-    /// As in a fleet file. A simple one lacks the start and the zone, which no layout changes.
-    private static String spelled(MaintenanceWindow schedule) {
-        if (!schedule.isSimple()) {
-            return schedule.text();
-        }
+    /// As in a fleet file. In English, a simple one lacks the start and the zone, which no layout changes.
+    private static Message spelled(MaintenanceWindow schedule) {
         Window window = Window.of(schedule);
-        return (window.day() == null
-                        ? "afterPatchTuesday: " + window.daysAfterPatchTuesday() + "d"
-                        : "day: " + window.day())
-                + ", hours: " + window.hours();
+        if (!schedule.isSimple()) {
+            return schedule.name() == null ? window.words() : CommonText.EXPLAINED.of(schedule.name(), window.words());
+        }
+        return CommonText.BILINGUAL.of(
+                (window.day() == null
+                                ? "afterPatchTuesday: " + window.daysAfterPatchTuesday() + "d"
+                                : "day: " + window.day())
+                        + ", hours: " + window.hours(),
+                window.words());
     }
 
     private static Message names(List<Integer> units, Topology topology) {
