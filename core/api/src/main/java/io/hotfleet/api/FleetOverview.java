@@ -44,6 +44,14 @@ public record FleetOverview(
         return status.blocked() - baselineDue;
     }
 
+    /// Those of the blocked machines whose version of Windows cannot be hotpatched.
+    public long cumulativeOnly() {
+        return remedies.stream()
+                .filter(count -> Remedy.UPGRADE_TO_SERVER_2025.name().equals(count.remedy()))
+                .mapToLong(RemedyCount::machines)
+                .sum();
+    }
+
     public record StatusCounts(long eligible, long blocked, long unknown) {}
 
     public record TrackCounts(long on, long off, long unknown, long none) {}

@@ -81,6 +81,24 @@ public record MachineRow(
         return baselineDue ? BASELINE_DUE : status;
     }
 
+    /// Whether its version of Windows cannot be hotpatched, so that its other gates do not matter.
+    public boolean cumulativeOnly() {
+        return gates.stream()
+                .anyMatch(gate -> Remedy.UPGRADE_TO_SERVER_2025.name().equals(gate.remedy()));
+    }
+
+    /// Whether the work list has this remedy for it.
+    public boolean needs(Remedy remedy) {
+        return cumulativeOnly()
+                ? remedy == Remedy.UPGRADE_TO_SERVER_2025
+                : gates.stream().anyMatch(gate -> remedy.name().equals(gate.remedy()));
+    }
+
+    /// The [#label] in the console, where a blocked machine is red.
+    public String badge() {
+        return cumulativeOnly() ? "CUMULATIVE_ONLY" : label();
+    }
+
     public boolean unhealthy() {
         return concerns.stream().anyMatch(Concern::unhealthy);
     }

@@ -183,7 +183,7 @@ final class MachineQuery {
                 && is(unhealthy, String.valueOf(row.unhealthy()))
                 && is(failed, String.valueOf(row.failedKb() != null))
                 && (gate == null || row.gates().stream().anyMatch(closed -> is(gate, closed.gate())))
-                && (remedy == null || row.gates().stream().anyMatch(closed -> is(remedy, closed.remedy())))
+                && (remedy == null || row.needs(remedy))
                 && (wantedRole == null || row.roles().stream().anyMatch(wantedRole::equalsIgnoreCase))
                 && is(track, row.track())
                 && is(kb, Objects.requireNonNullElse(row.kb(), UNKNOWN))

@@ -59,6 +59,7 @@ final class OverviewCounter {
         // One remedy may open several gates of a machine.
         Map<Remedy, Finding> needed = new EnumMap<>(Remedy.class);
         gates.forEach(gate -> needed.putIfAbsent(gate.remedy(), gate));
+        needed.keySet().removeIf(remedy -> !row.needs(remedy));
         needed.forEach((remedy, gate) -> remedies.merge(
                 remedy,
                 new FleetOverview.RemedyCount(remedy.name(), gate.restart(), 1, gate.command(), gate.steps()),
