@@ -2,6 +2,8 @@ package io.hotfleet.system.nativeimage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.access.Operation;
+import io.hotfleet.access.Operations;
 import io.hotfleet.system.stack.BesideSharedStack;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -93,6 +95,19 @@ class NativeImageTest {
         assertThat(Needs.of(service).enumMethods())
                 .as("expressions of %s that need a method of the enum's own", service.name())
                 .isEmpty();
+    }
+
+    /// Micrometer ignores further paths, also on a JVM, and the alert rules would miss their errors.
+    @ParameterizedTest
+    @MethodSource("services")
+    void everyRouteGetsRequestMetrics(Service service) {
+        String limit = service.properties().getProperty("quarkus.micrometer.binder.http-server.max-uri-tags", "100");
+
+        assertThat(Operations.of(service.name()).rows().stream()
+                        .map(Operation::path)
+                        .distinct())
+                .as("routes of %s, beside tags such as NOT_FOUND", service.name())
+                .hasSizeLessThan(Integer.parseInt(limit) - 10);
     }
 
     @Test

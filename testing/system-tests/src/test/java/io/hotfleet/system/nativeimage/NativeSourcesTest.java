@@ -50,6 +50,16 @@ class NativeSourcesTest {
         assertThat(links.brokenSubstitutions()).isEmpty();
     }
 
+    @ParameterizedTest
+    @MethodSource("services")
+    void theExecutableRunsOnEveryProcessorOfItsArchitecture(Service service) {
+        assumeTrue(MADE, "HOTFLEET_NATIVE_SOURCES=1 says that the native sources were just made");
+
+        assertThat(service.nativeSources().resolve("native-image.args"))
+                .content()
+                .contains("-march=compatibility");
+    }
+
     private static void print(String title, SequencedMap<String, String> needed, Predicate<String> registered) {
         long there = needed.keySet().stream().filter(registered).count();
         System.out.printf(
