@@ -54,8 +54,8 @@ class OAuthMailTest {
         MailServer.OAUTH_ATTEMPTS.clear();
         settings.putAll(smtp.start());
         smtp.oauthRefusal = "";
-        entra = HttpServer.create(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/contoso/oauth2/v2.0/token", this::issue);
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        entra = HttpServer.create(address, 0, "/contoso/oauth2/v2.0/token", this::issue);
         entra.start();
         Files.writeString(folder.resolve("mail"), SECRET + "\n");
         settings.remove("quarkus.mailer.username");
