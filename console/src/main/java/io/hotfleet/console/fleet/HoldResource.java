@@ -1,6 +1,7 @@
 package io.hotfleet.console.fleet;
 
 import io.hotfleet.console.page.Address;
+import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.ProblemException;
@@ -21,6 +22,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestForm;
 import org.jboss.resteasy.reactive.RestQuery;
@@ -38,11 +40,13 @@ class HoldResource {
         this.restraints = restraints;
     }
 
-    record HoldList(String fleet, Page<FleetHold> page, String machine) implements TemplateInstance {}
+    record HoldList(String fleet, Page<FleetHold> page, List<Freeze> freezes, String machine)
+            implements TemplateInstance {}
 
     @GET
     public TemplateInstance list(@PathParam("fleet") String fleet, @RestQuery String after, @RestQuery String machine) {
-        return new HoldList(fleet, restraints.holds(fleet, after), machine);
+        return new HoldList(
+                fleet, restraints.holds(fleet, after), restraints.policy(fleet).allFreezes(), machine);
     }
 
     @POST

@@ -5,6 +5,7 @@ import io.hotfleet.api.BlockView;
 import io.hotfleet.api.RingSchedule;
 import io.hotfleet.api.SlotOutlook;
 import io.hotfleet.console.session.AsViewer;
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.restart.RestartSlot;
@@ -27,6 +28,10 @@ import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 @RegisterClientHeaders(AsViewer.class)
 @Repeated(service = "patch-service")
 interface Restraints {
+    @GET
+    @Path("policy")
+    Policy policy(@PathParam("fleet") String fleet);
+
     @GET
     @Path("holds")
     Page<FleetHold> holds(@PathParam("fleet") String fleet, @QueryParam("after") String after);

@@ -59,6 +59,8 @@ class RolloutResource {
             "UNDOING",
             List.of("abort"));
 
+    private static final Set<String> DECISIONS = Set.of("approve", "resume", "restart");
+
     /// Finding the concerns reads every machine, and this page is polled. A larger rollout links to them.
     private static final int CONCERNS_MACHINES_MAX = 5_000;
 
@@ -86,8 +88,38 @@ class RolloutResource {
             Set<String> blocked,
             List<DecisionLog.RolloutDecision> decisions,
             RingSchedule schedule,
-            WindowAxis axis)
+            WindowAxis axis,
+            Choices choices)
             implements TemplateInstance {}
+
+    /// What an operator can do with a rollout now.
+    ///
+    /// @param approval null if there is none
+    public record Choices(
+            RolloutView rollout, List<String> actions, List<String> suspects, Rollouts.Approved approval) {
+        /// The rollout notices an approval only in its next round.
+        public boolean justApproved() {
+            return approval != null && rollout.waitsFor(WaitCode.APPROVAL);
+        }
+
+        /// The actions that answer the present state. The page explains them, and only lists the others.
+        public List<String> fitting() {
+            return actions.stream()
+                    .filter(action -> DECISIONS.contains(action) && !(action.equals("approve") && justApproved()))
+                    .toList();
+        }
+
+        public List<String> otherActions() {
+            return actions.stream()
+                    .filter(action -> !DECISIONS.contains(action))
+                    .toList();
+        }
+
+        /// The updates whose undo is the alternative to resuming.
+        public List<String> undoable() {
+            return actions.contains("resume") && rollout.undo() == null ? suspects : List.of();
+        }
+    }
 
     record UndoPage(String fleet, RolloutView rollout, UndoPreview preview) implements TemplateInstance {}
 
@@ -137,18 +169,25 @@ class RolloutResource {
         Page<Concern> concerns = now.hasConcerns() && now.machines() <= CONCERNS_MACHINES_MAX
                 ? rollouts.concerns(fleet, rollout)
                 : new Page<>(List.of(), null);
+        List<String> actions = actions(now, blocked);
+        List<String> suspects = RolloutFailure.suspects(failures.items(), concerns.items());
+        Rollouts.Approved approval = rollouts.approvals(fleet).items().stream()
+                .filter(one -> one.rollout().equals(now.id()))
+                .findAny()
+                .orElse(null);
         return new RolloutPage(
                 fleet,
                 now,
                 rollouts.units(fleet, rollout, after),
-                actions(now, blocked),
+                actions,
                 failures,
                 concerns,
-                RolloutFailure.suspects(failures.items(), concerns.items()),
+                suspects,
                 blocked,
                 rollouts.decisions(fleet, rollout).decisions(),
                 schedule,
-                new WindowAxis(schedule.at()));
+                new WindowAxis(schedule.at()),
+                new Choices(now, actions, suspects, approval));
     }
 
     @GET

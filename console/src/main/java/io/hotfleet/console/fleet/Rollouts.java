@@ -22,6 +22,7 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
+import java.time.Instant;
 import java.util.List;
 import org.eclipse.microprofile.rest.client.annotation.RegisterClientHeaders;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
@@ -149,6 +150,12 @@ public interface Rollouts {
 
     /// @param reference such as the number of a change request
     record Approval(String reference) {}
+
+    @GET
+    @Path("fleets/{fleet}/approvals")
+    Page<Approved> approvals(@PathParam("fleet") String fleet);
+
+    record Approved(String rollout, String reference, Instant approved) {}
 
     @GET
     @Path("fleets/{fleet}/rollouts/{rollout}/updates/{kb}/undo")

@@ -1,5 +1,6 @@
 package io.hotfleet.console.page;
 
+import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.HoldText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.Passage;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -20,6 +22,7 @@ import org.jspecify.annotations.NullMarked;
 @TemplateExtension
 final class MessageHtml {
     private static final HtmlEscaper ESCAPER = new HtmlEscaper(List.of());
+    private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
     private MessageHtml() {}
 
@@ -28,6 +31,16 @@ final class MessageHtml {
         return new RawString(language.passages(message).stream()
                 .map(passage -> html(passage, (Locale) locale))
                 .collect(Collectors.joining()));
+    }
+
+    /// @param text a valid schedule
+    static Message asSchedule(String text) {
+        return Window.parse(text).words();
+    }
+
+    /// Warnings put commands and settings into backticks, as on a terminal.
+    static RawString withCode(String text) {
+        return new RawString(CODE.matcher(ESCAPER.map(text, null)).replaceAll("<code>$1</code>"));
     }
 
     static Message asRemark(String stored) {

@@ -2,6 +2,8 @@ package io.hotfleet.console.policy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotfleet.api.FleetMap;
+import io.hotfleet.console.map.Maps;
 import io.hotfleet.console.page.Address;
 import io.hotfleet.console.page.Refusal;
 import io.hotfleet.console.page.Rejection;
@@ -22,7 +24,10 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jboss.resteasy.reactive.RestResponse;
@@ -33,40 +38,85 @@ import org.jboss.resteasy.reactive.RestResponse;
 @RunOnVirtualThread
 @RegisterForReflection(targets = Policy.class, registerFullHierarchy = true)
 class PolicyResource {
+    private static final int NAMES_MAX = 12;
+
     private final Policies policies;
+    private final Maps maps;
     private final ObjectMapper json;
 
-    PolicyResource(@RestClient Policies policies, ObjectMapper json) {
+    PolicyResource(@RestClient Policies policies, @RestClient Maps maps, ObjectMapper json) {
+        this.maps = maps;
         this.json = json;
         this.policies = policies;
     }
 
     /// @param error why the form was refused, if it was
-    record PolicyPage(String fleet, PolicyForm form, boolean saved, List<FleetProblem> faults, Rejection error)
+    record PolicyPage(
+            String fleet,
+            PolicyForm form,
+            boolean saved,
+            List<FleetProblem> faults,
+            Rejection error,
+            Membership membership)
             implements TemplateInstance {}
+
+    public record Membership(Map<Integer, Members> byPosition) {
+        /// Null for a new ring, and until the fleet has been counted.
+        public Members of(int ring) {
+            return byPosition.get(ring);
+        }
+    }
+
+    /// @param names the first few; none in a large fleet
+    public record Members(String ring, int machines, List<String> names) {}
 
     @GET
     public TemplateInstance show(@PathParam("fleet") String fleet, @RestQuery boolean saved) {
         try (RestResponse<ObjectNode> policy = policies.policy(fleet)) {
+            Policy current = json.convertValue(policy.getEntity(), Policy.class);
             return new PolicyPage(
                     fleet,
-                    PolicyForm.of(
-                            json.convertValue(policy.getEntity(), Policy.class),
-                            policy.getHeaderString(HttpHeaders.ETAG)),
+                    PolicyForm.of(current, policy.getHeaderString(HttpHeaders.ETAG)),
                     saved,
                     Trouble.unlessMissing(() -> policies.problems(fleet)).stream()
                             .flatMap(page -> page.items().stream())
                             .filter(problem -> problem.kind().equals("POLICY"))
                             .toList(),
-                    Rejection.NONE);
+                    Rejection.NONE,
+                    new Membership(members(fleet, current)));
         }
+    }
+
+    /// Empty until the fleet has been counted.
+    private Map<Integer, Members> members(String fleet, Policy policy) {
+        FleetMap.Census census = maps.map(fleet, false).census();
+        Map<Integer, Members> members = new HashMap<>();
+        for (int ring = 0; census != null && ring < policy.rings().size(); ring++) {
+            String name = policy.ringName(ring);
+            List<FleetMap.Ring> counted = census.rings().stream()
+                    .filter(one -> policy.rings().size() == 1 || Objects.equals(one.name(), name))
+                    .toList();
+            members.put(
+                    ring,
+                    new Members(
+                            policy.rings().size() == 1 ? "" : name,
+                            counted.stream().mapToInt(FleetMap.Ring::machines).sum(),
+                            counted.stream()
+                                    .flatMap(one -> one.tiles().stream())
+                                    .map(FleetMap.Tile::machine)
+                                    .limit(census.complete() ? NAMES_MAX : 0)
+                                    .toList()));
+        }
+        return members;
     }
 
     @POST
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     public Response save(@PathParam("fleet") String fleet, MultivaluedMap<String, String> submitted) {
         PolicyForm form = PolicyForm.of(new Fields(submitted));
-        return Refusal.orForm(() -> put(fleet, form), error -> new PolicyPage(fleet, form, false, List.of(), error));
+        return Refusal.orForm(
+                () -> put(fleet, form),
+                error -> new PolicyPage(fleet, form, false, List.of(), error, new Membership(Map.of())));
     }
 
     private Response put(String fleet, PolicyForm form) {

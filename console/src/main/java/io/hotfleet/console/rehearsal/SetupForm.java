@@ -51,6 +51,10 @@ public final class SetupForm {
     @RestForm
     public boolean approval;
 
+    /// Whether the user has confirmed that the groups which seem to be exempt get updates.
+    @RestForm
+    public boolean patchExempt;
+
     @RestForm
     public boolean prune;
 

@@ -75,7 +75,9 @@ class SetupResource {
                 || (asks && found.problem() != null)) {
             return page(new Step(COLUMNS, fleet, form, found, asks, null, false));
         }
-        if (asks && (step.equals(COLUMNS) || step.equals(QUESTIONS) || form.zone == null)) {
+        boolean unanswered =
+                form.zone == null || (!form.patchExempt && !found.exemptGroups().isEmpty());
+        if (asks && (step.equals(COLUMNS) || step.equals(QUESTIONS) || unanswered)) {
             return page(new Step(QUESTIONS, fleet, form, found, true, null, false));
         }
         SetupProposal proposal = asks ? patch.propose(form.answers(fleet)) : found;

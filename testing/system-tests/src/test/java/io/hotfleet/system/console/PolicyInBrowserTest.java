@@ -52,6 +52,9 @@ class PolicyInBrowserTest {
     void aPilotRingAndAFailureLimitAreSavedAndOtherFieldsStay(Visitor visitor)
             throws IOException, InterruptedException {
         page.navigate("/fleets/edited/policy");
+        assertThat(page.isVisible("[name=onFailure]")).isFalse();
+        page.getByText("Add a ring").first().click();
+        page.getByText("More settings").click();
         page.getByLabel("Ring 2: Name").fill("pilot");
         page.getByLabel("Ring 2: Share").fill("12.5");
         page.getByLabel("Ring 2: Soak").fill("90m");
@@ -164,6 +167,9 @@ class PolicyInBrowserTest {
         follow(page, "Approve");
         page.getByLabel("Change request").fill("CHG-17");
         press(page, "Approve");
+        assertThat(page.innerText("#status"))
+                .contains("Approved on")
+                .doesNotContain("Approve…", "Waiting for approval");
 
         assertThat(fleet.send(PATCH, "GET", "/approvals", "")).contains("CHG-17");
 

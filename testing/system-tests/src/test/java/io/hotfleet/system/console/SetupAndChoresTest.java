@@ -104,7 +104,9 @@ class SetupAndChoresTest {
         String exported = Visitor.download(page, "Export the fleet file");
         assertThat(exported).isEqualTo(run("fleet", "export", "chores"));
         Files.writeString(Path.of(file), exported);
-        assertThat(run("apply", file)).contains("is unchanged: 12 machines, 1 cluster");
+        assertThat(run("apply", file))
+                .contains("is unchanged: 12 machines, 1 cluster")
+                .doesNotContain("SHOP3");
 
         follow(page, "Apply fleet files");
         page.setInputFiles("[name=files]", WORKBOOK);
@@ -124,9 +126,45 @@ class SetupAndChoresTest {
         page.waitForURL("**/fleets/chores");
 
         page.navigate("/fleets/chores/policy");
+        assertThat(page.locator(".members").count()).isGreaterThan(1);
+        assertThat(page.innerText("form.editor")).contains("AD1");
         page.fill("[name=soak0]", "40d");
         press(page, "Save");
         assertThat(page.innerText("main [role=alert]")).contains("cannot carry every release");
+    }
+
+    @Test
+    void exemptGroupNeedsConsentAndOlderWindowsGetsNoNeedlessAdvice(Visitor visitor, @TempDir Path folder)
+            throws IOException {
+        Path table = Files.writeString(folder.resolve("servers.csv"), """
+                Server,OS,Patch group,Maintenance window
+                t1,Windows Server 2019 Standard,Test,3rd Wed 22:00-04:00
+                erp,Windows Server 2016 Standard,Do not patch,Sat 22:00-04:00
+                """);
+        assertThat(SharedStack.CLI
+                        .run("init", "-", "--zone=UTC", "--from", table.toString())
+                        .exitCode())
+                .isEqualTo(2);
+        Page page = visitor.signedIn("operator", new NewContextOptions().setLocale("de-DE"));
+        upload(page, "exempt", table);
+        step(page, "questions");
+        assertThat(page.innerText("#step")).contains("3. Mittwoch 22:00-04:00");
+        assertThat(page.innerText("#exempt")).contains("Do-not-patch");
+        page.check("[name=patchExempt]");
+        step(page, "preview");
+        step(page, "apply");
+        page.waitForURL("**/ready/*");
+
+        page.navigate("/fleets/exempt/machines");
+        assertThat(page.innerText("tbody")).contains("Nur kumulativ");
+        for (String path : List.of("machines", "machines/erp", "work")) {
+            page.navigate("/fleets/exempt/" + path);
+            assertThat(page.locator("main .BLOCKED").count()).as(path).isZero();
+            assertThat(page.innerText("main")).as(path).doesNotContain("VBS");
+        }
+        run("hold", "add", "exempt", "year-end", "--from=2098-12-24", "--until=2099-01-06");
+        page.navigate("/fleets/exempt/holds");
+        assertThat(page.innerText("#freezes")).contains("year-end", "06.01.2099");
     }
 
     private void addController(Page page, Visitor visitor) {

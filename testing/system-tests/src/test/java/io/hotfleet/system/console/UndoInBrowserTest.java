@@ -51,6 +51,9 @@ class UndoInBrowserTest {
         page.locator("#failures tbody tr").nth(1).waitFor();
         page.getByText("Resume…").waitFor();
 
+        assertThat(page.locator("#decisions dt").allInnerTexts()).containsExactly("Undo: KB5131077…", "Resume…");
+        assertThat(page.innerText("#status")).containsOnlyOnce("stop error").contains("restarts once");
+        assertThat(page.innerText("#rings")).doesNotContain("soak time left");
         assertThat(page.innerText("#updates"))
                 .contains("KB5131077", "It does not require a restart", "Known issue", "unhealthy with KB5131077")
                 .doesNotContain("unhealthy with KB5131080");
