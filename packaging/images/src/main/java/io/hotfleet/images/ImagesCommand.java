@@ -69,8 +69,17 @@ public final class ImagesCommand implements Callable<Integer> {
     @Option(names = "--native", description = "use native executables instead of jars; needs a GraalVM")
     private boolean executables;
 
+    @Option(names = "--no-cluster-node", description = "skip the image that only the scenarios need")
+    private boolean noClusterNode;
+
     @Option(names = "--postgres", description = "also build PostgreSQL, for clusters without a registry")
     private boolean postgres;
+
+    @Option(
+            names = "--patroni",
+            paramLabel = "FOLDER",
+            description = "also build PostgreSQL with Patroni from this conda environment, for the scenario failover")
+    private Path patroni;
 
     @Option(names = "--console", description = "also build the console, without an ahead-of-time cache")
     private boolean console;
@@ -80,6 +89,7 @@ public final class ImagesCommand implements Callable<Integer> {
         if (push && load != null) {
             throw Failure.badInput("--push and --load cannot be combined");
         }
+        PatroniImage replicated = patroni == null ? null : new PatroniImage(patroni);
         Path checkout = Home.current().checkout();
         Path work = Files.createDirectories(checkout.resolve("target/image-work"));
         JavaRuntime java = JavaRuntime.make(work);
@@ -91,6 +101,9 @@ public final class ImagesCommand implements Callable<Integer> {
         }
         if (postgres) {
             all.add(PostgresImage.of(work));
+        }
+        if (replicated != null) {
+            all.add(replicated.image(work));
         }
         Path layers = Layers.cache(work);
         Parallel.map(all, image -> build(image, layers)).forEach(System.out::println);
@@ -108,14 +121,16 @@ public final class ImagesCommand implements Callable<Integer> {
         for (Service service : Service.keepingData()) {
             services.add(StagedService.of(service.module(), checkout, work));
         }
-        StagedService node = StagedService.of(CLUSTER_NODE, checkout, work);
         if (!noCache) {
             train(services, java, checkout, work);
-            if (!node.trained(java)) {
+        }
+        if (!noClusterNode) {
+            StagedService node = StagedService.of(CLUSTER_NODE, checkout, work);
+            if (!noCache && !node.trained(java)) {
                 new NodeTraining(new AotCache(java, work), Messages::print).run(node);
             }
+            services.add(node);
         }
-        services.add(node);
         List<Image> made = new ArrayList<>();
         for (StagedService staged : services) {
             made.add(images.service(staged, !noCache));
@@ -126,7 +141,9 @@ public final class ImagesCommand implements Callable<Integer> {
     private List<Image> executables(Path checkout, Path work) throws IOException {
         List<String> modules = new ArrayList<>(
                 Service.keepingData().stream().map(Service::module).toList());
-        modules.add(CLUSTER_NODE);
+        if (!noClusterNode) {
+            modules.add(CLUSTER_NODE);
+        }
         if (console) {
             modules.add(Service.CONSOLE.module());
         }

@@ -20,7 +20,9 @@ import java.util.stream.Stream;
 /// @param app the service's files
 /// @param cache its ahead-of-time cache, which may not be there yet
 record StagedService(String module, Path app, Path cache) {
-    static final List<String> JVM_OPTIONS = List.of("-XX:+UseSerialGC", "-XX:+UseCompactObjectHeaders");
+    /// SECURITY.md explains why the Base64 intrinsics are off.
+    static final List<String> JVM_OPTIONS =
+            List.of("-XX:+UseSerialGC", "-XX:+UseCompactObjectHeaders", "-XX:-UseBASE64Intrinsics");
 
     private static final String JAR = "quarkus-run.jar";
     /// The time that the image's files have.

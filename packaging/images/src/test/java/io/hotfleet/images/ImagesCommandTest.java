@@ -36,7 +36,7 @@ class ImagesCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"images --base none --push --load docker"})
+    @ValueSource(strings = {"images --base none --push --load docker", "images --base none --patroni missing"})
     void badUsageIsAnInputErrorBeforeAnythingStarts(String arguments) {
         assertThat(CommandLines.ofTool(new ImagesCommand()).execute(arguments.split(" ")))
                 .isEqualTo(2);
