@@ -25,7 +25,7 @@ licensingService:
   replicas: null
   # Takes precedence over replicas.
   autoscaling: {enabled: false, minReplicas: 2, maxReplicas: 4, cpu: 700m}
-  # Merged over the defaults: 100m of CPU, 384Mi of memory and a limit of 768Mi; with native, 200m, 64Mi and 512Mi.
+  # Merged over the defaults: 100m of CPU, 384Mi of memory and a limit of 768Mi; with native, 200m, 256Mi and 512Mi.
   resources: {}
   # More environment variables, as in a pod. Use valueFrom for secrets.
   env: []
