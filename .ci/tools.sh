@@ -7,11 +7,14 @@ readonly -A CONDA_VERSIONS=(
   [kubernetes-client]=1.34.3
   [kubernetes-helm]=4.2.0
   [openjdk]=21.0.10
+  [postgresql]=18.6
   [powershell]=7.6.6
+  [python]=3.12.15 # for Patroni; 3.13 rejects a cluster whose authority has no key usage extension
   [shellcheck]=0.11.0
 )
 readonly OASDIFF=github.com/oasdiff/oasdiff@v1.39.0
 readonly REQUIREMENTS=testing/system-tests/src/test/resources/api/requirements.txt
+readonly PATRONI_REQUIREMENTS=testing/scenarios/patroni-requirements.txt
 readonly cache=${HOTFLEET_TEST_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/hotfleet-tests}
 
 has() {
@@ -112,6 +115,20 @@ use_oasdiff() {
     export HOTFLEET_TEST_OASDIFF=$cache/oasdiff/oasdiff
   else
     omit 'the comparison with released OpenAPI documents: install Go, or set HOTFLEET_TEST_OASDIFF'
+  fi
+}
+
+install_patroni() { # folder, arguments of micromamba
+  micromamba create -q -y -p "$1" -c conda-forge "${@:2}" pip && "$1/bin/pip" install -q -r "$PATRONI_REQUIREMENTS"
+}
+
+# Leaves HOTFLEET_TEST_PATRONI unset without micromamba.
+use_patroni() {
+  local name
+  if [ -z "${HOTFLEET_TEST_PATRONI:-}" ] && has micromamba; then
+    name=patroni-$(cksum <"$PATRONI_REQUIREMENTS" | cut -d ' ' -f 1)
+    cached "$name" install_patroni "$cache/$name" "postgresql=${CONDA_VERSIONS[postgresql]}" "python=${CONDA_VERSIONS[python]}"
+    HOTFLEET_TEST_PATRONI=$cache/$name
   fi
 }
 

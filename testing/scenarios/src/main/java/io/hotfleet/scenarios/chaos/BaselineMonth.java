@@ -45,7 +45,7 @@ public final class BaselineMonth {
         this.suite = suite;
         this.cluster = new PodCluster(suite.namespace(), CLUSTER, "load-s");
         this.pods = new LiveFleet(suite.api(Service.PATCH), "chaos");
-        this.simulated = new SimulatedFleet(suite);
+        this.simulated = SimulatedFleet.ofBaselineMonth(suite);
     }
 
     /// @param podRestarts as Kubernetes counts them, of the pods that are there in the end
@@ -115,7 +115,11 @@ public final class BaselineMonth {
     }
 
     static Map<String, ?> machine(String name, String cluster) {
-        return Map.of("machine", name, "product", PRODUCT, "kb", KB_BEFORE, "eligible", false, "cluster", cluster);
+        return machine(name, cluster, KB_BEFORE, false);
+    }
+
+    static Map<String, ?> machine(String name, String cluster, String kb, boolean eligible) {
+        return Map.of("machine", name, "product", PRODUCT, "kb", kb, "eligible", eligible, "cluster", cluster);
     }
 
     /// Everything as it was before any scenario: fleets, replicas, nodes that have no notes, counts at nought.

@@ -1,6 +1,7 @@
 package io.hotfleet.scenarios.command;
 
 import io.hotfleet.scenarios.chaos.DisturbanceKind;
+import io.hotfleet.scenarios.chaos.Failover;
 import io.hotfleet.scenarios.kubernetes.FaultCommands;
 import io.hotfleet.scenarios.kubernetes.KubernetesNamespace;
 import io.hotfleet.scenarios.suite.Outcome;
@@ -34,6 +35,8 @@ import picocli.CommandLine.Parameters;
             "cut      Install a baseline while a Kubernetes node is disconnected. Requires --cut-node and"
                     + " --join-node.",
             "upgrade  Install a baseline and run rehearsals during a rolling restart of all three services.",
+            "failover Install a month's updates on the overlay ha while the node of the primary database is",
+            "         disconnected. Requires --cut-node, --join-node and the image from images --patroni.",
             "",
             "Requires kubectl and three Kubernetes nodes with the images (docs/kubernetes.md). The scenarios run in the"
                     + " namespace " + Suite.NAMESPACE + ", which is deleted at the end.",
@@ -45,7 +48,7 @@ public final class ScenarioCommand implements Callable<Integer> {
     private static final int MONTH_SECONDS_MIN = 10;
     private static final int MONTH_SECONDS_MAX = 3_600;
 
-    @Parameters(paramLabel = "NAME", arity = "1..*", description = "year, chaos, scale, drain, cut, upgrade")
+    @Parameters(paramLabel = "NAME", arity = "1..*", description = "year, chaos, scale, drain, cut, upgrade, failover")
     private List<String> names;
 
     @Option(
@@ -92,6 +95,9 @@ public final class ScenarioCommand implements Callable<Integer> {
             description = "the folder for tables, charts and JSON (default: target/scenarios)")
     private Path out;
 
+    @Option(names = "--native", description = "for failover: the images are from images --native")
+    private boolean executables;
+
     @Option(names = "--keep", description = "do not delete the namespace at the end")
     private boolean keep;
 
@@ -103,7 +109,7 @@ public final class ScenarioCommand implements Callable<Integer> {
         Path folder = out == null ? home.checkout().resolve("target/scenarios") : out.toAbsolutePath();
         KubernetesNamespace namespace = KubernetesNamespace.of(command, Suite.NAMESPACE);
         Suite suite = new Suite(namespace, machinery, home.checkout().resolve("k8s/scenarios"));
-        Scenarios scenarios = new Scenarios(suite, month, seed, folder);
+        Scenarios scenarios = new Scenarios(suite, month, seed, folder, executables);
         Thread whenEnded = new Thread(() -> {
             Messages.mute();
             scenarios.end(keep);
@@ -115,12 +121,17 @@ public final class ScenarioCommand implements Callable<Integer> {
 
     private void check(FaultCommands machinery) {
         for (String name : names) {
-            if (!name.equals(Scenarios.YEAR) && DisturbanceKind.named(name) == null) {
+            boolean isFailover = name.equals(Failover.NAME);
+            if (!isFailover && !name.equals(Scenarios.YEAR) && DisturbanceKind.named(name) == null) {
                 throw Failure.badInput(
-                        "'%s' is not a scenario; choose from: year, chaos, scale, drain, cut, upgrade".formatted(name));
+                        "'%s' is not a scenario; choose from: year, chaos, scale, drain, cut, upgrade, failover"
+                                .formatted(name));
             }
-            if (DisturbanceKind.named(name) == DisturbanceKind.CUT && !machinery.hasCable()) {
-                throw Failure.badInput("cut needs --cut-node and --join-node");
+            if ((isFailover || DisturbanceKind.named(name) == DisturbanceKind.CUT) && !machinery.hasCable()) {
+                throw Failure.badInput(name + " needs --cut-node and --join-node");
+            }
+            if (executables && !isFailover) {
+                throw Failure.badInput("--native applies only to failover, not to " + name);
             }
         }
         if (month < MONTH_SECONDS_MIN || month > MONTH_SECONDS_MAX) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotfleet.scenarios.chaos.BaselineMonth;
 import io.hotfleet.scenarios.chaos.DisturbanceKind;
+import io.hotfleet.scenarios.chaos.Failover;
 import io.hotfleet.scenarios.kubernetes.Evidence;
 import io.hotfleet.scenarios.suite.Outcome;
 import io.hotfleet.scenarios.suite.Suite;
@@ -28,6 +29,8 @@ final class Scenarios {
 
     private final Suite suite;
     private final BaselineMonth baseline;
+    private final Failover failover;
+    private final boolean executables;
     private final int month;
     private final long seed;
     private final Path folder;
@@ -36,7 +39,10 @@ final class Scenarios {
     /// @param month real seconds that a month of the year lasts
     /// @param seed of what happens by chance
     /// @param folder of tables, charts, JSON
-    Scenarios(Suite suite, int month, long seed, Path folder) {
+    /// @param executables whether the images contain native executables
+    Scenarios(Suite suite, int month, long seed, Path folder, boolean executables) {
+        this.failover = new Failover(suite);
+        this.executables = executables;
         this.suite = suite;
         this.baseline = new BaselineMonth(suite);
         this.month = month;
@@ -50,6 +56,7 @@ final class Scenarios {
     void end(boolean keep) {
         isStopped = true;
         baseline.end();
+        failover.end();
         suite.close();
         if (!keep) {
             suite.remove();
@@ -57,15 +64,17 @@ final class Scenarios {
     }
 
     List<Outcome> play(List<String> names) {
-        suite.deploy();
         List<Outcome> outcomes = new ArrayList<>();
+        boolean isDeployed = false;
         for (String name : names) {
             Messages.print("scenario " + name);
-            if (!outcomes.isEmpty() && outcomes.getLast().hasFailed()) {
+            boolean deploysItself = name.equals(Failover.NAME);
+            if (!isDeployed && !deploysItself) {
                 suite.deploy();
                 baseline.forget();
             }
             Outcome outcome = toItsEnd(name);
+            isDeployed = !deploysItself && !outcome.hasFailed();
             outcomes.add(outcome);
             System.out.println(outcome.show());
             write(outcome);
@@ -98,6 +107,9 @@ final class Scenarios {
     }
 
     private Outcome play(String name) {
+        if (name.equals(Failover.NAME)) {
+            return failover.play(executables);
+        }
         if (!name.equals(YEAR)) {
             baseline.build();
             return DisturbanceKind.named(name).play(baseline, seed);

@@ -76,7 +76,12 @@ public record LiveFleet(ServiceApi patch, String id) {
         patch.delete(path(""));
     }
 
-    private String path(String rest) {
+    /// How many reports are stored.
+    public int reports() {
+        return patch.get(path("/reports")).path("reports").asInt();
+    }
+
+    public String path(String rest) {
         return "/api/v1/fleets/" + id + rest;
     }
 }

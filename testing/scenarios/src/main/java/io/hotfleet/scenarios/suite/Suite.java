@@ -2,9 +2,12 @@ package io.hotfleet.scenarios.suite;
 
 import io.hotfleet.scenarios.kubernetes.FaultCommands;
 import io.hotfleet.scenarios.kubernetes.KubernetesNamespace;
+import io.hotfleet.scenarios.kubernetes.Secrets;
 import io.hotfleet.scenarios.kubernetes.ServiceApi;
 import io.hotfleet.scenarios.kubernetes.Workload;
+import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Service;
+import io.hotfleet.stack.postgres.Passwords;
 import io.hotfleet.stack.terminal.Messages;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -47,7 +50,7 @@ public final class Suite implements AutoCloseable {
         return apis.get(service);
     }
 
-    /// The Kubernetes node that scenarios take away: neither the database nor a client is on it.
+    /// The Kubernetes node that scenarios take away. After [#deploy], neither the database nor a client is on it.
     public String victim() {
         return victim;
     }
@@ -62,6 +65,45 @@ public final class Suite implements AutoCloseable {
             namespace.statefulSet("postgres").awaitRollout();
             stateless().forEach(Workload::awaitRollout);
         });
+        admission.prepare();
+    }
+
+    /// Deploys the overlay `ha` on three database instances. The victim gets the primary and one replica of each
+    /// service. The first node, which may carry the control plane, gets the other replicas and no database.
+    ///
+    /// @param executables whether the images contain native executables
+    public void deployReplicated(boolean executables) {
+        remove();
+        List<String> machines = namespace.maintenance().machines();
+        if (machines.size() < 3) {
+            throw Failure.of("failover needs three Kubernetes nodes, but the cluster has " + machines.size());
+        }
+        Messages.print(
+                "deploying the overlay ha into namespace %s, with the primary on node %s".formatted(NAMESPACE, victim));
+        Workload postgres = namespace.statefulSet("postgres");
+        onlyOn(List.of(victim), () -> {
+            apply("failover/database");
+            new Secrets(namespace.client())
+                    .keep("hotfleet-postgres", Map.of("username", "postgres", "password", Passwords.generate()));
+            postgres.awaitRollout();
+        });
+        onlyOn(machines.subList(1, machines.size() - 1), () -> {
+            postgres.scale(ReplicatedDatabase.INSTANCES);
+            new ReplicatedDatabase(namespace).awaitStandbys();
+        });
+        onlyOn(List.of(machines.getFirst(), victim), () -> {
+            apply(executables ? "failover/native" : "failover/services");
+            services().forEach(Workload::awaitRollout);
+        });
+        for (Service service : Service.keepingData()) {
+            List<String> nodes = namespace.pods("app=" + service.module()).stream()
+                    .map(pod -> pod.getSpec().getNodeName())
+                    .sorted()
+                    .toList();
+            if (!nodes.equals(List.of(machines.getFirst(), victim))) {
+                throw Failure.of("the replicas of %s are not spread, but on %s".formatted(service.module(), nodes));
+            }
+        }
         admission.prepare();
     }
 
@@ -89,11 +131,22 @@ public final class Suite implements AutoCloseable {
     }
 
     private void awayFromVictim(Runnable deployment) {
-        namespace.maintenance().cordon(victim);
+        onlyOn(
+                namespace.maintenance().machines().stream()
+                        .filter(machine -> !machine.equals(victim))
+                        .toList(),
+                deployment);
+    }
+
+    private void onlyOn(List<String> allowed, Runnable deployment) {
+        List<String> others = namespace.maintenance().machines().stream()
+                .filter(machine -> !allowed.contains(machine))
+                .toList();
         try {
+            others.forEach(namespace.maintenance()::cordon);
             deployment.run();
         } finally {
-            namespace.maintenance().uncordon(victim);
+            others.forEach(namespace.maintenance()::uncordon);
         }
     }
 

@@ -1,11 +1,11 @@
 package io.hotfleet.scenarios.year;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotfleet.domain.Product;
 import io.hotfleet.scenarios.kubernetes.CrashLoopBackOff;
 import io.hotfleet.scenarios.kubernetes.PodCluster;
 import io.hotfleet.scenarios.kubernetes.PodCluster.Seen;
+import io.hotfleet.scenarios.suite.Licences;
 import io.hotfleet.scenarios.suite.LiveFleet;
 import io.hotfleet.scenarios.suite.LiveFleet.Rollout;
 import io.hotfleet.scenarios.suite.Outcome;
@@ -16,8 +16,6 @@ import io.hotfleet.stack.process.Activity;
 import io.hotfleet.stack.process.ProgressWait;
 import io.hotfleet.stack.process.WaitLimits;
 import io.hotfleet.stack.terminal.Messages;
-import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -150,30 +148,11 @@ public final class YearScenario {
 
     /// licensing-service signs what its gates say of the nodes; patch-service gets it as it is.
     private void entitle(LiveFleet fleet, PodCluster cluster) {
-        String path = "/api/v1/fleets/" + fleet.id();
-        suite.api(Service.LICENSING).delete(path);
-        suite.api(Service.LICENSING).put(path, Map.of("at", "2024-12-31T00:00:00Z", "until", "2026-03-02T00:00:00Z"));
-        JsonNode facts = facts();
-        suite.api(Service.LICENSING)
-                .put(
-                        path + "/machines",
-                        cluster.nodes().stream()
-                                .map(node -> Map.of("machine", node, "cluster", cluster.name(), "facts", facts))
-                                .toList());
-        Map<String, Object> page = new HashMap<>();
-        page.put("after", null);
-        page.put("limit", 1_000);
-        JsonNode signed = suite.api(Service.LICENSING).post(path + "/entitlements", Map.of("page", page));
-        suite.api(Service.PATCH)
-                .put(path + "/entitlements", Map.of("jws", signed.path("jws").asText()));
-    }
-
-    private static JsonNode facts() {
-        try (InputStream facts = YearScenario.class.getResourceAsStream("facts.json")) {
-            return JsonMapper.builder().build().readTree(facts);
-        } catch (IOException e) {
-            throw Failure.of("the facts of a node cannot be read", e);
-        }
+        JsonNode facts = Licences.facts();
+        new Licences(suite.api(Service.LICENSING), fleet)
+                .entitle(cluster.nodes().stream()
+                        .map(node -> Map.of("machine", node, "cluster", cluster.name(), "facts", facts))
+                        .toList());
     }
 
     private void pass() {

@@ -24,7 +24,15 @@ class ScenarioCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"scenario", "scenario flood", "scenario cut", "scenario year --month 5"})
+    @ValueSource(
+            strings = {
+                "scenario",
+                "scenario flood",
+                "scenario cut",
+                "scenario failover",
+                "scenario year --native",
+                "scenario year --month 5"
+            })
     void badUsageIsAnInputErrorBeforeAnythingStarts(String arguments) {
         assertThat(CommandLines.ofTool(new ScenarioCommand()).execute(arguments.split(" ")))
                 .isEqualTo(2);

@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Every scenario, played once and one after another on one deployment, as its user would. No other test runs
 /// meanwhile: on two processors a second deployment stalls the nodes for seconds, and promises about requests break.
 ///
-/// `HOTFLEET_TEST_SCENARIOS` names some of them; all take 23 minutes. `HOTFLEET_TEST_MACHINERY` names a program that
+/// `HOTFLEET_TEST_SCENARIOS` names some of them, or `failover`; the default ones take 23 minutes.
+/// `HOTFLEET_TEST_MACHINERY` names a program that
 /// takes `fail-node`, `start-node`, `cut-node` and `join-node` with the number of a Kubernetes node.
 @ExtendWith(Cluster.class)
 @Isolated
@@ -37,7 +38,7 @@ class ScenariosTest {
     private static final Path OUT = Path.of("target", "scenarios").toAbsolutePath();
     private static final int LAST_LINES = 12;
     private static final String MACHINERY = System.getenv("HOTFLEET_TEST_MACHINERY");
-    private static final String NEEDS_MACHINERY = "the scenario cut needs HOTFLEET_TEST_MACHINERY";
+    private static final String NEEDS_MACHINERY = "the scenarios cut and failover need HOTFLEET_TEST_MACHINERY";
 
     private static Cli.Result result;
 
@@ -60,13 +61,16 @@ class ScenariosTest {
                 command.addAll(List.of("--" + what, MACHINERY + " " + what + " {number}"));
             }
         }
+        if (possible.equals(List.of("failover")) && "1".equals(System.getenv("HOTFLEET_TEST_NATIVE"))) {
+            command.add("--native");
+        }
         result = Cli.inTarget("scenario home")
                 .start(command.toArray(String[]::new))
                 .await(LONGEST);
     }
 
     private static boolean isPossible(String scenario) {
-        return MACHINERY != null || !scenario.equals("cut");
+        return MACHINERY != null || !List.of("cut", "failover").contains(scenario);
     }
 
     static List<String> scenarios() {

@@ -19,6 +19,7 @@ class VersionTest {
         "agent-windows/module/Status.ps1,AgentVersion = .([\\d.]+)",
         "k8s/components/images/kustomization.yaml,newTag: (\\S+)",
         "k8s/overlays/test/kustomization.yaml,newTag: (\\S+)",
+        "k8s/scenarios/failover/database/kustomization.yaml,newTag: (\\S+)",
         "k8s/chart/Chart.yaml,(?m)^(?:version|appVersion): (\\S+)",
         "k8s/chart/examples/test.yaml,hotfleet/postgres:(\\S+)",
         "testing/system-tests/src/test/java/io/hotfleet/system/cluster/NetworkTest.java,hotfleet/bootstrap:(\\S+)",
