@@ -155,7 +155,8 @@ class SignInResource {
     /// @throws CallRefused also if there is no response
     private static <T> T await(Uni<T> response) {
         return response.onFailure(failure -> !(failure instanceof CallRefused))
-                .transform(failure -> new CallRefused("licensing-service", "the request", UNAVAILABLE, failure.toString()))
+                .transform(
+                        failure -> new CallRefused("licensing-service", "the request", UNAVAILABLE, failure.toString()))
                 .await()
                 .indefinitely();
     }
