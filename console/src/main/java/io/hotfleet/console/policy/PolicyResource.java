@@ -1,5 +1,6 @@
 package io.hotfleet.console.policy;
 
+import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.api.FleetMap;
@@ -62,7 +63,7 @@ class PolicyResource {
 
     public record Membership(Map<Integer, Members> byPosition) {
         /// Null for a new ring, and until the fleet has been counted.
-        public Members of(int ring) {
+        public @Nullable Members of(int ring) {
             return byPosition.get(ring);
         }
     }

@@ -104,8 +104,12 @@ class FleetSetupTest {
 
     @Test
     void rowOfAnUnsupportedProductMakesNoTestServerOfAMachineWithoutAGroup() {
-        String table = "Server,OS,Patch group\nold,Windows Server 2012 R2,Test\n"
-                + "t1,Windows Server 2025 Standard,Test\nerp,Windows Server 2025 Standard,\n";
+        String table = """
+            Server,OS,Patch group
+            old,Windows Server 2012 R2,Test
+            t1,Windows Server 2025 Standard,Test
+            erp,Windows Server 2025 Standard,
+            """;
         assertThat(propose(table, List.of(), List.of()).groups())
                 .containsExactly(new SetupProposal.PatchGroup("Test", 1));
         assertThat(fleet(table, List.of(), List.of()).policy().rings())
