@@ -5,10 +5,12 @@ import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Setting;
 import io.hotfleet.stack.process.Activity;
 import io.hotfleet.stack.process.ProgressWait;
+import io.hotfleet.stack.process.WaitLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -86,7 +88,9 @@ public record SystemdUnit(Path folder, Home home) {
         progress.accept("starting the systemd unit hotfleet");
         write(START, "");
         try {
-            new ProgressWait("the systemd unit (try: sudo systemctl start hotfleet)", Activity.UNSEEN)
+            Duration limit = WaitLimits.current().idle();
+            String what = "the systemd unit (try: sudo systemctl start hotfleet)";
+            new ProgressWait(what, Activity.UNSEEN, new WaitLimits(limit, limit), progress)
                     .until(() -> SupervisorClient.find(home).isPresent()
                             || (!Files.exists(folder.resolve(START))
                                     && read(RESULT).isPresent()));
