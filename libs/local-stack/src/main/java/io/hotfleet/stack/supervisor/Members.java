@@ -99,6 +99,15 @@ final class Members {
         hasBeenReady = true;
     }
 
+    /// Returns false if nothing has stopped after all, because `up` was restarting the services meanwhile.
+    synchronized boolean restartStopped() {
+        if (allRun()) {
+            return false;
+        }
+        ensureReady();
+        return true;
+    }
+
     private void start(List<Service> services) {
         DatabaseAddress admin = ensureDatabase();
         List<Service> started = new ArrayList<>();

@@ -63,8 +63,9 @@ final class Upkeep {
         }
         if (leases.pinned() && delay.tick(running)) {
             try {
-                members.ensureReady();
-                Problems.log("restarted the parts that had stopped");
+                if (members.restartStopped()) {
+                    Problems.log("restarted the parts that had stopped");
+                }
             } catch (Failure e) {
                 members.problems()
                         .set(Topic.RECOVERY, Optional.of("a restart failed and will be retried: " + e.getMessage()));
