@@ -44,8 +44,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -76,6 +78,7 @@ class DirectoryTest {
     private static final String ODD_USER = "o'neil(x)&!";
     private static final List<String> OPERATORS =
             List.of("anna", "disabled", "expired", "reset", "removed", "deleted", "cut", "guessed", "leaver", "spared");
+    private static final Map<Service, Integer> PORTS = new EnumMap<>(Service.class);
     private static final AtomicInteger ADDRESSES = new AtomicInteger();
 
     private static DomainController domain;
@@ -109,12 +112,22 @@ class DirectoryTest {
                 """.formatted(HOST, password, domain.authority("ca"), grants.replace("\\", "\\\\")));
         String hosts = "-Djdk.net.hosts.file=" + domain.hostsFile();
         url = "https://localhost:" + TestPorts.next();
-        Cli.Result up = CLI.start(
-                        Map.of("HOTFLEET_JAVA_OPTIONS", Cli.JAVA_OPTIONS + " " + hosts), TestPorts.up("--url=" + url))
-                .await();
-        assertThat(up.exitCode()).as("%s", up.err()).isZero();
-
+        List<String> up = new ArrayList<>(List.of("up", "--url=" + url));
+        for (Service service : Service.values()) {
+            PORTS.put(service, TestPorts.next());
+            up.add("--%s-port=%d".formatted(service.name().toLowerCase(Locale.ROOT), PORTS.get(service)));
+        }
+        Cli.Running starting =
+                CLI.start(Map.of("HOTFLEET_JAVA_OPTIONS", Cli.JAVA_OPTIONS + " " + hosts), up.toArray(String[]::new));
+        // The database is ready when the first service starts.
+        OwnStack.await(() ->
+                Files.exists(HOME.log("licensing-service")) || !starting.process().isAlive());
         startReplicas(hosts);
+        Cli.Result started = starting.await();
+        assertThat(started.exitCode()).as("%s", started.err()).isZero();
+        licensing.awaitReady();
+        console.awaitReady();
+
         first = api(Service.LICENSING, null);
         second = new Api(licensing.url(), null, null);
         for (String fleet : List.of("contoso", "lab", "fleet-200")) {
@@ -168,8 +181,6 @@ class DirectoryTest {
         settings.put("QUARKUS_OIDC_CLIENT_ID", "console");
         settings.put("QUARKUS_OIDC_CREDENTIALS_SECRET", "s".repeat(32));
         console = ExtraService.start("console", "QUARKUS_HTTP_PORT", settings);
-        licensing.awaitReady();
-        console.awaitReady();
     }
 
     @AfterAll
@@ -452,7 +463,7 @@ class DirectoryTest {
     }
 
     private static Api api(Service service, String token) {
-        return new Api(new OwnStack(CLI).status().url(service), token, null);
+        return new Api("http://127.0.0.1:" + PORTS.get(service), token, null);
     }
 
     private Api.Answer signIn(Api replica, String user, String password) {
