@@ -91,7 +91,8 @@ final class ServerWatch {
         socket.executor().execute(() -> {
             if (socket.channel().isOpen()) {
                 socket.channel().config().setOption(ChannelOption.SO_LINGER, 0);
-                var _ = socket.close();
+                // The first handler's context bypasses the driver, which would wait for the server to close too.
+                var _ = socket.pipeline().firstContext().close();
             }
         });
     }

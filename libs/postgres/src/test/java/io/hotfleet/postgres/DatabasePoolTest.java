@@ -8,13 +8,15 @@ import io.quarkus.reactive.pg.client.PgPoolCreator;
 import io.quarkus.runtime.ShutdownEvent;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetSocket;
 import io.vertx.pgclient.PgConnectOptions;
+import io.vertx.sqlclient.ClosedConnectionException;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.PoolOptions;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +38,9 @@ class DatabasePoolTest {
 
     private final Vertx vertx = Vertx.vertx();
     private final DatabasePool creator = new DatabasePool(new PrimaryServer(Optional.empty()));
-    private final List<NetSocket> relayed = new CopyOnWriteArrayList<>();
+    private final List<Socket> relayed = new CopyOnWriteArrayList<>();
+    private final List<Socket> silent = new CopyOnWriteArrayList<>();
+    private ServerSocket relay;
     private EmbeddedPostgres postgres;
     private Pool pool;
 
@@ -48,11 +52,9 @@ class DatabasePoolTest {
         postgres = EmbeddedPostgres.builder()
                 .setPGStartupWait(Duration.ofMinutes(1))
                 .start();
-        NetClient client = vertx.createNetClient();
-        int port = await(vertx.createNetServer()
-                        .connectHandler(near -> relay(near.pause(), client))
-                        .listen(0, "127.0.0.1"))
-                .actualPort();
+        relay = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"));
+        Thread.startVirtualThread(this::accept);
+        int port = relay.getLocalPort();
         PgConnectOptions options = PgConnectOptions.fromUri("postgresql://postgres@127.0.0.1:" + port + "/postgres");
         pool = creator.create(new Input(vertx, new PoolOptions().setMaxSize(1), List.of(options)));
     }
@@ -61,6 +63,10 @@ class DatabasePoolTest {
     void stop() throws IOException {
         creator.stop(new ShutdownEvent());
         await(vertx.close());
+        relay.close();
+        for (Socket socket : relayed) {
+            socket.close();
+        }
         postgres.close();
     }
 
@@ -70,10 +76,12 @@ class DatabasePoolTest {
         await(pool.query(AWAIT_CHECK).execute());
         assertThat(backend()).isEqualTo(first);
 
-        relayed.forEach(NetSocket::pause);
+        silent.addAll(relayed);
         Future<?> unanswered = pool.withConnection(open -> open.query("select").execute());
 
-        assertThatThrownBy(() -> await(unanswered)).matches(DatabaseFault::isUnreachable);
+        assertThatThrownBy(() -> await(unanswered))
+                .matches(DatabaseFault::isUnreachable)
+                .isInstanceOf(ClosedConnectionException.class);
         assertThat(backend()).isNotEqualTo(first);
     }
 
@@ -84,11 +92,31 @@ class DatabasePoolTest {
                 .getInteger(0);
     }
 
-    private void relay(NetSocket near, NetClient client) {
-        client.connect(postgres.getPort(), "127.0.0.1").onSuccess(far -> {
-            relayed.add(near);
-            far.handler(near::write);
-            near.handler(far::write).resume();
-        });
+    private void accept() {
+        try {
+            while (true) {
+                Socket near = relay.accept();
+                Socket far = new Socket(relay.getInetAddress(), postgres.getPort());
+                relayed.addAll(List.of(near, far));
+                Thread.startVirtualThread(() -> copy(near, far));
+                Thread.startVirtualThread(() -> copy(far, near));
+            }
+        } catch (IOException e) {
+            // the test has ended
+        }
+    }
+
+    /// Does not respond to the end of a stream either, because a server that is cut off would not.
+    private void copy(Socket from, Socket to) {
+        byte[] buffer = new byte[8_192];
+        try {
+            for (int read; (read = from.getInputStream().read(buffer)) > 0; ) {
+                if (!silent.contains(from)) {
+                    to.getOutputStream().write(buffer, 0, read);
+                }
+            }
+        } catch (IOException e) {
+            // one side has closed its socket
+        }
     }
 }
