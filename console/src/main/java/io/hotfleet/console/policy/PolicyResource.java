@@ -1,6 +1,5 @@
 package io.hotfleet.console.policy;
 
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.api.FleetMap;
@@ -32,6 +31,7 @@ import java.util.Objects;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jboss.resteasy.reactive.RestResponse;
+import org.jspecify.annotations.Nullable;
 
 /// Shows and changes a fleet's policy and rings.
 @Path("/fleets/{fleet}/policy")

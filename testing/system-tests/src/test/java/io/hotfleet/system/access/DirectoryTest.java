@@ -120,8 +120,8 @@ class DirectoryTest {
         Cli.Running starting =
                 CLI.start(Map.of("HOTFLEET_JAVA_OPTIONS", Cli.JAVA_OPTIONS + " " + hosts), up.toArray(String[]::new));
         // The database is ready when the first service starts.
-        OwnStack.await(() ->
-                Files.exists(HOME.log("licensing-service")) || !starting.process().isAlive());
+        OwnStack.await(() -> Files.exists(HOME.log("licensing-service"))
+                || !starting.process().isAlive());
         startReplicas(hosts);
         Cli.Result started = starting.await();
         assertThat(started.exitCode()).as("%s", started.err()).isZero();
