@@ -35,6 +35,7 @@ class DistributionTest {
             "catalogue_version",
             "fleet",
             "flyway_schema_history",
+            "import_failure",
             "imported_entry",
             "leadership",
             "listener",

@@ -62,11 +62,11 @@ class DatabasePoolTest {
     @AfterEach
     void stop() throws IOException {
         creator.stop(new ShutdownEvent());
-        await(vertx.close());
         relay.close();
         for (Socket socket : relayed) {
             socket.close();
         }
+        await(vertx.close());
         postgres.close();
     }
 
