@@ -12,7 +12,7 @@ class FeatureOrderTest {
     private static final List<List<String>> ORDER = List.of(
             List.of("leadership"),
             List.of("catalog", "entitlement"),
-            List.of("calendar", "packaging"),
+            List.of("calendar", "machinekey", "packaging"),
             List.of("track"),
             List.of("planner"),
             List.of("fleet"),
