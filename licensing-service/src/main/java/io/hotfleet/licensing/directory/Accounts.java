@@ -27,7 +27,8 @@ import javax.naming.ldap.LdapName;
 ///
 /// Values reach a filter only as arguments, which JNDI escapes. Names are passed as [LdapName], because JNDI would
 /// treat a string as a URL or a composite name.
-// JNDI deserialises entries only in lookups and in searches that return objects. This class reads only attributes.
+///
+/// JNDI deserialises entries only in lookups and in searches that return objects. This class reads only attributes.
 @SuppressWarnings("BanJNDI")
 final class Accounts {
     private static final String USER = "(&(objectCategory=person)(objectClass=user)%s)";

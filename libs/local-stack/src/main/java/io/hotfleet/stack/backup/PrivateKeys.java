@@ -66,7 +66,7 @@ public record PrivateKeys(Path file, Supplier<char[]> passphrase) {
 
     private List<PGPSecretKey> keys() {
         List<PGPSecretKey> keys = new ArrayList<>();
-        KeyFile.read(file, EXPORT).forEach(owner -> {
+        PgpKeyFile.read(file, EXPORT).forEach(owner -> {
             if (owner instanceof OpenPGPKey secret) {
                 secret.getPGPSecretKeyRing().forEach(keys::add);
             }

@@ -41,7 +41,7 @@ public final class Recipients {
 
     /// @throws Failure unless every key in the file can be used, because its owner relies on that
     public static Recipients read(Path file, Instant now) {
-        Recipients recipients = new Recipients(KeyFile.read(file, "gpg --export --armor").stream()
+        Recipients recipients = new Recipients(PgpKeyFile.read(file, "gpg --export --armor").stream()
                 .map(owner -> newestKey(owner, file, now))
                 .toList());
         try {
@@ -62,7 +62,7 @@ public final class Recipients {
                 .max(Comparator.comparing(OpenPGPComponentKey::getCreationTime))
                 .orElseThrow(() -> Failure.badInput(
                         "the key %s in %s has expired, is revoked, is too weak or cannot encrypt; replace the file"
-                                .formatted(KeyFile.fingerprint(owner), file)));
+                                .formatted(PgpKeyFile.fingerprint(owner), file)));
     }
 
     /// Leaves `target` open.
@@ -83,7 +83,7 @@ public final class Recipients {
     @Override
     public String toString() {
         return keys.stream()
-                .map(key -> KeyFile.fingerprint(key.getCertificate()))
+                .map(key -> PgpKeyFile.fingerprint(key.getCertificate()))
                 .collect(Collectors.joining(", "));
     }
 }

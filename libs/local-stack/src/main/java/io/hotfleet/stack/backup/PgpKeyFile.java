@@ -15,12 +15,12 @@ import org.jspecify.annotations.NullMarked;
 
 /// Reads OpenPGP keys, binary or in ASCII armour.
 @NullMarked
-final class KeyFile {
+final class PgpKeyFile {
     private static final int BYTES_MAX = 1 << 20;
     private static final Pattern ARMOUR =
             Pattern.compile("-----BEGIN PGP .*?-----END PGP [A-Z ]+-----", Pattern.DOTALL);
 
-    private KeyFile() {}
+    private PgpKeyFile() {}
 
     /// @param export the command that writes such a file
     /// @throws Failure if the file is unreadable or has no key
