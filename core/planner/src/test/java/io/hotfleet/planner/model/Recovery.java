@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 /// Then the operator takes the ways out that the manual names, but only for what a rollout or a problem shows. Every
 /// healthy machine has to get every update that is due.
 final class Recovery {
-    private static final int STEPS_MAX = 200;
+    /// A daily window ends a step every day, and a monthly one can need four months.
+    private static final int STEPS_MAX = 400;
 
     private final Simulation simulation;
     private final World world;
