@@ -52,7 +52,7 @@ class DatabasePoolTest {
         postgres = EmbeddedPostgres.builder()
                 .setPGStartupWait(Duration.ofMinutes(1))
                 .start();
-        relay = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"));
+        relay = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
         Thread.startVirtualThread(this::accept);
         int port = relay.getLocalPort();
         PgConnectOptions options = PgConnectOptions.fromUri("postgresql://postgres@127.0.0.1:" + port + "/postgres");
