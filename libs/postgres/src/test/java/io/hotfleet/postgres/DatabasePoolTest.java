@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -82,7 +83,11 @@ class DatabasePoolTest {
         assertThatThrownBy(() -> await(unanswered))
                 .matches(DatabaseFault::isUnreachable)
                 .isInstanceOf(ClosedConnectionException.class);
-        assertThat(backend()).isNotEqualTo(first);
+        // The driver fails the statement before it removes the connection from the pool.
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .ignoreExceptionsMatching(DatabaseFault::isUnreachable)
+                .until(() -> backend() != first);
     }
 
     private int backend() {
