@@ -76,7 +76,7 @@ class AgentConditionTest {
                 .doesNotContain("hotfleet machine reset");
         assertThat(server.calls()).isEmpty();
         fleet.renewOnboardingScript(server);
-        server.install("").succeeded();
+        assertThat(server.install("").succeeded()).contains("Installed");
         cycle(server);
 
         assertThat(Files.readString(key)).isNotEqualTo(originalKey);
