@@ -1,6 +1,8 @@
 package io.hotfleet.postgres;
 
+import io.vertx.core.VertxException;
 import io.vertx.core.impl.NoStackTraceThrowable;
+import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.pgclient.PgException;
 import io.vertx.sqlclient.ClosedConnectionException;
 import java.net.SocketException;
@@ -70,6 +72,8 @@ public enum DatabaseFault {
             // and a connection's, where it broke before the statement was sent
             case NoStackTraceThrowable broken
             when String.valueOf(broken.getMessage()).startsWith("Connection is not active") -> UNREACHABLE;
+            // a new connection was closed before the pool could hand it out
+            case VertxException closed when closed.equals(ConnectionBase.CLOSED_EXCEPTION) -> UNREACHABLE;
             case PgException pg -> ofState(pg.getSqlState());
             case SQLException sql -> ofState(sql.getSQLState());
             default -> OTHER;

@@ -4,7 +4,6 @@ import io.quarkus.reactive.pg.client.PgPoolCreator;
 import io.quarkus.runtime.ShutdownEvent;
 import io.vertx.pgclient.PgBuilder;
 import io.vertx.pgclient.PgConnectOptions;
-import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.SqlConnectOptions;
 import jakarta.enterprise.event.Observes;
@@ -44,7 +43,7 @@ final class DatabasePool implements PgPoolCreator {
         SESSION.forEach(server::addProperty);
         ServerWatch watch = new ServerWatch(() -> primary.find(input.vertx(), server)
                 .map(found -> new PgConnectOptions(found).addProperty("application_name", ServerWatch.APPLICATION))
-                .compose(found -> PgConnection.connect(input.vertx(), found)));
+                .compose(found -> PrimaryServer.connect(input.vertx(), found)));
         watches.add(watch);
         watch.start();
         return PgBuilder.pool()

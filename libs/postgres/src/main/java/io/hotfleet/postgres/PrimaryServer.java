@@ -5,6 +5,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.net.HostAndPort;
 import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.pgclient.PgConnection;
+import io.vertx.sqlclient.SqlConnection;
 import jakarta.inject.Singleton;
 import java.net.ConnectException;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 @Singleton
 public final class PrimaryServer {
     private static final int ANSWER_MS_MAX = 3_000;
+    private static final int VERIFY_SECONDS_MAX = 10;
     private static final int USUAL_PORT = 5432;
 
     private final List<HostAndPort> standbys;
@@ -59,12 +61,29 @@ public final class PrimaryServer {
     }
 
     private static Future<PgConnectOptions> ifPrimary(Vertx vertx, PgConnectOptions server) {
-        return PgConnection.connect(vertx, server)
-                .compose(session -> session.query("select true where not pg_is_in_recovery()")
-                        .execute()
-                        .onComplete(_ -> session.close()))
+        return connect(vertx, server)
+                .onSuccess(PgConnection::close)
                 .timeout(ANSWER_MS_MAX, TimeUnit.MILLISECONDS)
-                .compose(rows -> rows.size() > 0 ? Future.succeededFuture(server) : Future.failedFuture("a standby"));
+                .map(server);
+    }
+
+    /// Opens a session, and fails unless it has reached a primary.
+    public static Future<PgConnection> connect(Vertx vertx, PgConnectOptions server) {
+        return PgConnection.connect(vertx, server)
+                .compose(session ->
+                        verify(session).onFailure(_ -> session.close()).map(session));
+    }
+
+    /// After a failover, the primary's name can still lead to the former primary for a moment. A session there would
+    /// stay read-only for good. One check is enough, because a primary ends its sessions before it becomes a
+    // standby.
+    static Future<Void> verify(SqlConnection session) {
+        return session.query("select true where not pg_is_in_recovery()")
+                .execute()
+                .timeout(VERIFY_SECONDS_MAX, TimeUnit.SECONDS)
+                .compose(rows -> rows.size() > 0
+                        ? Future.succeededFuture()
+                        : Future.failedFuture(new ConnectException("The database server is a standby")));
     }
 
     private static Future<PgConnectOptions> none(List<Future<PgConnectOptions>> asked) {

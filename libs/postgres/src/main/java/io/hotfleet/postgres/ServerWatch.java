@@ -50,12 +50,15 @@ final class ServerWatch {
         checks.stop();
     }
 
-    /// Takes note of a new connection, and hands it to its pool.
+    /// Takes note of a new connection, and hands it to its pool if it has reached the primary.
     void add(SqlConnection connection) {
         ChannelHandlerContext socket = socket(connection);
         pooled.add(socket);
         var _ = socket.channel().closeFuture().addListener(_ -> pooled.remove(socket));
-        connection.close();
+        PrimaryServer.verify(connection).onSuccess(_ -> connection.close()).onFailure(e -> {
+            Log.warnf("Closing a new database connection: %s", e.getMessage());
+            abort(socket);
+        });
     }
 
     private void check() {

@@ -17,6 +17,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// The pool has one connection. It leads through a relay that can drop all data without closing anything.
 @Tag("service")
@@ -44,15 +47,15 @@ class DatabasePoolTest {
     private ServerSocket relay;
     private EmbeddedPostgres postgres;
     private Pool pool;
+    private volatile int target;
 
     private record Input(Vertx vertx, PoolOptions poolOptions, List<PgConnectOptions> pgConnectOptionsList)
             implements PgPoolCreator.Input {}
 
     @BeforeEach
     void start() throws IOException {
-        postgres = EmbeddedPostgres.builder()
-                .setPGStartupWait(Duration.ofMinutes(1))
-                .start();
+        postgres = server().start();
+        target = postgres.getPort();
         relay = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
         Thread.startVirtualThread(this::accept);
         int port = relay.getLocalPort();
@@ -90,6 +93,28 @@ class DatabasePoolTest {
                 .until(() -> backend() != first);
     }
 
+    @Test
+    void nameThatLeadsToAStandbyLeavesNoConnectionThere(@TempDir Path folder) throws IOException {
+        EmbeddedPostgres.Builder demoted = server().setDataDirectory(folder).setCleanDataDirectory(false);
+        demoted.start().close();
+        Files.createFile(folder.resolve("standby.signal"));
+        try (EmbeddedPostgres standby = demoted.start()) {
+            target = standby.getPort();
+            PgConnectOptions direct = PgConnectOptions.fromUri("postgresql://postgres@127.0.0.1:" + target);
+
+            assertThatThrownBy(this::backend).matches(DatabaseFault::isUnreachable);
+            assertThatThrownBy(() -> await(PrimaryServer.connect(vertx, direct.setDatabase("postgres"))))
+                    .hasMessageContaining("is a standby");
+
+            target = postgres.getPort();
+            await(pool.query("create table written ()").execute());
+        }
+    }
+
+    private static EmbeddedPostgres.Builder server() {
+        return EmbeddedPostgres.builder().setPGStartupWait(Duration.ofMinutes(1));
+    }
+
     private int backend() {
         return await(pool.query("select pg_backend_pid()").execute())
                 .iterator()
@@ -101,7 +126,7 @@ class DatabasePoolTest {
         try {
             while (true) {
                 Socket near = relay.accept();
-                Socket far = new Socket(relay.getInetAddress(), postgres.getPort());
+                Socket far = new Socket(relay.getInetAddress(), target);
                 relayed.addAll(List.of(near, far));
                 Thread.startVirtualThread(() -> copy(near, far));
                 Thread.startVirtualThread(() -> copy(far, near));

@@ -1,5 +1,6 @@
 package io.hotfleet.patch.leadership;
 
+import io.hotfleet.postgres.PrimaryServer;
 import io.hotfleet.rest.ServiceThread;
 import io.quarkus.logging.Log;
 import io.vertx.core.Future;
@@ -85,7 +86,8 @@ final class DatabaseElection implements Election {
                     PgConnectOptions options = new PgConnectOptions(await(server.get()))
                             .addProperty("idle_session_timeout", Long.toString(lease.toMillis()))
                             .addProperty("application_name", "hotfleet-leader");
-                    connection = await(PgConnection.connect(vertx, options));
+                    // A standby grants advisory locks too.
+                    connection = await(PrimaryServer.connect(vertx, options));
                 }
                 boolean held = await(connection
                                 .preparedQuery(holds ? CONFIRM : TRY)

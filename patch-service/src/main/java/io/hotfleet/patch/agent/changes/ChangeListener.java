@@ -57,7 +57,7 @@ final class ChangeListener {
 
     private void connect() {
         primary.find(vertx, options)
-                .compose(server -> PgConnection.connect(vertx, server))
+                .compose(server -> PrimaryServer.connect(vertx, server))
                 .onSuccess(this::connected)
                 .onFailure(this::failed);
     }
