@@ -1,4 +1,8 @@
 /// A fleet's plan: the rollout engine runs ahead on a copy in memory, and its commands become the schedule.
+///
+/// `StateCopy` copies a live fleet into the in-memory store. A request to act now is an `OpenRequest` among a machine's
+/// `Marks`, so it is copied too. When a deadline passes in virtual time, `DeadlineWatch` notes the machines that miss
+/// it, with the engine's reason.
 @NullMarked
 package io.hotfleet.planner.ahead;
 

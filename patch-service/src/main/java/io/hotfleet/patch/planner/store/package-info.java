@@ -11,4 +11,7 @@
 ///   month.
 /// - `node_tally` is updated by code, because a trigger would write once per row and the leader's memory is invisible
 ///   to other replicas.
+///
+/// Only `NodeCodec` knows the stored text of a machine's marks and ledgers, and only `NodeSql` has the SQL that
+/// searches it.
 package io.hotfleet.patch.planner.store;

@@ -142,12 +142,15 @@ class TidyTest {
     }
 
     @Test
-    void classesNamedInTheArchitectureExist() {
+    void classesNamedInTheArchitectureAndInPackageCommentsExist() {
         Set<String> types = JAVA.stream()
                 .map(unit -> unit.file().getFileName().toString().replace(".java", ""))
                 .collect(Collectors.toSet());
 
-        List<String> gone = matches(Sources.ROOT.resolve("ARCHITECTURE.md"), NAMED_CLASS)
+        List<String> gone = Stream.concat(
+                        Stream.of(Sources.ROOT.resolve("ARCHITECTURE.md")),
+                        JAVA.stream().map(Unit::file).filter(file -> file.endsWith("package-info.java")))
+                .flatMap(file -> matches(file, NAMED_CLASS))
                 .map(found -> found.group(1))
                 .filter(name -> !types.contains(name))
                 .toList();
