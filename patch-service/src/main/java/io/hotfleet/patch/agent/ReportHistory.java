@@ -5,6 +5,7 @@ import io.hotfleet.patch.track.TrackColumns;
 import io.hotfleet.planner.intake.AppliedReport;
 import io.hotfleet.planner.machine.Node.Memory;
 import io.hotfleet.planner.machine.NodeReport;
+import io.hotfleet.planner.machine.RestartCause;
 import io.hotfleet.postgres.Transaction;
 import java.util.Comparator;
 import java.util.List;
@@ -15,10 +16,11 @@ final class ReportHistory {
     private static final String ADD = """
             insert into history (fleet, machine, seq, at, command, outcome, fix, kb, reason, state, roles, drain_seconds,
               install_seconds, down_seconds, baseline, on_track, track_moved, hooks, patch_kib, retained_kib, removed, code,
-              kb_before, kb_after)
+              kb_before, kb_after, cause)
             select n.* from unnest($1::int[], $2::int[], $3::int[], $4::int[], $5::bigint[], $6::int[], $7::bool[], $8::text[],
               $9::text[], $10::text[], $11::int[], $12::int[], $13::int[], $14::int[], $15::text[], $16::bool[],
-              $17::bool[], $18::int[], $19::int[], $20::int[], $21::text[], $22::text[], $23::text[], $24::text[]) n""";
+              $17::bool[], $18::int[], $19::int[], $20::int[], $21::text[], $22::text[], $23::text[], $24::text[],
+              $25::text[]) n""";
     private static final Comparator<Entry> BY_KEY = Comparator.comparingInt(Entry::fleet)
             .thenComparingInt(Entry::machine)
             .thenComparingInt(Entry::seq);
@@ -42,6 +44,14 @@ final class ReportHistory {
         /// Null unless the report changed the machine's update; empty for an unknown one.
         String ifChanged(String kb) {
             return Objects.equals(applied.before().kb(), applied.after().kb()) ? null : Objects.toString(kb, "");
+        }
+
+        /// Null unless the machine only restarted, without a command.
+        String cause() {
+            return report().isBareRestart()
+                    ? Objects.requireNonNullElse(report().cause(), RestartCause.UNKNOWN)
+                            .name()
+                    : null;
         }
 
         Memory memory() {
@@ -80,6 +90,7 @@ final class ReportHistory {
                 c.of(e -> e.applied().removed(), String[]::new),
                 c.of(e -> e.report().meaning().codeName(), String[]::new),
                 c.of(e -> e.ifChanged(e.applied().before().kb()), String[]::new),
-                c.of(e -> e.ifChanged(e.applied().after().kb()), String[]::new));
+                c.of(e -> e.ifChanged(e.applied().after().kb()), String[]::new),
+                c.of(Entry::cause, String[]::new));
     }
 }

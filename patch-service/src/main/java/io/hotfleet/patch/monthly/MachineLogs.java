@@ -1,5 +1,6 @@
 package io.hotfleet.patch.monthly;
 
+import io.hotfleet.api.UncodedDetail;
 import io.hotfleet.assessment.monthly.MachineLog;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.fleet.Policy;
@@ -9,6 +10,7 @@ import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.planner.store.NodeSql;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
+import io.hotfleet.planner.machine.RestartCause;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyEvent;
@@ -29,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 final class MachineLogs {
     /// Only rows that history pruning keeps: outcomes up to FAILED, and changes of the update.
     private static final String HISTORY = """
-            select machine, at, outcome, command is not null as commanded, kb, removed, down_seconds, kb_before, kb_after, state
+            select machine, at, outcome, command is not null as commanded, kb, removed, down_seconds, kb_before, kb_after,
+              cause, state
             from history where fleet = $1 and at >= $2 and (kb_after is not null or outcome <= $4 and at < $3)
             order by machine, seq""";
     private static final String OTHERS =
@@ -139,12 +142,12 @@ final class MachineLogs {
         of(events, row).add(new MonthlyEvent(at, kind, kb, restart, commanded));
     }
 
-    /// The history stores a restart's cause as the fixed words of `NodeReport.detail`.
     private static MonthlyEventKind cause(Row row) {
-        return switch (Objects.toString(row.getString("state"), "")) {
-            case "stop error" -> MonthlyEventKind.STOP_ERROR;
-            case "power loss" -> MonthlyEventKind.POWER_LOSS;
-            default -> MonthlyEventKind.RESTARTED;
+        String stored = row.getString("cause");
+        return switch (stored == null ? UncodedDetail.cause(row.getString("state")) : RestartCause.valueOf(stored)) {
+            case STOP_ERROR -> MonthlyEventKind.STOP_ERROR;
+            case POWER_LOSS -> MonthlyEventKind.POWER_LOSS;
+            case CLEAN, UNKNOWN -> MonthlyEventKind.RESTARTED;
         };
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotfleet.patch.rollout.LiveTest;
 import io.hotfleet.patch.testing.Api;
+import io.hotfleet.postgres.Database;
 import io.hotfleet.report.monthly.MonthlyReport;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
@@ -15,6 +16,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
 class MonthlyReportTest extends LiveTest {
@@ -27,6 +30,9 @@ class MonthlyReportTest extends LiveTest {
 
     @Inject
     ObjectMapper json;
+
+    @Inject
+    Database database;
 
     @AfterEach
     void forgetImports() {
@@ -135,6 +141,24 @@ class MonthlyReportTest extends LiveTest {
                 .usingRecursiveComparison()
                 .ignoringFields("closed")
                 .isEqualTo(provisional);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"state = 'other words'", "cause = null"})
+    void aCrashIsKnownByItsCauseOrByTheWordsOfAnEarlierVersion(String change) {
+        inJanuary("{}").machines(null, List.of("crashing"));
+        for (String cause : List.of("STOP_ERROR", "POWER_LOSS", "CLEAN")) {
+            fleet.report("crashing", Map.of("outcome", "RESTARTED", "cause", cause));
+        }
+        settle(DAY);
+
+        database.inTransaction(transaction -> transaction.rows(
+                "update history set " + change + " where fleet = (select fleet from fleet where id = $1)",
+                fleet.id().toString()));
+
+        assertThat(january().machines().getFirst().events())
+                .map(one -> one.kind().name())
+                .containsExactly("STOP_ERROR", "POWER_LOSS", "RESTARTED");
     }
 
     @Test

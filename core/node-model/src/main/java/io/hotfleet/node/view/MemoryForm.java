@@ -123,6 +123,11 @@ public final class MemoryForm {
         return patched < 0 ? owner : owner.substring(patched + PATCH_OF.length());
     }
 
+    /// @param owner of a patch image's region
+    public static String kb(String owner) {
+        return owner.split(PATCH_OF, 2)[0];
+    }
+
     private static HookView view(Hook hook, boolean verifying) {
         return new HookView(
                 hook.image(),

@@ -15,7 +15,7 @@ final class German {
     static final Map<String, String> FIXED = read("de/messages.json");
 
     /// The sentences of reports that were stored without codes. It does not grow.
-    static final MessageCatalogue STORED = new MessageCatalogue(both("de/messages.json", "de/stored.json"));
+    static final UncodedSentences STORED = new UncodedSentences(both("de/messages.json", "de/stored.json"));
 
     /// The symptoms, notes and sources of the shipped catalogue.
     static final Map<String, String> CATALOGUE = read("de/catalogue.json");

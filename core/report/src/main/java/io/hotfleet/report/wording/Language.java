@@ -122,7 +122,7 @@ public enum Language {
         }
         Message coded = diagnostic.messages().get("issue");
         Sentence issue = coded == null
-                ? IssueSentence.inGerman(english)
+                ? UncodedIssue.inGerman(english)
                 : Sentence.of(DE.passages(Message.beside(english, coded)));
         arguments.put("issue", issue.text());
         String message = germanMessage(diagnostic, arguments);
@@ -137,7 +137,7 @@ public enum Language {
         if (message != null || PROSE_ARGUMENTS.contains(name)) {
             return DE.stored(english, message);
         }
-        return name.equals("channels") ? IssueSentence.channels(english) : english;
+        return name.equals("channels") ? UncodedIssue.channels(english) : english;
     }
 
     private static String germanMessage(Diagnostic diagnostic, Map<String, String> arguments) {

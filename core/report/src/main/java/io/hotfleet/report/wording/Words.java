@@ -113,7 +113,9 @@ public final class Words {
     /// The period as part of a sentence: `in 2025`, `from January to June 2025`.
     public static String during(String from, String to) {
         String period = period(from, to);
-        return period.contains(tr(" to ")) ? tr("from %s", period) : tr("in %s", period);
+        YearMonth first = YearMonth.parse(from);
+        boolean oneYear = first.getMonthValue() == 1 && first.plusMonths(11).equals(YearMonth.parse(to));
+        return from.equals(to) || oneYear ? tr("in %s", period) : tr("from %s", period);
     }
 
     /// Months as ranges: `2026-06 to 2026-12, 2027-02`.

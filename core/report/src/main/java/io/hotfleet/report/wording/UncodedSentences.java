@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// A text that matches no entry is translated part by part, split at `:`, `;` and `,`. Unknown parts stay English.
 @NullMarked
-final class MessageCatalogue {
+final class UncodedSentences {
     /// Matching takes more than linear time, so a longer text is not translated.
     private static final int CHARS_MAX = 2_000;
 
@@ -61,7 +61,7 @@ final class MessageCatalogue {
         }
     }
 
-    MessageCatalogue(Map<String, String> translations) {
+    UncodedSentences(Map<String, String> translations) {
         this.translations = translations;
         this.templates = translations.entrySet().stream()
                 .filter(entry -> PLACEHOLDER.matcher(entry.getKey()).find())

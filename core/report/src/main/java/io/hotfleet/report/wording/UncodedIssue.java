@@ -12,14 +12,14 @@ import org.jspecify.annotations.NullMarked;
 /// Translates a [KnownIssue#sentence], which stored reports contain only as English text. The symptom may be the
 /// user's own, so it is translated as a whole or not at all.
 @NullMarked
-final class IssueSentence {
+final class UncodedIssue {
     private static final Pattern SENTENCE = Pattern.compile(
             "(?<kb>\\S+): (?<symptom>.+?)(?: on machines with the role (?<roles>[^;]+))?;"
                     + " (?:no fix is known|(?<cures>KB[^;]+) fixes it)\\.",
             Pattern.DOTALL);
     private static final Pattern LIMITED_CURE = Pattern.compile("(\\S+) \\(from (.+) alone\\)");
 
-    private IssueSentence() {}
+    private UncodedIssue() {}
 
     /// Call this while German is being rendered.
     static Sentence inGerman(String english) {
@@ -43,7 +43,7 @@ final class IssueSentence {
     }
 
     private static String cures(String english) {
-        return Stream.of(english.split(" or ")).map(IssueSentence::cure).collect(Collectors.joining(tr(" or ")));
+        return Stream.of(english.split(" or ")).map(UncodedIssue::cure).collect(Collectors.joining(tr(" or ")));
     }
 
     private static String cure(String english) {
