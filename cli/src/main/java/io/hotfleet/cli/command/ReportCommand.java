@@ -9,7 +9,6 @@ import io.hotfleet.report.Format;
 import io.hotfleet.report.monthly.MonthlyDocument;
 import io.hotfleet.report.wording.Language;
 import java.time.YearMonth;
-import java.time.ZoneId;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -58,8 +57,7 @@ final class ReportCommand implements Runnable {
     public void run() {
         Language words = language.language();
         Map<String, OutputFile> wanted = outputs.checkedWith(new Form(Format.XLSX_TYPE, xlsx));
-        ReportOutputs.write(
-                wanted,
-                MonthlyDocument.of(report.fetch(connection, month), words, ZoneId.systemDefault(), PAGE_ROWS_MAX));
+        LiveReport.Fetched fetched = report.fetch(connection, month);
+        ReportOutputs.write(wanted, MonthlyDocument.of(fetched.report(), words, fetched.zone(), PAGE_ROWS_MAX));
     }
 }

@@ -28,15 +28,7 @@ final class FleetText {
         Terminal.field("Strategy", Terminal.word(fleet.strategy()));
         Terminal.field("Machines", overview.machines());
         Terminal.field("Clusters", fleet.clusters());
-        FleetOverview.StatusCounts status = overview.status();
-        Terminal.field(
-                "Eligibility",
-                "%d eligible, %s%d blocked, %d unknown"
-                        .formatted(
-                                status.eligible(),
-                                overview.baselineDue() > 0 ? overview.baselineDue() + " baseline due, " : "",
-                                overview.otherwiseBlocked(),
-                                status.unknown()));
+        Terminal.field("Eligibility", eligibility(overview));
         FleetOverview.TrackCounts track = overview.track();
         Terminal.field(
                 "Track",
@@ -76,6 +68,16 @@ final class FleetText {
                     "machine list %s --remedy %s".formatted(fleet.fleet(), Terminal.word(one.remedy())));
         }
         work.printIfAny();
+    }
+
+    static String eligibility(FleetOverview overview) {
+        return "%d eligible, %s%s%d blocked, %d unknown"
+                .formatted(
+                        overview.status().eligible(),
+                        overview.baselineDue() > 0 ? overview.baselineDue() + " baseline due, " : "",
+                        overview.cumulativeOnly() > 0 ? overview.cumulativeOnly() + " cumulative only, " : "",
+                        overview.otherwiseBlocked() - overview.cumulativeOnly(),
+                        overview.status().unknown());
     }
 
     static void printProblems(List<FleetProblem> problems) {

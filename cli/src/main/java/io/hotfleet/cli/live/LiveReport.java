@@ -3,9 +3,11 @@ package io.hotfleet.cli.live;
 import io.hotfleet.cli.connection.Connection;
 import io.hotfleet.cli.connection.ConnectionOptions;
 import io.hotfleet.cli.vendor.DeployedVendorData;
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.report.monthly.MonthlyReport;
 import io.hotfleet.report.monthly.MonthlyReport.ReportedMonth;
 import java.time.YearMonth;
+import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -18,8 +20,11 @@ public final class LiveReport {
     @Mixin
     private FleetOption option = new FleetOption();
 
+    /// @param zone the fleet's, or this computer's if the fleet states none
+    public record Fetched(MonthlyReport report, ZoneId zone) {}
+
     /// @param month null for the current one
-    public MonthlyReport fetch(ConnectionOptions connection, @Nullable YearMonth month) {
+    public Fetched fetch(ConnectionOptions connection, @Nullable YearMonth month) {
         try (Connection open = connection.open()) {
             open.awaitStart();
             new DeployedVendorData(open::client).warnIfOutOfDate();
@@ -30,7 +35,10 @@ public final class LiveReport {
                             .items()
                             .getLast()
                             .month();
-            return fleet.get("/monthly-reports/" + chosen, MonthlyReport.class);
+            Policy policy = fleet.get("/policy", Policy.class);
+            return new Fetched(
+                    fleet.get("/monthly-reports/" + chosen, MonthlyReport.class),
+                    policy.zone() == null ? ZoneId.systemDefault() : policy.zoneId());
         }
     }
 }

@@ -251,8 +251,8 @@ public final class MachineCommand {
 
         private static void explanation(Explanation explanation) {
             Terminal.line("");
-            Terminal.line(explanation.verdict());
-            for (Explanation.Gate gate : explanation.gates()) {
+            Terminal.line(explanation.conclusion().toString());
+            for (Explanation.Gate gate : explanation.relevantGates()) {
                 Terminal.line("  " + Terminal.explained(gate.gate(), gate.meaning()));
             }
             if (explanation.next() != null) {
@@ -280,13 +280,17 @@ public final class MachineCommand {
             Terminal.text(step.command()).lines().forEach(line -> Terminal.line("      " + line));
         }
 
+        private static String outcome(ReportedUpdate update) {
+            return update.outcome().equals("PROGRESS") ? "waiting" : Terminal.word(update.outcome());
+        }
+
         private static void updates(List<ReportedUpdate> updates) {
             Table table = new Table("FLEET TIME", "OUTCOME", "UPDATE", "DETAIL");
             for (ReportedUpdate update : updates) {
                 boolean removal = update.removed() != null;
                 table.add(
                         Terminal.time(update.at()),
-                        removal ? "removed" : Terminal.word(update.outcome()).replace("progress", "waiting"),
+                        removal ? "removed" : outcome(update),
                         removal ? update.removed() : update.kb(),
                         update.detail());
                 update.others().forEach(kb -> table.add(Terminal.time(update.at()), "installed", kb, null));

@@ -15,7 +15,7 @@ final class MachineFilters {
     @Option(
             names = "--status",
             paramLabel = "STATUS",
-            description = "eligible, baseline-due, blocked (includes baseline-due) or unknown")
+            description = "eligible, baseline-due, blocked (includes baseline-due and cumulative-only) or unknown")
     private @Nullable String status;
 
     @Option(names = "--gate", paramLabel = "GATE", description = "a gate that does not pass, such as baseline")

@@ -72,6 +72,15 @@ class FirstScreenTest {
         assertThat(text("check", DAY, "--csv=-")).contains("FIND_OUT_FIRMWARE");
     }
 
+    @ParameterizedTest
+    @CsvSource({"old-01, en, has no hotpatches", "app-01, en, has no hotpatches", "app-01, de, keine Hotpatches gibt"})
+    void explainAdvisesOnlyTheUpgradeForAVersionThatCannotHotpatch(String machine, String language, String verdict) {
+        assertThat(text("explain", machine, DAY, "--lang=" + language).replaceAll("\\s+", " "))
+                .contains(verdict, "Windows Server 2025")
+                .doesNotContain("VBS", "FIRMWARE");
+        assertThat(text("explain", machine, DAY, "--json=-")).contains("Other gates not passed", "VBS_NOT_RUNNING");
+    }
+
     @Test
     void theCollectorReplacesTheChecksOfWhatItReads() throws IOException {
         Path table = Files.writeString(

@@ -17,7 +17,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.time.ZoneOffset;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
@@ -36,9 +36,11 @@ class MonthlyReportResource {
     private static final int PAGE_ROWS_MAX = 2_000;
 
     private final MonthlyReports service;
+    private final Restraints restraints;
 
-    MonthlyReportResource(@RestClient MonthlyReports service) {
+    MonthlyReportResource(@RestClient MonthlyReports service, @RestClient Restraints restraints) {
         this.service = service;
+        this.restraints = restraints;
     }
 
     /// @param report null if it is too large
@@ -47,11 +49,16 @@ class MonthlyReportResource {
             String month,
             List<ReportedMonth> months,
             String search,
-            @Nullable MonthlyReport report) implements TemplateInstance {}
+            ZoneId zone,
+            @Nullable MonthlyReport report)
+            implements TemplateInstance {}
 
     @TemplateExtension
     static MonthlyDocument.View view(
-            MonthlyReport report, String search, @TemplateExtension.TemplateAttribute("locale") Object locale) {
+            MonthlyReport report,
+            String search,
+            ZoneId zone,
+            @TemplateExtension.TemplateAttribute("locale") Object locale) {
         String wanted = search.strip().toLowerCase(Locale.ROOT);
         return MonthlyDocument.view(
                 report,
@@ -59,7 +66,8 @@ class MonthlyReportResource {
                         .filter(one -> one.name().toLowerCase(Locale.ROOT).contains(wanted)
                                 || wanted.equalsIgnoreCase(one.cluster()))
                         .toList(),
-                locale.equals(Locale.GERMAN) ? Language.DE : Language.EN);
+                locale.equals(Locale.GERMAN) ? Language.DE : Language.EN,
+                zone);
     }
 
     @GET
@@ -78,7 +86,8 @@ class MonthlyReportResource {
             @PathParam("extension") String extension,
             @RestQuery @DefaultValue("") String month,
             @RestQuery @DefaultValue("en") String lang) {
-        MonthlyReport report = page(fleet, month, "").report();
+        MonthPage page = page(fleet, month, "");
+        MonthlyReport report = page.report();
         if (report == null) {
             throw new NotFoundException();
         }
@@ -86,7 +95,7 @@ class MonthlyReportResource {
         return CsvDownload.attachment(
                 "%s-%s.%s".formatted(fleet, report.month(), extension),
                 format.mediaType() + (format == Format.XLSX ? "" : ";charset=UTF-8"),
-                MonthlyDocument.of(report, Language.ofCode(lang).orElse(Language.EN), ZoneOffset.UTC, PAGE_ROWS_MAX)
+                MonthlyDocument.of(report, Language.ofCode(lang).orElse(Language.EN), page.zone(), PAGE_ROWS_MAX)
                         .render(format));
     }
 
@@ -95,6 +104,12 @@ class MonthlyReportResource {
         String chosen = month.isEmpty() ? months.getFirst().month().toString() : month;
         boolean tooLarge =
                 months.stream().anyMatch(one -> one.month().toString().equals(chosen) && one.machines() > MACHINES_MAX);
-        return new MonthPage(fleet, chosen, months, search, tooLarge ? null : service.report(fleet, chosen));
+        return new MonthPage(
+                fleet,
+                chosen,
+                months,
+                search,
+                restraints.policy(fleet).zoneId(),
+                tooLarge ? null : service.report(fleet, chosen));
     }
 }

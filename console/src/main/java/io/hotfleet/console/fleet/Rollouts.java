@@ -155,7 +155,8 @@ public interface Rollouts {
     @Path("fleets/{fleet}/approvals")
     Page<Approved> approvals(@PathParam("fleet") String fleet);
 
-    record Approved(String rollout, String reference, Instant approved) {}
+    /// @param approvedBy null or empty if unknown
+    record Approved(String rollout, String reference, Instant approved, String approvedBy) {}
 
     @GET
     @Path("fleets/{fleet}/rollouts/{rollout}/updates/{kb}/undo")

@@ -5,6 +5,7 @@ import io.quarkus.qute.TemplateExtension;
 import io.quarkus.qute.TemplateExtension.TemplateAttribute;
 import io.quarkus.runtime.annotations.RegisterResources;
 import java.text.MessageFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -49,7 +50,10 @@ final class Texts {
 
     @TemplateExtension(namespace = "word", matchName = TemplateExtension.ANY)
     static String word(String kind, Object value, Object argument, @TemplateAttribute("locale") Object locale) {
-        return filled(kind + "." + value, locale, argument);
+        return filled(
+                kind + "." + value,
+                locale,
+                argument instanceof List<?> several ? several.toArray() : new Object[] {argument});
     }
 
     /// `{#if known:kind(value)}`: whether `{word:kind(value)}` has a text.

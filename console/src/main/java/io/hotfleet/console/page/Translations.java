@@ -1,26 +1,29 @@
 package io.hotfleet.console.page;
 
+import io.hotfleet.api.UncodedDetail;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.domain.fleet.LateMachines;
 import io.hotfleet.domain.fleet.UpdatePlan;
+import io.hotfleet.node.view.MemoryForm;
 import io.hotfleet.report.check.CheckReport;
 import io.hotfleet.report.check.CheckSections;
 import io.hotfleet.report.plan.PlanReport;
 import io.hotfleet.report.rehearsal.FirstPage;
 import io.hotfleet.report.rehearsal.Headline;
 import io.hotfleet.report.rehearsal.Report;
+import io.hotfleet.report.rehearsal.WorkListSection;
 import io.hotfleet.report.section.LateWords;
 import io.hotfleet.report.wording.Language;
 import io.hotfleet.report.wording.Sentence;
+import io.hotfleet.report.wording.Words;
 import io.quarkus.qute.RawString;
 import io.quarkus.qute.TemplateExtension;
 import io.quarkus.qute.TemplateExtension.TemplateAttribute;
 import io.quarkus.runtime.annotations.RegisterResources;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Sentences of checks and rehearsals in the page's language. The reports own them, so that the console and the
@@ -29,7 +32,7 @@ import org.jspecify.annotations.NullMarked;
 @TemplateExtension
 @RegisterResources(globs = {"report/*", "report/de/*"})
 final class Translations {
-    private static final Pattern CODE_END = Pattern.compile(": | (?=\\()");
+    private static final int NAMES_MAX = 5;
 
     private Translations() {}
 
@@ -52,20 +55,13 @@ final class Translations {
         return translated(Remedy.named(name).map(Remedy::description).orElse(name), locale);
     }
 
-    /// The start of a message, up to a colon or a parenthesis, as the key of a text: `stop-error` for `stop error`.
-    static String asCode(String message) {
-        return CODE_END.split(message, 2)[0].replaceAll("\\W+", "-");
+    static UncodedDetail asDetail(String detail) {
+        return UncodedDetail.of(detail);
     }
 
-    /// What follows [#asCode]; empty if nothing does.
-    static String afterCode(String message) {
-        String[] parts = CODE_END.split(message, 2);
-        return parts.length > 1 ? parts[1] : "";
-    }
-
-    /// The owner of a patch image, such as `KB5064010 for ntfs.sys`, without its English word.
+    /// The owner of a patch image: the update and the file that it patches.
     static String asOwner(String owner) {
-        return owner.replace(" for ", " · ");
+        return MemoryForm.kb(owner) + " · " + MemoryForm.image(owner);
     }
 
     static List<String> inWords(UpdatePlan plan, @TemplateAttribute("locale") Object locale) {
@@ -76,8 +72,8 @@ final class Translations {
         return new RawString(PlanReport.timeline(plan, language(locale)));
     }
 
-    static String inWords(LateMachines group, @TemplateAttribute("locale") Object locale) {
-        return LateWords.sentence(group, language(locale), ZoneOffset.UTC);
+    static String inWordsOf(LateMachines group, UpdatePlan plan, @TemplateAttribute("locale") Object locale) {
+        return LateWords.sentence(group, language(locale), PlanReport.zone(plan));
     }
 
     static String namesInWords(LateMachines group, @TemplateAttribute("locale") Object locale) {
@@ -102,6 +98,19 @@ final class Translations {
 
     static List<String> inWords(CheckReport check, @TemplateAttribute("locale") Object locale) {
         return language(locale).render(() -> CheckSections.headline(check));
+    }
+
+    static int cumulativeOnly(List<Report.WorkItem> work) {
+        return WorkListSection.cumulativeOnly(work);
+    }
+
+    /// The values of a text `inConsole.CODE`: the diagnostic's arguments in their order, and then its machines.
+    static List<String> asValues(Diagnostic diagnostic, @TemplateAttribute("locale") Object locale) {
+        return Stream.concat(
+                        diagnostic.code().argumentNames().stream()
+                                .map(name -> diagnostic.arguments().getOrDefault(name, "?")),
+                        Stream.of(language(locale).render(() -> Words.names(diagnostic.machines(), NAMES_MAX))))
+                .toList();
     }
 
     static String recommendation(Report report, @TemplateAttribute("locale") Object locale) {

@@ -39,9 +39,9 @@ public final class MachineSelection {
     /// A machine does not list the collector, but the single readings that the collector replaces.
     private static boolean needs(ResultReader.MachineLine machine, String remedy) {
         return remedy.equals(Remedy.COLLECT_INVENTORY.name())
-                ? machine.remedies().stream()
+                ? machine.neededRemedies().stream()
                         .flatMap(name -> Remedy.named(name).stream())
                         .anyMatch(Remedy::isCollected)
-                : machine.remedies().contains(remedy);
+                : machine.neededRemedies().contains(remedy);
     }
 }

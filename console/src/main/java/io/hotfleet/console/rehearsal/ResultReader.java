@@ -5,9 +5,12 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotfleet.api.MachineRow;
 import io.hotfleet.console.page.CsvDownload;
+import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.report.check.CheckReport;
 import io.hotfleet.report.rehearsal.Report;
+import io.hotfleet.report.rehearsal.WorkListSection;
 import io.hotfleet.rest.Limit;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import jakarta.inject.Singleton;
@@ -61,6 +64,15 @@ class ResultReader {
         MachineLine {
             remedies = Objects.requireNonNullElse(remedies, List.of());
             restarts = Objects.requireNonNullElse(restarts, Map.of());
+        }
+
+        public String label() {
+            return WorkListSection.needsUpgrade(remedies) ? MachineRow.CUMULATIVE_ONLY : status;
+        }
+
+        /// The other remedies do not matter until Windows is upgraded.
+        public List<String> neededRemedies() {
+            return WorkListSection.needsUpgrade(remedies) ? List.of(Remedy.UPGRADE_TO_SERVER_2025.name()) : remedies;
         }
 
         boolean eligibleAfterFixes() {

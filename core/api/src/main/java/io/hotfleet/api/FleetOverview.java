@@ -39,7 +39,7 @@ public record FleetOverview(
         security = security == null ? new SecurityCounts(0, 0, machines, 0, 0, List.of()) : security;
     }
 
-    /// The machines that are shown to people as blocked.
+    /// The machines that are shown to people as not eligible.
     public long otherwiseBlocked() {
         return status.blocked() - baselineDue;
     }

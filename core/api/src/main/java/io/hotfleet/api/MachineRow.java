@@ -53,6 +53,7 @@ public record MachineRow(
         @Nullable AgentCondition condition,
         MachineSecurity security) {
     public static final String BASELINE_DUE = "BASELINE_DUE";
+    public static final String CUMULATIVE_ONLY = "CUMULATIVE_ONLY";
 
     public MachineRow {
         concerns = concerns == null ? List.of() : concerns;
@@ -76,9 +77,9 @@ public record MachineRow(
         return state.name().equals(contact);
     }
 
-    /// The status for people, to whom a new baseline is routine.
+    /// The status for people, to whom a new baseline is routine and an older version of Windows is no fault.
     public String label() {
-        return baselineDue ? BASELINE_DUE : status;
+        return cumulativeOnly() ? CUMULATIVE_ONLY : baselineDue ? BASELINE_DUE : status;
     }
 
     /// Whether its version of Windows cannot be hotpatched, so that its other gates do not matter.
@@ -92,11 +93,6 @@ public record MachineRow(
         return cumulativeOnly()
                 ? remedy == Remedy.UPGRADE_TO_SERVER_2025
                 : gates.stream().anyMatch(gate -> remedy.name().equals(gate.remedy()));
-    }
-
-    /// The [#label] in the console, where a blocked machine is red.
-    public String badge() {
-        return cumulativeOnly() ? "CUMULATIVE_ONLY" : label();
     }
 
     public boolean unhealthy() {

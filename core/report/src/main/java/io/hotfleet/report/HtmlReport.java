@@ -14,6 +14,7 @@ import io.hotfleet.report.rehearsal.FleetSections;
 import io.hotfleet.report.rehearsal.Headline;
 import io.hotfleet.report.rehearsal.Outline;
 import io.hotfleet.report.rehearsal.Report;
+import io.hotfleet.report.rehearsal.WorkListSection;
 import io.hotfleet.report.section.Chart;
 import io.hotfleet.report.section.Section;
 import io.hotfleet.report.wording.Language;
@@ -63,10 +64,14 @@ public final class HtmlReport {
     static String render(CheckReport report) {
         Report.Eligibility eligibility = report.eligibility();
         String ofAll = tr("of %s", Words.counted(report.servers(), "server"));
+        int older = WorkListSection.cumulativeOnly(report.workList());
         List<Tile> tiles = List.of(
                 new Tile(tr("Eligible"), Words.count(eligibility.eligible()), ofAll),
                 new Tile(tr("Eligible after fixes"), Words.count(eligibility.afterFixes()), ofAll),
-                new Tile(tr("Blocked"), Words.count(eligibility.blocked()), ofAll),
+                new Tile(
+                        tr("Blocked"),
+                        Words.count(eligibility.blocked() - older),
+                        older == 0 ? ofAll : tr("Windows version without hotpatches: %s.", Words.count(older))),
                 new Tile(tr("Unknown"), Words.count(eligibility.unknown()), ofAll));
         return page(
                 CheckSections.title(report),

@@ -245,6 +245,8 @@ class HoldTest extends LiveTest {
                 .isEqualTo(404);
 
         Api.put(fleet.path(january), Map.of("reference", "CHG1")).ok();
+        assertThat(Api.get(fleet.path("/approvals")).findValuesAsText("approvedBy"))
+                .containsExactly("anonymous");
         settle(Duration.ZERO);
         fleet.done(fleet.commands().getFirst());
         assertThat(Api.call("DELETE", fleet.path("/approvals/2025-01"), null).status())

@@ -15,6 +15,9 @@ public enum CheckText implements MessageCode {
     GATE_FAILS_WITH_VALUES(
             "{0} cannot be hotpatched: {1} (gate {2}; found: {3}; required: {4}).",
             "{0} ist nicht hotpatchfähig: {1} (Voraussetzung {2}; gefunden: {3}; erforderlich: {4})."),
+    CUMULATIVE_ONLY(
+            "{0} cannot be hotpatched, because its version of Windows has no hotpatches (gate EDITION). It gets the cumulative update each month, with a restart.",
+            "{0} ist nicht hotpatchfähig, weil es für diese Windows-Version keine Hotpatches gibt (Voraussetzung EDITION). Der Computer erhält jeden Monat das kumulative Update mit einem Neustart."),
     OTHER_GATES("Other gates not passed: {0}.", "Außerdem nicht erfüllt: {0}."),
     FILES_DO_NOT_SHOW("the files do not show {0}", "aus den Dateien geht nicht hervor, {0}"),
     // What a gate requires, and what its remedy costs

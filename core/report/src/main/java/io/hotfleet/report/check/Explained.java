@@ -33,7 +33,7 @@ public final class Explained {
                     one.knownIssues().stream().map(Explained::issue).toList();
             sections.add(Section.of("issues", tr("Known issues of the installed updates"), Bullets.of(issues)));
         }
-        sections.add(gates(one.gates()));
+        sections.add(gates(one.relevantGates()));
         sections.add(track(one));
         sections.add(facts(one.facts()));
         if (!one.remarks().isEmpty()) {

@@ -2,7 +2,9 @@ package io.hotfleet.report.check;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.domain.eligibility.Step;
+import io.hotfleet.domain.message.CheckText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.report.rehearsal.WorkListSection;
 import io.hotfleet.report.wording.UnknownGate;
@@ -36,7 +38,17 @@ public record Explanation(
         List<Diagnostic> diagnostics,
         @JsonInclude(JsonInclude.Include.NON_NULL) Message verdictMessage) {
     public Message conclusion() {
-        return Message.beside(verdict, verdictMessage);
+        return cumulativeOnly() ? CheckText.CUMULATIVE_ONLY.of(machine) : Message.beside(verdict, verdictMessage);
+    }
+
+    /// Whether its version of Windows cannot be hotpatched.
+    public boolean cumulativeOnly() {
+        return gates.stream().anyMatch(Gate::needsUpgrade);
+    }
+
+    /// The gates that people are shown. The others do not matter until Windows is upgraded.
+    public List<Gate> relevantGates() {
+        return cumulativeOnly() ? gates.stream().filter(Gate::needsUpgrade).toList() : gates;
     }
 
     /// @param value `unknown` where nobody knows
@@ -90,6 +102,10 @@ public record Explanation(
         /// With what the gate's name stands for, or what nobody knows.
         public Gate {
             meaning = meaning != null ? meaning : answer.equals("UNKNOWN") ? UnknownGate.words(gate) : Words.gate(gate);
+        }
+
+        private boolean needsUpgrade() {
+            return Remedy.UPGRADE_TO_SERVER_2025.name().equals(remedy);
         }
 
         public Message whatItMeans() {

@@ -65,8 +65,8 @@ public final class MonthlyDocument {
     }
 
     /// @param machines those to list
-    public static View view(MonthlyReport report, List<MonthlyMachine> machines, Language language) {
-        MonthlyDocument document = new MonthlyDocument(report, ZoneOffset.UTC);
+    public static View view(MonthlyReport report, List<MonthlyMachine> machines, Language language, ZoneId zone) {
+        MonthlyDocument document = new MonthlyDocument(report, zone);
         return language.render(() -> new View(
                 document.summary.verdict(),
                 document.summary.tiles(),

@@ -14,6 +14,7 @@ import io.hotfleet.report.section.Section;
 import io.hotfleet.report.wording.Language;
 import io.quarkus.qute.RawString;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,11 @@ public final class PlanReport {
     /// The sentences that the text and the page start with.
     public static List<String> verdict(UpdatePlan plan, Language language) {
         return language.render(new PlanSections(plan)::verdict);
+    }
+
+    /// The zone of the times in the [#verdict].
+    public static ZoneId zone(UpdatePlan plan) {
+        return new PlanSections(plan).zone();
     }
 
     /// An SVG element, whose colours come from the page's style sheet; empty if nothing is planned.

@@ -219,7 +219,9 @@ record PlanSections(UpdatePlan plan) {
                         ? kb
                         : entry.kind() == Release.Kind.HOTPATCH
                                 ? tr("expected hotpatch")
-                                : entry.kind() == Release.Kind.BASELINE && !Product.SERVER_2022.is(entry.product())
+                                : entry.kind() == Release.Kind.BASELINE
+                                                && !Product.SERVER_2022.is(entry.product())
+                                                && !Product.predatesHotpatching(entry.product())
                                         ? tr("expected baseline")
                                         : tr("expected cumulative");
         };
@@ -245,7 +247,7 @@ record PlanSections(UpdatePlan plan) {
     }
 
     /// The zone of the times that belong to no machine: the one that all machines share, or else UTC.
-    private ZoneId zone() {
+    ZoneId zone() {
         return ZoneId.of(zoneName());
     }
 

@@ -35,10 +35,7 @@ public final class FleetSections {
     private FleetSections() {}
 
     public static Section gates(Eligibility eligibility, int servers, List<Report.WorkItem> work) {
-        int older = work.stream()
-                .filter(WorkListSection::isUpgrade)
-                .mapToInt(Report.WorkItem::machines)
-                .sum();
+        int older = WorkListSection.cumulativeOnly(work);
         Paragraph counts = new Paragraph(tr(
                         "All gates passed: %s of %s. Blocked: %s. Unknown: %s.",
                         Words.count(eligibility.eligible()),

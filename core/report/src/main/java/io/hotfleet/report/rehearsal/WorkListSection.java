@@ -79,6 +79,14 @@ public final class WorkListSection {
         return is(item, Remedy.UPGRADE_TO_SERVER_2025);
     }
 
+    /// The number of machines whose Windows version cannot hotpatch.
+    public static int cumulativeOnly(List<WorkItem> items) {
+        return items.stream()
+                .filter(WorkListSection::isUpgrade)
+                .mapToInt(WorkItem::machines)
+                .sum();
+    }
+
     /// Whether a machine with these remedies has a Windows version that cannot hotpatch.
     public static boolean needsUpgrade(List<String> remedies) {
         return remedies.contains(Remedy.UPGRADE_TO_SERVER_2025.name());

@@ -37,7 +37,8 @@ public record HoldTables(Transaction transaction, int fleet) implements HoldStor
               machine = $9, message = $10, placed_by = $11""";
     private static final String REMOVE = "delete from hold where fleet = $1 and name = $2";
     private static final String APPROVED = "select rollout from approval where fleet = $1";
-    private static final String APPROVALS = "select rollout, reference, approved from approval where fleet = $1";
+    private static final String APPROVALS =
+            "select rollout, reference, approved, approved_by from approval where fleet = $1";
     private static final String APPROVE = """
             insert into approval (fleet, rollout, reference, approved, approved_by) values ($1, $2, $3, $4, $5)
             on conflict (fleet, rollout) do update set reference = $3, approved_by = $5""";
@@ -115,9 +116,10 @@ public record HoldTables(Transaction transaction, int fleet) implements HoldStor
     }
 
     /// @param approved real time
-    public record Approval(String rollout, String reference, Instant approved) {
+    /// @param approvedBy empty if an earlier version stored the approval
+    public record Approval(String rollout, String reference, Instant approved, String approvedBy) {
         private static Approval of(Row row) {
-            return new Approval(row.getString(0), row.getString(1), Sql.instant(row, 2));
+            return new Approval(row.getString(0), row.getString(1), Sql.instant(row, 2), row.getString(3));
         }
     }
 

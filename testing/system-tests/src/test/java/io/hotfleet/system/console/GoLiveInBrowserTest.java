@@ -118,7 +118,8 @@ class GoLiveInBrowserTest {
         page.locator("[name=files]").setInputFiles(new FilePayload("fleet.yaml", "application/yaml", yaml));
         page.getByLabel("Machines without a maintenance window: 2").check();
 
-        assertThat(page.innerText("#confirm")).contains("Missing protections", "Add machines: 2", "clusterSoak: 1h");
+        assertThat(page.innerText("#confirm"))
+                .contains("Missing protections", "Add machines: 2", "Soak time between cluster nodes");
         assertThat(page.request().get("/fleets/direct").status()).isEqualTo(404);
         assertThat(visitor.barriers(page, "apply")).isEmpty();
         press(page, "Create the paused fleet");

@@ -168,7 +168,7 @@ class PolicyInBrowserTest {
         page.getByLabel("Change request").fill("CHG-17");
         press(page, "Approve");
         assertThat(page.innerText("#status"))
-                .contains("Approved on")
+                .containsPattern("Approved on .+ by \\S.*: CHG-17")
                 .doesNotContain("Approve…", "Waiting for approval");
 
         assertThat(fleet.send(PATCH, "GET", "/approvals", "")).contains("CHG-17");

@@ -126,7 +126,7 @@ class RehearseInBrowserTest {
         listed("web-120");
         assertThat(page.locator("#machines tbody th").count()).isEqualTo(34);
         page.click("#eligibility .BLOCKED button");
-        page.getByText("Machines: Blocked").waitFor();
+        page.getByText("Machines: Not eligible").waitFor();
         assertThat(page.locator("#machines tbody th").allInnerTexts())
                 .hasSize(10)
                 .allMatch(name -> name.startsWith("legacy-"));

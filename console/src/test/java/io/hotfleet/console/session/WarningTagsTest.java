@@ -1,0 +1,88 @@
+package io.hotfleet.console.session;
+
+import static io.restassured.RestAssured.given;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.quarkus.qute.Engine;
+import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.TestProfile;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.Path;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// It shares the profile of [SignInTest], so that the console starts only once.
+@QuarkusTest
+@TestProfile(SignInTest.Alone.class)
+class WarningTagsTest {
+    /// Templates take their language from a request.
+    @Path("/test/tags")
+    public static class Sample {
+        @Inject
+        Engine engine;
+
+        @GET
+        @Path("warning")
+        public String warning(@HeaderParam("value") DiagnosticCode code) {
+            Object[] arguments =
+                    code.argumentNames().stream().map(name -> "[" + name + "]").toArray();
+            return engine.parse("{#fleetWarning warning /}")
+                    .data("warning", Diagnostic.of(code, arguments).about(List.of("<b>", "web-2")))
+                    .render();
+        }
+
+        @GET
+        @Path("detail")
+        public String detail(@HeaderParam("value") String text) {
+            return engine.parse("{#detail text /}").data("text", text).render();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            PLAN_ONE_RING | only one ring
+            OTHER_UPDATES_NOT_INSTALLED | install with the next restart
+            DEADLINE_BEFORE_RESTART | its deadline on &lt;b&gt;, web-2.
+            WINDOW_OMITS_OTHER_UPDATES | Lengthen it to [minutes] minutes
+            WITNESS_HOST_NOT_SPECIFIED | [cluster]: the host
+            WITNESS_HOST_NOT_MANAGED | [cluster]: the witness host [host] is
+            DOMAIN_CONTROLLERS_NOT_GROUPED | as the others: &lt;b&gt;, web-2.
+            """)
+    void aWarningNamesTheFormOfItsSetting(String code, String expected) {
+        assertThat(render("warning", "en", code))
+                .contains(expected, "Settings ›")
+                .doesNotContain("<code>", "`");
+        assertThat(render("warning", "de", code)).contains("Einstellungen ›").doesNotContain("<code>", "`");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"en", "de"})
+    void aWarningWithoutAFormKeepsItsCommand(String language) {
+        assertThat(render("warning", language, "LATEST_UPDATE_NOT_IMPORTED"))
+                .contains("<code>hotfleet import --online</code>");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            stop error | Abbruchfehler
+            power loss | Stromausfall
+            power-loss | Stromausfall
+            health check failed: the disk is degraded | <span lang="en">the disk is degraded</span>
+            Windows Update failed: 0x80070070 | <span lang="en">Windows Update failed: 0x80070070</span>
+            """)
+    void aDetailWithoutACodeIsTranslatedIfItIsKnown(String detail, String expected) {
+        assertThat(render("detail", "de", detail)).contains(expected);
+    }
+
+    private static String render(String tag, String language, String value) {
+        return given().header("Accept-Language", language)
+                .header("value", value)
+                .get("/test/tags/" + tag)
+                .asString();
+    }
+}
