@@ -86,6 +86,13 @@ class SetupAndChoresTest {
             assertThat(controllers.get(i).path("start").asText())
                     .isGreaterThanOrEqualTo(controllers.get(i - 1).path("end").asText());
         }
+
+        String inFleetsZone = "\\d\\d:\\d\\d (P[SD]T|CES?T|MES?Z)";
+        assertThat(run("report", fleet)).containsPattern(inFleetsZone).doesNotContain("UTC");
+        page.navigate("/fleets/" + fleet + "/report");
+        assertThat(page.locator("main > p").nth(1).innerText())
+                .containsPattern(inFleetsZone)
+                .doesNotContain("UTC");
     }
 
     @Test
@@ -148,6 +155,7 @@ class SetupAndChoresTest {
         Page page = visitor.signedIn("operator", new NewContextOptions().setLocale("de-DE"));
         upload(page, "exempt", table);
         step(page, "questions");
+        page.locator("#exempt").waitFor();
         assertThat(page.innerText("#step")).contains("3. Mittwoch 22:00-04:00");
         assertThat(page.innerText("#exempt")).contains("Do-not-patch");
         page.check("[name=patchExempt]");
@@ -162,6 +170,11 @@ class SetupAndChoresTest {
             assertThat(page.locator("main .BLOCKED").count()).as(path).isZero();
             assertThat(page.innerText("main")).as(path).doesNotContain("VBS");
         }
+        assertThat(run("machine", "list", "exempt")).contains("cumulative-only").doesNotContain("blocked");
+        assertThat(run("machine", "show", "exempt", "erp"))
+                .contains("has no hotpatches")
+                .doesNotContain("VBS", "blocked");
+        assertThat(run("fleet", "show", "exempt")).contains("2 cumulative only, 0 blocked");
         run("hold", "add", "exempt", "year-end", "--from=2098-12-24", "--until=2099-01-06");
         page.navigate("/fleets/exempt/holds");
         assertThat(page.innerText("#freezes")).contains("year-end", "06.01.2099");
