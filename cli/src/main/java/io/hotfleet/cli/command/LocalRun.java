@@ -142,7 +142,7 @@ final class LocalRun {
                 return;
             }
             StackStatus.Member simulator = stack.get().member(Service.SIMULATOR);
-            if (!simulator.state().equals("ready")) {
+            if (!simulator.state().equals(StackStatus.READY)) {
                 throw Failure.of("node-simulator is " + simulator.state());
             }
             long bytes = files.stream()

@@ -52,7 +52,7 @@ public final class Connection implements AutoCloseable {
         return SupervisorClient.find(home).flatMap(SupervisorClient::status).stream()
                 .flatMap(status -> status.members().stream())
                 .anyMatch(member -> member.name().equals(service.module())
-                        && List.of("ready", StackStatus.DISK_FULL).contains(member.state()));
+                        && List.of(StackStatus.READY, StackStatus.DISK_FULL).contains(member.state()));
     }
 
     /// The stack that runs in a home, as its administrator.
@@ -69,7 +69,7 @@ public final class Connection implements AutoCloseable {
         Connection connection = new Connection(List.of());
         for (Service service : Service.keepingData()) {
             connection.add(service, () -> status.url(service), () -> Optional.of(key.token(user(), TOKEN_VALIDITY)));
-            if (status.member(service).state().equals("not ready")) {
+            if (status.member(service).state().equals(StackStatus.NOT_READY)) {
                 connection.starting.add(service);
             }
         }

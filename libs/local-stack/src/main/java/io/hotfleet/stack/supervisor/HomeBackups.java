@@ -44,10 +44,10 @@ public record HomeBackups(Home home) {
         try {
             if (database.isEmpty()) {
                 whileStopped(() -> backUpStopped(target), "the stack is starting or stopping; try again");
-            } else if (database.get().state().equals("ready")) {
+            } else if (database.get().state().equals(StackStatus.READY)) {
                 int port = URI.create("//" + database.get().address()).getPort();
                 new Backup(home).writeRunning(PostgresServer.admin(home, port), target);
-            } else if (database.get().state().equals("external")) {
+            } else if (database.get().state().equals(StackStatus.EXTERNAL)) {
                 throw external();
             } else {
                 throw Failure.of("the database is not running; run hotfleet up or hotfleet down, and try again");

@@ -106,7 +106,7 @@ public final class HomeImports {
             if (pending.rows(section).isEmpty()) {
                 continue;
             }
-            if (!status.get().member(owner).state().equals("ready")) {
+            if (!status.get().member(owner).state().equals(StackStatus.READY)) {
                 messages.accept("%s is not ready; it gets the imported %s when hotfleet up completes"
                         .formatted(owner.module(), section.noun()));
             } else if (running.outdated() || (earlierRelease && section != Section.RELEASES)) {
@@ -188,11 +188,11 @@ public final class HomeImports {
             return Optional.empty();
         }
         String address = database.get().address();
-        if (database.get().state().equals("ready")) {
+        if (database.get().state().equals(StackStatus.READY)) {
             return Optional.of(
                     from(PostgresServer.admin(home, URI.create("//" + address).getPort())));
         }
-        if (database.get().state().equals("not ready") && !new DataDirectory(home).exists()) {
+        if (database.get().state().equals(StackStatus.NOT_READY) && !new DataDirectory(home).exists()) {
             // The first start is still creating the database.
             return Optional.of(VendorDocument.EMPTY);
         }

@@ -314,16 +314,24 @@ final class Members {
         members.add(
                 external.isPresent()
                         ? new StackStatus.Member(
-                                "postgresql", "external", external.get().shown(), 0, 0, 0, "")
+                                "postgresql",
+                                StackStatus.EXTERNAL,
+                                external.get().shown(),
+                                0,
+                                0,
+                                0,
+                                "")
                         : member(
                                 PostgresServer.NAME,
                                 "127.0.0.1:" + ports.database(),
-                                runs(PostgresServer.NAME) ? "ready" : "not ready"));
+                                runs(PostgresServer.NAME) ? StackStatus.READY : StackStatus.NOT_READY));
         all().map(service -> member(service.module(), ports.url(service), Readiness.state(service, ports.url(service))))
                 .forEach(members::add);
         publicUrl()
-                .ifPresent(url -> members.add(
-                        member(GatewayLaunch.NAME, url.toString(), runs(GatewayLaunch.NAME) ? "ready" : "not ready")));
+                .ifPresent(url -> members.add(member(
+                        GatewayLaunch.NAME,
+                        url.toString(),
+                        runs(GatewayLaunch.NAME) ? StackStatus.READY : StackStatus.NOT_READY)));
         return members;
     }
 

@@ -27,13 +27,13 @@ final class Readiness {
     /// The state of a running service, as `status` shows it.
     static String state(Service service, String url) {
         if (!isReady(service, url)) {
-            return "not ready";
+            return StackStatus.NOT_READY;
         }
         return new ServiceClient(service.module(), url, NOBODY_DIES)
                         .status("/q/health/well")
                         .equals(Optional.of(503))
                 ? StackStatus.DISK_FULL
-                : "ready";
+                : StackStatus.READY;
     }
 
     /// Waits until the service is ready.

@@ -25,12 +25,16 @@ public record StackStatus(
     /// The state of a service that serves reads, but whose database cannot store anything new.
     public static final String DISK_FULL = "disk full";
 
+    public static final String READY = "ready";
+    public static final String NOT_READY = "not ready";
+    public static final String EXTERNAL = "external";
+
     /// @param state `ready`, `disk full`, `not ready`, `ended`, or `external` for a PostgreSQL that is not ours
     /// @param pid 0 if there is no process of ours
     public record Member(
             String name, String state, String address, long pid, long residentMiB, long peakMiB, String log) {
         public boolean healthy() {
-            return state.equals("ready") || state.equals("external");
+            return state.equals(READY) || state.equals(EXTERNAL);
         }
     }
 
