@@ -1,19 +1,29 @@
 package io.hotfleet.console.page;
 
+import io.hotfleet.rest.FailureTranslator;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.client.CallRefused;
 import io.hotfleet.rest.client.ServiceUnavailable;
+import io.quarkus.arc.All;
 import io.quarkus.logging.Log;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Optional;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
 
 /// Turns what services and the framework throw into pages. They come before the mappers that answer programs.
 @Singleton
 class TroubleMappers {
     private static final int BEFORE_OTHERS = 1;
+
+    private final List<FailureTranslator> translators;
+
+    TroubleMappers(@All List<FailureTranslator> translators) {
+        this.translators = translators;
+    }
 
     @ServerExceptionMapper(priority = BEFORE_OTHERS)
     public Response refused(CallRefused e) {
@@ -43,6 +53,12 @@ class TroubleMappers {
 
     @ServerExceptionMapper(priority = BEFORE_OTHERS)
     public Response any(Throwable e) {
+        Optional<ProblemException> known = translators.stream()
+                .flatMap(translator -> translator.translate(e).stream())
+                .findFirst();
+        if (known.isPresent()) {
+            return problem(known.get());
+        }
         Log.error("Rendering a console page failed", e);
         return Trouble.FAILED.answer();
     }

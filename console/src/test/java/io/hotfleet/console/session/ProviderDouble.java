@@ -8,7 +8,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.jose4j.jwk.JsonWebKeySet;
 import org.jose4j.jwk.RsaJsonWebKey;
@@ -20,11 +22,14 @@ import org.jose4j.lang.JoseException;
 /// The discovery, keys and token endpoint of OpenID Connect Core 1.0, section 3.1. Like Entra ID at its limit, it lists
 /// 200 groups in both tokens. The authorisation code is the nonce, or [#SECRET_EXPIRED].
 ///
-/// It also stands in for the services, which refuse every token.
-public final class ProviderDouble implements QuarkusTestResourceLifecycleManager {
+/// It also stands in for the services, which accept only its tokens. They are valid for an hour, or five seconds if the
+/// code begins with [#SHORT_LIVED]; none can be renewed.
+public class ProviderDouble implements QuarkusTestResourceLifecycleManager {
     static final String SECRET_EXPIRED = "secret-expired";
+    static final String SHORT_LIVED = "short-lived.";
     private static final int GROUPS = 200;
 
+    private final Set<String> issued = ConcurrentHashMap.newKeySet();
     private HttpServer server;
     private RsaJsonWebKey key;
     private String issuer;
@@ -39,12 +44,10 @@ public final class ProviderDouble implements QuarkusTestResourceLifecycleManager
         }
         key.setKeyId("k1");
         issuer = "http://127.0.0.1:" + server.getAddress().getPort();
-        server.createContext("/.well-known", call -> respond(call, 200, """
-                {"issuer": "@", "authorization_endpoint": "@/authorize", "token_endpoint": "@/token",
-                 "jwks_uri": "@/keys", "end_session_endpoint": "@/logout"}""".replace("@", issuer)));
+        server.createContext("/.well-known", this::discovery);
         server.createContext("/keys", call -> respond(call, 200, new JsonWebKeySet(key).toJson()));
         server.createContext("/token", this::tokens);
-        server.createContext("/api", call -> respond(call, 401, "{\"detail\": \"The token has expired.\"}"));
+        server.createContext("/api", call -> ServicesDouble.serve(call, issued::contains));
         server.start();
         return Map.of(
                 "hotfleet.oidc.enabled",
@@ -74,10 +77,16 @@ public final class ProviderDouble implements QuarkusTestResourceLifecycleManager
         server.stop(0);
     }
 
+    void discovery(HttpExchange call) throws IOException {
+        respond(call, 200, """
+                {"issuer": "@", "authorization_endpoint": "@/authorize", "token_endpoint": "@/token",
+                 "jwks_uri": "@/keys", "end_session_endpoint": "@/logout"}""".replace("@", issuer));
+    }
+
     private void tokens(HttpExchange call) throws IOException {
         String code = new String(call.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)
                 .replaceFirst(".*\\bcode=([^&]*).*", "$1");
-        if (code.equals(SECRET_EXPIRED)) {
+        if (code.equals(SECRET_EXPIRED) || code.contains("grant_type=refresh_token")) {
             respond(call, 401, "{\"error\": \"invalid_client\"}");
             return;
         }
@@ -86,8 +95,8 @@ public final class ProviderDouble implements QuarkusTestResourceLifecycleManager
         claims.setAudience("console");
         claims.setSubject("anna");
         claims.setIssuedAtToNow();
-        claims.setExpirationTimeMinutesInTheFuture(60);
-        claims.setClaim("nonce", code);
+        claims.setExpirationTimeMinutesInTheFuture(code.startsWith(SHORT_LIVED) ? 0.08f : 60);
+        claims.setClaim("nonce", code.replace(SHORT_LIVED, ""));
         claims.setClaim("other", "x".repeat(1_000));
         claims.setStringListClaim(
                 "groups",
@@ -99,6 +108,7 @@ public final class ProviderDouble implements QuarkusTestResourceLifecycleManager
         signature.setPayload(claims.toJson());
         try {
             String token = signature.getCompactSerialization();
+            issued.add(token);
             respond(call, 200, """
                     {"token_type": "Bearer", "expires_in": 3600, "id_token": "%s", "access_token": "%s",
                      "refresh_token": "%s"}""".formatted(token, token, "r".repeat(2_000)));
@@ -111,7 +121,7 @@ public final class ProviderDouble implements QuarkusTestResourceLifecycleManager
         return UUID.nameUUIDFromBytes(new byte[] {(byte) number}).toString();
     }
 
-    private static void respond(HttpExchange call, int status, String json) throws IOException {
+    static void respond(HttpExchange call, int status, String json) throws IOException {
         byte[] body = json.getBytes(StandardCharsets.UTF_8);
         call.getResponseHeaders().set("Content-Type", "application/json");
         call.sendResponseHeaders(status, body.length);

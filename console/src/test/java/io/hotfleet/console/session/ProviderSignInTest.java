@@ -9,10 +9,14 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
 @WithTestResource(ProviderDouble.class)
@@ -53,6 +57,38 @@ class ProviderSignInTest {
         get("/help").then().statusCode(200);
         get("/calendar").then().statusCode(401).body(containsString("href=\"/calendar\">Sign in with"));
         get("/calendar").then().statusCode(302).header("Location", containsString("/authorize?"));
+    }
+
+    @Test
+    void aSignedInUserCanUpload() {
+        signIn("/help", UnaryOperator.identity());
+
+        UploadGateTest.assertImported(request());
+    }
+
+    /// A redirect to the provider would lose the form, and scripts would get an empty response.
+    @ParameterizedTest
+    @ValueSource(strings = {"JavaScript", "none"})
+    void anUploadWithoutASessionGetsTheSignInPage(String requestedWith) {
+        UploadGateTest.assertSignedOut(request().header("X-Requested-With", requestedWith), "/start")
+                .body(containsString("Sign in with your work account"));
+    }
+
+    @Test
+    void anUploadOfASessionThatCannotBeRenewedGetsTheSignInPage() {
+        signIn("/help", nonce -> ProviderDouble.SHORT_LIVED + nonce);
+        assertThat(cookies.keySet()).anyMatch(name -> name.startsWith("q_session"));
+
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() ->
+                        UploadGateTest.assertSignedOut(request().header("X-Requested-With", "JavaScript"), "/start"));
+    }
+
+    @Test
+    void anInventedSessionDoesNotOpenTheParser() {
+        UploadGateTest.assertSignedOut(request().cookie(Session.NAME, "a.b.c"), "/start");
     }
 
     /// @param code makes the authorisation code from the nonce

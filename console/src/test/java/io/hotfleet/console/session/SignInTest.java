@@ -34,6 +34,8 @@ class SignInTest {
             return Map.of(
                     "hotfleet.patch.url",
                     "http://127.0.0.1:1",
+                    "hotfleet.simulator.url",
+                    "http://127.0.0.1:1",
                     "hotfleet.licensing.url",
                     "http://127.0.0.1:1",
                     PROVIDER + "issuer",
@@ -133,6 +135,13 @@ class SignInTest {
                 .then()
                 .statusCode(503)
                 .cookies(Map.of());
+    }
+
+    @Test
+    void anUploadIsNotParsedWhileNoServiceCanCheckItsSender() {
+        UploadGateTest.cutOffForm(given().cookie(Session.NAME, "a.b.c"), "/administration")
+                .statusCode(503)
+                .body(containsString("A service is unavailable"));
     }
 
     @Test
