@@ -243,6 +243,22 @@ class ScriptTest {
         assertThat(built()).first().isEqualTo("patch-service,node-simulator,console,gateway,libs/local-stack");
     }
 
+    /// Each executable takes half an hour of processor time.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            images --native                              | ,testing/cluster-node
+            images --native --no-cluster-node            | ''
+            images --native --no-cluster-node --console  | ,console
+            """)
+    void onlyTheRequestedImagesAreCompiled(String command, String beyondTheServices) throws Exception {
+        module("packaging/images");
+        program("jdk/bin/native-image", "");
+
+        run(false, command);
+
+        assertThat(built()).last().isEqualTo("licensing-service,patch-service,node-simulator" + beyondTheServices);
+    }
+
     @Test
     void namesAreReadWhereTheLocaleKnowsAsciiAlone() throws Exception {
         program("jdk/bin/java", "echo \"reads by $LC_ALL\" >&2");
@@ -303,7 +319,7 @@ class ScriptTest {
     private Ended run(boolean built, String arguments, String javaOptions) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(checkout.resolve("hotfleet").toString());
         builder.command().addAll(List.of(arguments.split(" ")));
-        builder.environment().keySet().removeIf(name -> name.matches("HOTFLEET_.*|MAVEN_ARGS|.*JAVA.*_OPTIONS"));
+        builder.environment().keySet().removeIf(name -> name.matches("HOTFLEET_.*|GRAALVM_HOME|MAVEN_ARGS|.*JAVA.*_OPTIONS"));
         builder.environment().put("HOTFLEET_JAVA_OPTIONS", javaOptions);
         builder.environment().put("JAVA_HOME", checkout.resolve("jdk").toString());
         builder.environment().merge("PATH", checkout.resolve("bin").toString(), (path, own) -> own + ":" + path);

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,6 +39,7 @@ final class LibraryLinks {
     private static final Pattern OVERRIDDEN = Pattern.compile("(io/netty|io/vertx|org/postgresql)/.*");
     private static final String SSL_CONTEXT = "io/netty/handler/ssl/SslContext";
     private static final Path OPTIONAL = Path.of("src/test/resources/native-optional-links.txt");
+    private static final Path COMPILED = Path.of("src/test/resources/native-optional-libraries.txt");
     private static final Set<String> JDK_PACKAGES = ModuleFinder.ofSystem().findAll().stream()
             .flatMap(module -> module.descriptor().packages().stream())
             .collect(Collectors.toSet());
@@ -45,7 +47,10 @@ final class LibraryLinks {
     private final Map<String, ClassModel> classes = new HashMap<>();
     private final Set<String> packaged = new HashSet<>();
 
+    private final List<Path> jars;
+
     LibraryLinks(List<Path> jars) throws IOException {
+        this.jars = jars;
         for (Path jar : jars) {
             boolean inspected = JARS.matcher(jar.getFileName().toString()).find();
             try (ZipFile zip = new ZipFile(jar.toFile())) {
@@ -68,17 +73,50 @@ final class LibraryLinks {
         Set<String> missing = new TreeSet<>();
         classes.forEach((name, type) -> {
             if (OVERRIDDEN.matcher(name).matches()) {
-                StreamSupport.stream(type.constantPool().spliterator(), false)
-                        .filter(ClassEntry.class::isInstance)
-                        .map(entry -> ((ClassEntry) entry).asInternalName())
-                        .filter(used -> !used.startsWith("[") && !packaged.contains(used + ".class"))
-                        .filter(used -> !JDK_PACKAGES.contains(packageOf(used)))
+                absent(type)
                         .map(used -> name.replaceFirst("\\$.*", "").replace('/', '.') + " " + packageOf(used))
                         .filter(link -> !known.contains(link))
                         .forEach(missing::add);
             }
         });
         return missing;
+    }
+
+    /// Every library that refers to a class that is not packaged, with the first such link, unless an executable has
+    /// been compiled with it. Only the compiler can find out whether a link is reachable.
+    Map<String, String> untriedLibraries() throws IOException {
+        Set<String> compiled = Set.copyOf(Files.readAllLines(COMPILED));
+        Map<String, String> untried = new TreeMap<>();
+        for (Path jar : jars) {
+            String library = jar.getFileName().toString().replaceAll("^modified-|(-\\d.*)?\\.jar$", "");
+            if (!compiled.contains(library)) {
+                firstAbsentLink(jar).ifPresent(link -> untried.put(library, link));
+            }
+        }
+        return untried;
+    }
+
+    private Optional<String> firstAbsentLink(Path jar) throws IOException {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            for (ZipEntry entry : Collections.list(zip.entries())) {
+                if (entry.getName().endsWith(".class") && !entry.getName().startsWith("META-INF/")) {
+                    ClassModel type = ClassFile.of().parse(zip.getInputStream(entry).readAllBytes());
+                    Optional<String> used = type.isModuleInfo() ? Optional.empty() : absent(type).findFirst();
+                    if (used.isPresent()) {
+                        return Optional.of(entry.getName() + " " + used.get());
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Stream<String> absent(ClassModel type) {
+        return StreamSupport.stream(type.constantPool().spliterator(), false)
+                .filter(ClassEntry.class::isInstance)
+                .map(entry -> ((ClassEntry) entry).asInternalName())
+                .filter(used -> !used.startsWith("[") && !packaged.contains(used + ".class"))
+                .filter(used -> !JDK_PACKAGES.contains(packageOf(used)));
     }
 
     private static String packageOf(String internalName) {

@@ -35,6 +35,17 @@ class LibraryLinksTest {
         assertThat(new LibraryLinks(jars).missingClasses()).isEmpty();
     }
 
+    @Test
+    void aNewLibraryWithALinkToAnAbsentClassIsReported() throws IOException {
+        Path added = jar("com.example.ldap-1.2", "com.example.Ldap");
+        Path compiled = jar("io.netty.netty-handler-4.1.135.Final", "io.netty.handler.ssl.OpenSsl");
+
+        assertThat(new LibraryLinks(List.of(added, compiled)).untriedLibraries())
+                .containsOnlyKeys("com.example.ldap");
+        assertThat(new LibraryLinks(List.of(added, jar("other", OPEN_SSL))).untriedLibraries())
+                .isEmpty();
+    }
+
     /// With one class, which refers to OpenSSL.
     private Path jar(String name, String type) throws IOException {
         Path jar = folder.resolve(name + ".jar");

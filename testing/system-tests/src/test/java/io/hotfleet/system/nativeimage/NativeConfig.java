@@ -59,6 +59,11 @@ final class NativeConfig {
         return entry != null && ALL.stream().allMatch(what -> entry.path(what).asBoolean());
     }
 
+    boolean canConstruct(String binaryName) {
+        JsonNode entry = types.get(binaryName);
+        return entry != null && entry.path("allDeclaredConstructors").asBoolean();
+    }
+
     boolean hasResource(String path) {
         return resources.stream().anyMatch(pattern -> pattern.matcher(path).matches());
     }

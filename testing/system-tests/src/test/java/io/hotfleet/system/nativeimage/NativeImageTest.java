@@ -22,6 +22,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @BesideSharedStack
 class NativeImageTest {
     private static final Pattern AT_RUN_TIME = Pattern.compile("--initialize-at-run-time=([\\w.$,\\\\]+)");
+    private static final Pattern MEMORY_REQUEST = Pattern.compile("requests: .*memory: (\\d+)Mi");
+
+    /// What a native patch-service had resident after the tests (docs/native.md).
+    private static final int MEASURED_MIB = 244;
 
     static List<Service> services() {
         return Service.all();
@@ -97,6 +101,14 @@ class NativeImageTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @MethodSource("services")
+    void noUntriedLibraryRefersToAMissingClass(Service service) throws IOException {
+        assertThat(new LibraryLinks(service.allJars()).untriedLibraries())
+                .as("libraries of %s that native-optional-libraries.txt does not list", service.name())
+                .isEmpty();
+    }
+
     /// Micrometer ignores further paths, also on a JVM, and the alert rules would miss their errors.
     @ParameterizedTest
     @MethodSource("services")
@@ -108,6 +120,16 @@ class NativeImageTest {
                         .distinct())
                 .as("routes of %s, beside tags such as NOT_FOUND", service.name())
                 .hasSizeLessThan(Integer.parseInt(limit) - 10);
+    }
+
+    /// `ChartTest` requires the same of the chart.
+    @Test
+    void podsRequestTheMemoryThatWasMeasured() {
+        String component = text(Service.ROOT.resolve("k8s/components/native/kustomization.yaml"));
+
+        assertThat(MEMORY_REQUEST.matcher(component).results().map(request -> Integer.parseInt(request.group(1))))
+                .isNotEmpty()
+                .allMatch(mib -> mib >= MEASURED_MIB);
     }
 
     @Test

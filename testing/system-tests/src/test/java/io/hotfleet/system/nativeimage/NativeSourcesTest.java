@@ -4,11 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Provides;
+import java.lang.module.ModuleFinder;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -58,6 +65,47 @@ class NativeSourcesTest {
         assertThat(service.nativeSources().resolve("native-image.args"))
                 .content()
                 .contains("-march=compatibility");
+    }
+
+    /// Without the providers of the JDK that compiles it, an executable silently formats every date in English.
+    @ParameterizedTest
+    @MethodSource("services")
+    void theExecutableFindsTheDataOfItsLocales(Service service) throws IOException {
+        assumeTrue(MADE, "HOTFLEET_NATIVE_SOURCES=1 says that the native sources were just made");
+        NativeConfig config = NativeConfig.of(service);
+        List<Provides> bundles = ModuleFinder.ofSystem().find("jdk.localedata").orElseThrow().descriptor().provides()
+                .stream()
+                .filter(provides -> provides.service().endsWith("ResourceBundleProvider"))
+                .toList();
+        List<URL> jars = new ArrayList<>();
+        for (Path jar : Program.under(service.nativeSources(), ".jar")) {
+            jars.add(jar.toUri().toURL());
+        }
+
+        try (URLClassLoader classPath = new URLClassLoader(jars.toArray(URL[]::new), null)) {
+            assertThat(bundles).isNotEmpty().allSatisfy(provides -> {
+                String file = "META-INF/services/" + provides.service();
+                assertThat(config.hasResource(file)).as("%s is registered", file).isTrue();
+                assertThat(provides.providers()).allMatch(config::canConstruct);
+                assertThat(classPath.getResourceAsStream(file)).hasContent(String.join("\n", provides.providers()));
+            });
+        }
+        String included = Files.readString(service.nativeSources().resolve("native-image.args"))
+                .replaceFirst("(?s).*-H:IncludeLocales=(\\S+).*", "$1");
+        String locales = service.properties().getProperty("quarkus.locales");
+        if (locales != null) {
+            assertThat(included.split(",")).contains(locales.split(","));
+        }
+    }
+
+    /// JNDI loads these classes by their names, which the check of the sources does not follow.
+    @Test
+    void theLdapClientIsRegistered() {
+        assumeTrue(MADE, "HOTFLEET_NATIVE_SOURCES=1 says that the native sources were just made");
+        NativeConfig config = NativeConfig.of(new Service(Service.ROOT.resolve("licensing-service")));
+
+        assertThat(List.of("com.sun.jndi.ldap.LdapCtxFactory", "io.hotfleet.licensing.directory.DirectorySockets"))
+                .allMatch(config::hasType);
     }
 
     private static void print(String title, SequencedMap<String, String> needed, Predicate<String> registered) {

@@ -51,6 +51,12 @@ record Service(Path folder) {
         return Files.isDirectory(nativeSources());
     }
 
+    /// With its own classes and those that Quarkus generated.
+    List<Path> allJars() {
+        Path packaged = folder.resolve("target/quarkus-app");
+        return Program.under(Files.isDirectory(packaged) ? packaged : nativeSources(), ".jar");
+    }
+
     List<Path> foreignJars() {
         return jars().stream()
                 .filter(jar -> !LIBRARY.matcher(jar.getFileName().toString()).matches())
