@@ -319,7 +319,9 @@ class ScriptTest {
     private Ended run(boolean built, String arguments, String javaOptions) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(checkout.resolve("hotfleet").toString());
         builder.command().addAll(List.of(arguments.split(" ")));
-        builder.environment().keySet().removeIf(name -> name.matches("HOTFLEET_.*|GRAALVM_HOME|MAVEN_ARGS|.*JAVA.*_OPTIONS"));
+        builder.environment()
+                .keySet()
+                .removeIf(name -> name.matches("HOTFLEET_.*|GRAALVM_HOME|MAVEN_ARGS|.*JAVA.*_OPTIONS"));
         builder.environment().put("HOTFLEET_JAVA_OPTIONS", javaOptions);
         builder.environment().put("JAVA_HOME", checkout.resolve("jdk").toString());
         builder.environment().merge("PATH", checkout.resolve("bin").toString(), (path, own) -> own + ":" + path);

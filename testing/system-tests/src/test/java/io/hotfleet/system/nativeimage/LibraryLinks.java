@@ -100,8 +100,11 @@ final class LibraryLinks {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             for (ZipEntry entry : Collections.list(zip.entries())) {
                 if (entry.getName().endsWith(".class") && !entry.getName().startsWith("META-INF/")) {
-                    ClassModel type = ClassFile.of().parse(zip.getInputStream(entry).readAllBytes());
-                    Optional<String> used = type.isModuleInfo() ? Optional.empty() : absent(type).findFirst();
+                    ClassModel type =
+                            ClassFile.of().parse(zip.getInputStream(entry).readAllBytes());
+                    Optional<String> used = type.isModuleInfo()
+                            ? Optional.empty()
+                            : absent(type).findFirst();
                     if (used.isPresent()) {
                         return Optional.of(entry.getName() + " " + used.get());
                     }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,10 +23,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// The same needs held against what Quarkus wrote for a GraalVM's compiler. It runs where that was just made.
 @Tag("native-sources")
 class NativeSourcesTest {
+    private static final String LOCALES = "quarkus.locales";
     private static final boolean MADE = "1".equals(System.getenv("HOTFLEET_NATIVE_SOURCES"));
 
     static List<Service> services() {
         return Service.all();
+    }
+
+    static Stream<Service> multilingualServices() {
+        return services().stream().filter(service -> service.properties().containsKey(LOCALES));
     }
 
     @ParameterizedTest
@@ -69,14 +75,14 @@ class NativeSourcesTest {
 
     /// Without the providers of the JDK that compiles it, an executable silently formats every date in English.
     @ParameterizedTest
-    @MethodSource("services")
+    @MethodSource("multilingualServices")
     void theExecutableFindsTheDataOfItsLocales(Service service) throws IOException {
         assumeTrue(MADE, "HOTFLEET_NATIVE_SOURCES=1 says that the native sources were just made");
         NativeConfig config = NativeConfig.of(service);
-        List<Provides> bundles = ModuleFinder.ofSystem().find("jdk.localedata").orElseThrow().descriptor().provides()
-                .stream()
-                .filter(provides -> provides.service().endsWith("ResourceBundleProvider"))
-                .toList();
+        List<Provides> bundles =
+                ModuleFinder.ofSystem().find("jdk.localedata").orElseThrow().descriptor().provides().stream()
+                        .filter(provides -> provides.service().endsWith("ResourceBundleProvider"))
+                        .toList();
         List<URL> jars = new ArrayList<>();
         for (Path jar : Program.under(service.nativeSources(), ".jar")) {
             jars.add(jar.toUri().toURL());
@@ -85,17 +91,17 @@ class NativeSourcesTest {
         try (URLClassLoader classPath = new URLClassLoader(jars.toArray(URL[]::new), null)) {
             assertThat(bundles).isNotEmpty().allSatisfy(provides -> {
                 String file = "META-INF/services/" + provides.service();
-                assertThat(config.hasResource(file)).as("%s is registered", file).isTrue();
+                assertThat(config.hasResource(file))
+                        .as("%s is registered", file)
+                        .isTrue();
                 assertThat(provides.providers()).allMatch(config::canConstruct);
                 assertThat(classPath.getResourceAsStream(file)).hasContent(String.join("\n", provides.providers()));
             });
         }
         String included = Files.readString(service.nativeSources().resolve("native-image.args"))
                 .replaceFirst("(?s).*-H:IncludeLocales=(\\S+).*", "$1");
-        String locales = service.properties().getProperty("quarkus.locales");
-        if (locales != null) {
-            assertThat(included.split(",")).contains(locales.split(","));
-        }
+        assertThat(included.split(","))
+                .contains(service.properties().getProperty(LOCALES).split(","));
     }
 
     /// JNDI loads these classes by their names, which the check of the sources does not follow.

@@ -70,10 +70,16 @@ final class TypeClosure {
         named(type).forEach(used -> reach(used, through));
         for (Element member : type.getEnclosedElements()) {
             named(member).forEach(used -> reach(used, through));
-            if (isData(member)) {
+            if (isData(member) && !isHiddenInAnEnum(type, member)) {
                 reach(member instanceof ExecutableElement getter ? getter.getReturnType() : member.asType(), through);
             }
         }
+    }
+
+    /// Jackson writes only the name of a constant, unless an annotation says otherwise.
+    private static boolean isHiddenInAnEnum(TypeElement type, Element member) {
+        return type.getKind() == ElementKind.ENUM
+                && Stream.of(type, member).flatMap(Signatures::annotations).noneMatch(name -> name.startsWith(JACKSON));
     }
 
     private boolean isBelow(TypeElement below, TypeElement above) {
