@@ -51,7 +51,8 @@ final class Registrations {
     static boolean isRegistered(Set<String> globs, String resource) {
         return resource.startsWith(MIGRATIONS)
                 || globs.stream()
-                        .map(glob -> glob.replace(".", "\\.").replace("$", "\\$").replace("*", "[^/]*"))
+                        .map(glob ->
+                                glob.replace(".", "\\.").replace("$", "\\$").replace("*", "[^/]*"))
                         .anyMatch(resource::matches);
     }
 
