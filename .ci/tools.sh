@@ -14,6 +14,7 @@ readonly -A CONDA_VERSIONS=(
 )
 readonly OASDIFF=github.com/oasdiff/oasdiff@v1.39.0
 readonly REQUIREMENTS=testing/system-tests/src/test/resources/api/requirements.txt
+readonly MKDOCS_REQUIREMENTS=packaging/manual/requirements.txt
 readonly PATRONI_REQUIREMENTS=testing/scenarios/patroni-requirements.txt
 readonly cache=${HOTFLEET_TEST_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/hotfleet-tests}
 
@@ -116,21 +117,29 @@ use_kubernetes_clients() {
   [ -z "${HOTFLEET_TEST_KUBECTL:-}" ] || use_program HOTFLEET_TEST_HELM helm kubernetes-helm 'the tests of the chart'
 }
 
-install_python() { # folder
-  python3 -m venv "$1" && "$1/bin/pip" install -q -r "$REQUIREMENTS"
+install_python() { # folder, file of requirements
+  python3 -m venv "$1" && "$1/bin/pip" install -q -r "$2"
+}
+
+use_venv() { # variable, program in the environment, file of requirements, what is omitted without it
+  local name
+  [ -z "${!1:-}" ] || return 0
+  python3 -c 'import ensurepip' 2>/dev/null || from_apt python3-venv
+  if python3 -c 'import ensurepip, sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null; then
+    name=$2-$(python3 -V | cat - "$3" | cksum | cut -d ' ' -f 1)
+    cached "$name" install_python "$cache/$name" "$3"
+    export "$1=$cache/$name/bin/$2"
+  else
+    omit "$4: install Python 3.11 or newer, with venv"
+  fi
 }
 
 use_python() {
-  local name
-  [ -z "${HOTFLEET_TEST_PYTHON:-}" ] || return 0
-  python3 -c 'import ensurepip' 2>/dev/null || from_apt python3-venv
-  if python3 -c 'import ensurepip, sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null; then
-    name=python-$(python3 -V | cat - "$REQUIREMENTS" | cksum | cut -d ' ' -f 1)
-    cached "$name" install_python "$cache/$name"
-    export HOTFLEET_TEST_PYTHON=$cache/$name/bin/python
-  else
-    omit 'the generated clients and requests: install Python 3.11 or newer, with venv'
-  fi
+  use_venv HOTFLEET_TEST_PYTHON python "$REQUIREMENTS" 'the generated clients and requests'
+}
+
+use_mkdocs() {
+  use_venv MKDOCS mkdocs "$MKDOCS_REQUIREMENTS" "the manual's site"
 }
 
 use_oasdiff() {

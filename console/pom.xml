@@ -92,6 +92,44 @@
       </resource>
     </resources>
     <plugins>
+      <!-- Not a <resource>, because development mode would then watch the whole checkout. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>files-that-the-manual-links-to</id>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <phase>process-resources</phase>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/manual/source</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>..</directory>
+                  <includes>
+                    <include>ARCHITECTURE.md</include>
+                    <include>CHANGELOG.md</include>
+                    <include>CONTRIBUTING.md</include>
+                    <include>SECURITY.md</include>
+                    <include>agent-windows/module/InventorySource.ps1</include>
+                    <include>examples/fabrikam.yaml</include>
+                    <include>examples/three-days.yaml</include>
+                    <include>examples/monitoring/*.yml</include>
+                    <include>k8s/base/rights.yaml</include>
+                    <include>k8s/chart/values.yaml</include>
+                    <include>k8s/chart/examples/*.yaml</include>
+                    <include>k8s/components/monitoring/hotfleet.json</include>
+                    <include>k8s/components/monitoring/rules.yaml</include>
+                    <include>testing/contract/README.md</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>${quarkus.platform.group-id}</groupId>
         <artifactId>quarkus-maven-plugin</artifactId>

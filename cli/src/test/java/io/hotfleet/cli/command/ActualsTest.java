@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The example of docs/integrations/actuals.md.
+/// The example of docs/report.md.
 class ActualsTest {
     private static final String EXAMPLES = InProcess.ROOT.resolve("examples/actuals") + "/";
 

@@ -17,8 +17,9 @@ class HelpResource {
     private static final List<String> TERMS =
             List.of("baseline", "hotpatch", "track", "rehearsal", "live", "ring", "hold", "block", "slot");
 
-    private static final List<String> MANUAL_PAGES =
-            List.of("README", "first-rollout", "console", "gates", "clusters", "bad-update", "troubleshooting");
+    /// The pages that users of the console need most, in the manual's order.
+    static final List<String> MANUAL_PAGES = List.of(
+            "README", "first-rollout", "clusters", "console", "chores", "bad-update", "troubleshooting", "gates");
 
     record Help(List<String> terms, List<String> manualPages) implements TemplateInstance {}
 

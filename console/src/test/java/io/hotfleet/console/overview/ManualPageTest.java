@@ -12,12 +12,15 @@ class ManualPageTest {
                 # The `apply` command, today
                 ## Limits
                 ## Limits
-                [rules](../rollouts.md#rings), [script](../../agent-windows/Agent.ps1) and <GROUP>
+                [rules](../rules.md#rings), [values](../../k8s/chart/values.yaml),
+                [the `Main` class](../../cli/Main.java) and <GROUP>
                 """);
 
         assertThat(html)
                 .contains("id=\"the-apply-command-today\"", "id=\"limits\"", "id=\"limits-1\"")
-                .contains("<a href=\"../rollouts.md#rings\">rules</a>", "<a>script</a>", "&lt;GROUP&gt;")
+                .contains("<a href=\"/help/manual/rules.md#rings\">rules</a>")
+                .contains("<a href=\"/help/manual/source/k8s/chart/values.yaml\">values</a>")
+                .contains("the <code>Main</code> class (<code>cli/Main.java</code>) and &lt;GROUP&gt;")
                 .doesNotContain("Generated");
     }
 }

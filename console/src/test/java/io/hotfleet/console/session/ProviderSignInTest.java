@@ -55,6 +55,20 @@ class ProviderSignInTest {
         get("/calendar").then().statusCode(302).header("Location", containsString("/authorize?"));
     }
 
+    @Test
+    void theManualIsServedWithItsContentsItsDiagramAndTheFilesThatItLinksTo() {
+        keep(request().formParam("token", "a.b.c").post("/sign-in")).then().statusCode(303);
+
+        get("/help/manual/rollouts.md")
+                .then()
+                .statusCode(200)
+                .body(containsString("<details lang=\"en\" open><summary>Concepts</summary>"));
+        get("/help/manual/rollout-states.svg").then().statusCode(200).contentType("image/svg+xml");
+        get("/help/manual/source/k8s/chart/values.yaml").then().statusCode(200).contentType("text/html");
+        get("/help/manual/settings").then().statusCode(200);
+        get("/help/manual/source/pom.json").then().statusCode(404);
+    }
+
     /// @param code makes the authorisation code from the nonce
     private Response signIn(String page, UnaryOperator<String> code) {
         String provider = get(page).header("Location");

@@ -180,7 +180,7 @@ public enum ProblemType {
     LIMIT_REACHED(409, "A limit of the fleet has been reached"),
 
     /// No package has this digest, or the release has no package.
-    /// Fix: Check the digest, or import the [package](packages.md).
+    /// Fix: Check the digest, or import the [package](node.md#signed-packages).
     PACKAGE_NOT_FOUND(404, "No such package"),
     /// An import would replace the release's package.
     /// Fix: To replace it, import with `replace=true`.
@@ -195,7 +195,7 @@ public enum ProblemType {
     /// Fix: Import the package.
     PACKAGE_MISSING(422, "The package is missing"),
     /// The package exceeds 8 MiB.
-    /// Fix: Check that the file is a Hotfleet [package](packages.md).
+    /// Fix: Check that the file is a Hotfleet [package](node.md#signed-packages).
     PACKAGE_TOO_LARGE(422, "The package is too large"),
     /// The SHA-256 of the package is not the expected one.
     /// Fix: Transfer the package again.
@@ -204,7 +204,7 @@ public enum ProblemType {
     /// Fix: Encode the package as DER.
     PACKAGE_NOT_DER(422, "The package is not DER-encoded"),
     /// The file is DER, but does not have the structure of a signed package.
-    /// Fix: Rebuild it in the [package format](packages.md).
+    /// Fix: Rebuild it in the [package format](node.md#signed-packages).
     PACKAGE_MALFORMED(422, "The package is malformed"),
     /// The signature has an attribute that the format does not allow.
     /// Fix: Sign the package again without that attribute.

@@ -8,6 +8,6 @@ import java.util.Optional;
 interface GateConfig {
 
     /// `FLEET=/subscriptions/…` for each subscription, resource group or maintenance configuration whose [Update
-    /// Manager runs](../integrations/update-manager.md) the fleet checks and may cancel.
+    /// Manager runs](../integrations/azure.md#a-gate-for-update-manager) the fleet checks and may cancel.
     Optional<List<String>> scopes();
 }

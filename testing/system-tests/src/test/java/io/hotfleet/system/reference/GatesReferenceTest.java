@@ -73,7 +73,7 @@ class GatesReferenceTest {
                         # Gates
 
                         A machine can be hotpatched when all gates that apply to it pass. `hotfleet check` evaluates them for a fleet and prints a
-                        [work list](work-list.md); `hotfleet explain` does so for one machine. Each gate checks one [fact](inputs.md).
+                        [work list](getting-started.md#the-work-list); `hotfleet explain` does so for one machine. Each gate checks one [fact](inputs.md).
 
                         ## Checks, causes and fixes
                         """)

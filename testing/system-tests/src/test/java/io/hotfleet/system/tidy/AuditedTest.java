@@ -12,7 +12,7 @@ class AuditedTest {
     private static final Pattern UNAUDITED =
             Pattern.compile("(?s)\n    @(?:PUT|POST|PATCH|DELETE)\n(?!    @Audited).*?\n    public [^(]* (\\w+)\\(");
 
-    /// docs/audit.md says why these are not.
+    /// docs/access.md says why these are not.
     @Test
     void everyEndpointThatMayChangeSomethingIsAudited() {
         Stream<String> others = Sources.java().stream()

@@ -49,11 +49,22 @@ class ManualTest {
 
     @Test
     void everyPageAndScreenshotIsLinked() {
-        Set<Path> indexed = targets(Stream.of(DOCS.resolve("README.md"), DOCS.resolve("integrations/README.md")));
+        Set<Path> indexed = targets(Stream.of(DOCS.resolve("README.md")));
 
         assertThat(inDocs(".md").filter(page -> !page.equals(DOCS.resolve("README.md"))))
                 .isSubsetOf(indexed);
         assertThat(inDocs(".png")).isSubsetOf(targets(Sources.files(".md").stream()));
+    }
+
+    @Test
+    void theDiagramShowsEveryStateOfARollout() {
+        String states = Sources.text(
+                Sources.ROOT.resolve("core/planner/src/main/java/io/hotfleet/planner/rollout/RolloutState.java"));
+
+        assertThat(found(Pattern.compile(">([A-Z]+)</text>"), Sources.text(DOCS.resolve("rollout-states.svg"))))
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(found(Pattern.compile("(?m)^ {8}([A-Z]+),?$"), states)
+                        .toList());
     }
 
     @Test

@@ -45,7 +45,7 @@ class SupplyChainTest {
     @ParameterizedTest
     @MethodSource("services")
     void everyLibraryHasALicenceThatIsListed(String service) {
-        List<String> listed = LISTED.matcher(Sources.text(Sources.ROOT.resolve("docs/dependencies.md")))
+        List<String> listed = LISTED.matcher(Sources.text(Sources.ROOT.resolve("docs/decisions.md")))
                 .results()
                 .map(row -> row.group(1))
                 .toList();
