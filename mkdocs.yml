@@ -15,6 +15,7 @@ theme:
   custom_dir: packaging/manual/theme
   highlightjs: false # it would be fetched from the internet
   navigation_depth: 2
+  sticky_navigation: false # it would scroll the search box out of sight
 extra_css: [manual.css]
 markdown_extensions:
   - pymdownx.escapeall

@@ -19,8 +19,8 @@ function wordsOf(text) {
 }
 
 function excerpt(text, words) {
-  const start = Math.max(0, text.toLowerCase().indexOf(words[0]) - EXCERPT_LENGTH / 4);
-  const end = start + EXCERPT_LENGTH;
+  const start = text.lastIndexOf(' ', text.toLowerCase().indexOf(words[0]) - EXCERPT_LENGTH / 4) + 1;
+  const end = `${text} `.indexOf(' ', Math.min(start + EXCERPT_LENGTH, text.length));
   return (start > 0 ? '… ' : '') + text.slice(start, end) + (end < text.length ? ' …' : '');
 }
 
