@@ -36,6 +36,14 @@ class CliReferenceTest {
     private static final Pattern SHELL_USAGE = Pattern.compile("(?s)<<USAGE\n(Usage: ./hotfleet (\\w+).*?)\nUSAGE\n");
     private static final Pattern SHELL_ARRAY = Pattern.compile("(?m)(\\w+)=\\((.*)\\)$");
 
+    private static final List<String> HEADER = List.of("Argument", "Default", "Description");
+
+    /// The options by which most commands reach a deployment. The page lists them once.
+    private final List<List<String>> connection = Stream.of("--server", "--ca-cert", "--kubectl", "--local")
+            .map(CommandLineFactory.create().getSubcommands().get("report").getCommandSpec()::findOption)
+            .map(CliReferenceTest::row)
+            .toList();
+
     private final ReferencePage page = ReferencePage.of("docs/cli.md", "the commands' help");
 
     @Test
@@ -56,7 +64,12 @@ class CliReferenceTest {
                 .table(List.of("Command", "Purpose"), index(commands))
                 .add("A source checkout has these commands too, as well as [`build`](#hotfleet-build) and"
                         + " [`test`](#hotfleet-test):")
-                .table(List.of("Command", "Purpose"), index(tools));
+                .table(List.of("Command", "Purpose"), index(tools))
+                .add("## Connection options")
+                .add("""
+                        Commands for live fleets use the local stack, or the deployment that `hotfleet login` has saved. These options
+                        [select another one](access.md#connect-the-command-to-a-deployment).""")
+                .table(HEADER, connection);
         Stream.concat(commands.stream(), tools.stream()).forEach(command -> describe(command, "##"));
         describeShellCommand("hotfleet");
         describeShellCommand("testing/tiers.sh");
@@ -92,8 +105,15 @@ class CliReferenceTest {
                 .filter(argument -> !argument.hidden())
                 .map(CliReferenceTest::row)
                 .toList();
-        if (!arguments.isEmpty()) {
-            page.table(List.of("Argument", "Default", "Description"), arguments);
+        boolean connects = arguments.containsAll(connection);
+        List<List<String>> own = arguments.stream()
+                .filter(row -> !connects || !connection.contains(row))
+                .toList();
+        if (!own.isEmpty()) {
+            page.table(HEADER, own);
+        }
+        if (connects) {
+            page.add("It takes the [connection options](#connection-options).");
         }
         page.add(footer(command));
         subcommands(command).forEach(subcommand -> describe(subcommand, "###"));

@@ -63,8 +63,8 @@ class ManualTest {
 
         assertThat(found(Pattern.compile(">([A-Z]+)</text>"), Sources.text(DOCS.resolve("rollout-states.svg"))))
                 .isNotEmpty()
-                .containsExactlyInAnyOrderElementsOf(found(Pattern.compile("(?m)^ {8}([A-Z]+),?$"), states)
-                        .toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        found(Pattern.compile("(?m)^ {8}([A-Z]+),?$"), states).toList());
     }
 
     @Test
