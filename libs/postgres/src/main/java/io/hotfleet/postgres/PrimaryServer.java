@@ -76,7 +76,7 @@ public final class PrimaryServer {
 
     /// After a failover, the primary's name can still lead to the former primary for a moment. A session there would
     /// stay read-only for good. One check is enough, because a primary ends its sessions before it becomes a
-    // standby.
+    /// standby.
     static Future<Void> verify(SqlConnection session) {
         return session.query("select true where not pg_is_in_recovery()")
                 .execute()
