@@ -9,6 +9,7 @@ import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.WaitForSelectorState;
 import io.hotfleet.system.access.Api;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.SharedStack;
@@ -277,6 +278,8 @@ class SetupAndChoresTest {
 
     private static void step(Page page, String next) {
         page.click("[formaction='/setup/" + next + "']");
+        // The previous step stays on the page until the response has arrived.
+        page.locator("#setup[inert]").waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
     }
 
     private static void select(Page page, String chore, String... machines) {
