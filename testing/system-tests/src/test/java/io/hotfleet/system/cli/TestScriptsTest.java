@@ -64,7 +64,7 @@ class TestScriptsTest {
                 .endsWith("""
                         Skipped stages and parts:
                           cluster: no cluster: set HOTFLEET_TEST_KUBECONFIG
-                          lint system exhaustive packages systemd wine keycloak directory scenarios native: not requested; .ci/run release runs every stage
+                          lint system exhaustive packages systemd wine keycloak directory scenarios failover native: not requested; .ci/run release runs every stage
 
                         1 passed, 0 failed, 0 skipped
                         """);
