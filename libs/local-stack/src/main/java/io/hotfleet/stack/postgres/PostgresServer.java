@@ -39,7 +39,7 @@ public final class PostgresServer {
             "max_wal_senders=0",
             "max_wal_size=2GB",
             "checkpoint_timeout=15min",
-            "max_connections=60",
+            "max_connections=100",
             "jit=off",
             "timezone=UTC",
             "log_timezone=UTC",
@@ -133,8 +133,7 @@ public final class PostgresServer {
     ///
     /// @return this one's process, and the standby's
     public List<Child> startWithStandby(PostgresServer standby, Consumer<String> tell) {
-        // a standby needs as much room as initdb had
-        List<String> streaming = List.of("max_wal_senders=10", "max_connections=100");
+        List<String> streaming = List.of("max_wal_senders=10");
         try {
             Folders.delete(standby.folder);
             // what initdb has left is whole, so a copy of it is a base backup

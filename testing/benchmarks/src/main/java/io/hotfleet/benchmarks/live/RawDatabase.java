@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 
 /// What the same PostgreSQL does without a service: durable upserts of rows as wide as a node's.
 final class RawDatabase {
@@ -111,7 +112,8 @@ final class RawDatabase {
         try (Connection connection = postgres.connect();
                 PreparedStatement statement = connection.prepareStatement(sql)) {
             turn.take(statement);
-            connected.await();
+            // A client that cannot connect never arrives.
+            connected.await(1, TimeUnit.MINUTES);
             long start = System.nanoTime();
             long done = 0;
             while (System.nanoTime() - start < duration.toNanos()) {
