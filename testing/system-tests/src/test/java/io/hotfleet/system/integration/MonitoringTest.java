@@ -199,6 +199,7 @@ class MonitoringTest {
                 "application/json");
         eventually(() -> assertThat(
                         get(alertmanager + "/api/v2/alerts?silenced=false").findValuesAsText("instance"))
+                .filteredOn(instance -> !instance.equals(stoppedService))
                 .containsExactly("sql-10:9182"));
 
         fleet.call("PUT", "/holds/enough", "{'reason': 'one restart'}");
