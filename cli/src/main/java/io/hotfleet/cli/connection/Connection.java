@@ -6,6 +6,7 @@ import io.hotfleet.access.SigningKey;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Service;
+import io.hotfleet.stack.access.AccessLog;
 import io.hotfleet.stack.access.ClusterKey;
 import io.hotfleet.stack.access.StackKey;
 import io.hotfleet.stack.client.ServiceClient;
@@ -109,7 +110,7 @@ public final class Connection implements AutoCloseable {
 
     /// The audit trail and a rollout's log show this name.
     private static Caller user() {
-        return new Caller(System.getProperty("user.name", "hotfleet"), Set.of(Role.ADMIN), Set.of(Caller.ALL_FLEETS));
+        return new Caller(AccessLog.shellUser(), Set.of(Role.ADMIN), Set.of(Caller.ALL_FLEETS));
     }
 
     private void add(Service service, Supplier<String> address, Supplier<Optional<String>> token) {

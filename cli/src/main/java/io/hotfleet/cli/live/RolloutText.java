@@ -9,6 +9,7 @@ import io.hotfleet.api.UnitView;
 import io.hotfleet.domain.catalog.KnownIssue;
 import io.hotfleet.planner.rollout.RolloutDeadline;
 import io.hotfleet.planner.rollout.RolloutProgress;
+import io.hotfleet.planner.rollout.RolloutState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -132,8 +133,10 @@ final class RolloutText {
         if (rollout.undo() == null && details.concerns().stream().anyMatch(Concern::unhealthy)) {
             RolloutFailure.suspects(details.failures(), details.concerns())
                     .forEach(kb -> Terminal.line(remedy(rollout, kb)));
-            Terminal.line("If the update is not the cause, run 'hotfleet rollout accept %s %s'."
-                    .formatted(rollout.fleet(), rollout.id()));
+            // Accepting its machines does not continue a stopped rollout.
+            String action = rollout.in(RolloutState.Name.STOPPED) ? "resume" : "accept";
+            Terminal.line("If the update is not the cause, run 'hotfleet rollout %s %s %s'."
+                    .formatted(action, rollout.fleet(), rollout.id()));
         }
 
         if (rollout.findings() > 0) {

@@ -2,6 +2,7 @@ package io.hotfleet.console.session;
 
 import io.hotfleet.access.DirectorySession;
 import io.hotfleet.console.page.Trouble;
+import io.hotfleet.rest.SecurityLog;
 import io.hotfleet.rest.client.CallRefused;
 import io.quarkus.logging.Log;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -40,6 +41,7 @@ class SignInResource {
     private final SignIns licensing;
     private final DirectoryTokens tokens;
     private final RoutingContext call;
+    private final SecurityLog security;
 
     SignInResource(
             SignInLinks links,
@@ -47,7 +49,9 @@ class SignInResource {
             SignIn signIn,
             @RestClient SignIns licensing,
             DirectoryTokens tokens,
-            RoutingContext call) {
+            RoutingContext call,
+            SecurityLog security) {
+        this.security = security;
         this.links = links;
         this.address = address;
         this.signIn = signIn;
@@ -76,7 +80,13 @@ class SignInResource {
         URI first = fleet == null
                 ? FIRST_PAGE
                 : UriBuilder.fromPath("/fleets/{fleet}").build(fleet);
-        return links.redeem(code).map(token -> begin(token, first)).orElseGet(Trouble.LINK_USED::answer);
+        return links.redeem(code).map(token -> begin(token, first)).orElseGet(this::refuseLink);
+    }
+
+    private Response refuseLink() {
+        Response page = Trouble.LINK_USED.answer();
+        security.refused(call, page.getStatus(), "The sign-in link is unknown, used or expired.");
+        return page;
     }
 
     /// For a console that is deployed, where no launcher prints links.

@@ -24,6 +24,8 @@ public class SecurityLog {
     private static final long PERIOD_MS = 60_000;
     private static final int CHARACTERS_MAX = 500;
     private static final Set<Integer> REFUSED = Set.of(401, 403, 421, 429);
+    private static final Set<ProblemType> MACHINE_REFUSED =
+            Set.of(ProblemType.UNKNOWN_MACHINE, ProblemType.MACHINE_NAME_TAKEN, ProblemType.HARDWARE_KNOWN);
 
     /// The rest of a path, like its query, may be a secret, such as the code of a sign-in link.
     private static final Pattern RESOURCE = Pattern.compile("(/api/v1(/fleets/[\\w.-]{1,64})?|/q)?/[\\w.-]{0,40}");
@@ -52,9 +54,11 @@ public class SecurityLog {
         List.of(refusals, tokens, renewals).forEach(LogBudget::endPeriod);
     }
 
-    /// Logs the response if it refuses the caller, rather than what was requested.
+    /// Logs the response if it refuses the caller, rather than what was requested. An enrolment that is refused for
+    /// its machine's name may come from a stolen package.
     public void answered(RoutingContext call, ProblemException problem) {
-        if (REFUSED.contains(problem.type().status())) {
+        boolean enrolment = "/api/v1/connect".equals(call.request().path());
+        if (REFUSED.contains(problem.type().status()) || (enrolment && MACHINE_REFUSED.contains(problem.type()))) {
             refused(call, problem.type().status(), String.valueOf(problem.getMessage()));
         }
     }

@@ -4,6 +4,8 @@ import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quarkus.test.junit.QuarkusTest;
+import io.vertx.ext.web.Route;
+import io.vertx.ext.web.Router;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -33,6 +35,9 @@ class SecurityLogTest {
 
     @Inject
     SecurityLog security;
+
+    @Inject
+    Router router;
 
     @BeforeEach
     void record() {
@@ -64,6 +69,24 @@ class SecurityLogTest {
                         "Refused GET /sign-in/... from 127.0.0.1 with 403",
                         "Refused GET /api/v1/fleets/lab/holds/... from 127.0.0.1 with 403",
                         "Refused GET /samples from 127.0.0.1 with 403");
+    }
+
+    @Test
+    void unknownMachineIsLoggedOnlyWhenItTriesToEnrol() {
+        Route route = router.routeWithRegex("/api/v1/(connect|reports)")
+                .order(0)
+                .handler(call -> {
+                    security.answered(call, new ProblemException(ProblemType.UNKNOWN_MACHINE, "No machine 'stray'."));
+                    var _ = call.end();
+                });
+        try {
+            given().get("/api/v1/reports").then().statusCode(200);
+            given().get("/api/v1/connect").then().statusCode(200);
+        } finally {
+            route.remove();
+        }
+
+        assertThat(entries).containsExactly("Refused GET /api/v1/connect from 127.0.0.1 with 422: No machine 'stray'.");
     }
 
     @Test

@@ -263,7 +263,7 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
                         since != null && since.isBefore(month)
                                 ? tr("behind since %s", Words.period(since.toString(), since.toString()))
                                 : null,
-                        one.exposure().atMost() ? tr("may have been patched earlier") : null,
+                        one.exposure().atMost() ? tr("may have been exposed for fewer days") : null,
                         one.confirmed() ? null : tr("never reported"),
                         one.confirmed() && !one.missing().searched() && one.left() == null
                                 ? tr("other updates unknown")

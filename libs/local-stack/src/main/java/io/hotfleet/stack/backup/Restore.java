@@ -9,6 +9,8 @@ import io.hotfleet.stack.Version;
 import io.hotfleet.stack.postgres.DataDirectory;
 import io.hotfleet.stack.postgres.Folders;
 import io.hotfleet.stack.process.PrivateFile;
+import io.hotfleet.stack.server.ServerSetting;
+import io.hotfleet.stack.server.ServerSettings;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -17,7 +19,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -60,11 +64,32 @@ public record Restore(Home home) {
             if (directory.exists()) {
                 progress.accept("saved the replaced data to " + new Backup(home).saveStopped("before-restore"));
             }
+            Optional<Path> key = ServerSettings.read(home).path(ServerSetting.BACKUP_KEY);
+            List<String> changed = changedSettings(files);
             directory.replaceWith(database, () -> install(files, version));
+            // A backup from before the key was set, or changed, must not decide who can read the next ones.
+            key.ifPresent(file -> ServerSettings.read(home)
+                    .with(Map.of(ServerSetting.BACKUP_KEY, file.toString()))
+                    .save(home));
+            changed.forEach(name ->
+                    progress.accept("warning: %s is now as it was at the time of the backup; repeat your later changes"
+                            .formatted(name)));
         } finally {
             Folders.delete(files);
             Folders.delete(database);
         }
+    }
+
+    private List<String> changedSettings(Path restored) throws IOException {
+        List<String> changed = new ArrayList<>();
+        for (String name : List.of("server.json", "settings.properties")) {
+            Path now = home.folder().resolve(name);
+            Path then = restored.resolve(name);
+            if (Files.exists(now) && (!Files.exists(then) || Files.mismatch(now, then) >= 0)) {
+                changed.add(name);
+            }
+        }
+        return changed;
     }
 
     private static DataVersion unpack(Path file, InputStream in, Path files, Path database) throws IOException {

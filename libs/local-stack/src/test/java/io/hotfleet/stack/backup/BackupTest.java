@@ -96,6 +96,21 @@ class BackupTest {
     }
 
     @Test
+    void olderBackupKeepsTheBackupKeyAndNamesTheSettingsThatItReplaces() throws IOException {
+        Home home = home();
+        Path key = folder.resolve("key.asc");
+        ServerSettings.NONE
+                .with(Map.of(ServerSetting.BACKUP_KEY, key.toString()))
+                .save(home);
+        Files.writeString(home.folder().resolve("settings.properties"), "hotfleet.history.keep=400d");
+
+        new Restore(home).from(BackupSource.of(backup), false, messages::add);
+
+        assertThat(ServerSettings.read(home).path(ServerSetting.BACKUP_KEY)).contains(key);
+        assertThat(messages).anyMatch(message -> message.startsWith("warning: settings.properties is now as it was"));
+    }
+
+    @Test
     void emptyHomeGetsAConsistentDatabaseTheKeysAndTheImports() throws Exception {
         Home home = home();
 
