@@ -87,7 +87,6 @@ function Install-HotfleetAgent([hashtable] $Options) {
         try { Initialize-KnownUpdate (Read-State) } catch { Write-AgentLog INFO "This session cannot list the installed updates, so the task will: $_" }
         $hasChanged = Copy-Agent
         Save-Setting $source $answer $Options
-        $hasNewKey = -not (Read-Document 'key')
         Complete-Enrolment
         Remove-File $RepeatPath
         Reset-SelfTest
@@ -102,7 +101,7 @@ function Install-HotfleetAgent([hashtable] $Options) {
     if ($problem) { throw "The agent is installed and will keep retrying, but its first heartbeat failed: $problem" }
     [pscustomobject] @{
         Fleet = $answer.fleet; Machine = $answer.machine; Status = $answer.eligibility.status; Version = $AgentVersion; Mode = Get-AgentMode
-        Result = $(if (-not $installed -or $hasNewKey) { 'Installed' } elseif ($hasChanged) { 'Upgraded' } else { 'Current' })
+        Result = $(if (-not $installed) { 'Installed' } elseif ($hasChanged) { 'Upgraded' } else { 'Current' })
     }
 }
 
