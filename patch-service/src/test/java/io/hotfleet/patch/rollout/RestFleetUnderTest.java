@@ -281,8 +281,8 @@ final class RestFleetUnderTest implements FleetUnderTest {
 
     @Override
     public Optional<DeclarationResult> apply(FleetDeclaration declaration) {
-        Api.Answer answer =
-                Api.put(driver.path("/declaration?prune=" + declaration.prunes()), SpecBodies.body(declaration));
+        ObjectNode body = json.valueToTree(SpecBodies.body(declaration));
+        Api.Answer answer = Api.put(driver.path("/declaration?prune=" + declaration.prunes()), body);
         if (answer.status() == 409 && answer.body().path("type").asText().endsWith("machine-busy")) {
             return Optional.empty();
         }
