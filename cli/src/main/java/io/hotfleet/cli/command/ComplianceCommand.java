@@ -3,6 +3,7 @@ package io.hotfleet.cli.command;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotfleet.assessment.Assessments;
 import io.hotfleet.cli.live.LiveCves;
+import io.hotfleet.cli.output.DetailsOption;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.cli.output.ReportOutputs;
 import io.hotfleet.report.CveDocument;
@@ -58,6 +59,9 @@ final class ComplianceCommand implements Callable<Integer> {
     private boolean fail;
 
     @Mixin
+    private DetailsOption details = new DetailsOption();
+
+    @Mixin
     private ServerOption server;
 
     @Mixin
@@ -75,7 +79,7 @@ final class ComplianceCommand implements Callable<Integer> {
                     "--fleet needs --cve and takes no --at; for the month's update, run 'hotfleet machine list' or 'hotfleet report'");
         }
         server.check();
-        Map<String, OutputFile> wanted = check.outputs();
+        Map<String, OutputFile> wanted = details.applyTo(check.outputs());
         if (liveFleet != null) {
             return write(wanted, LiveCves.ofFleet(server.connection(local), liveFleet, cve));
         }

@@ -96,6 +96,23 @@ class FirstScreenTest {
     }
 
     @Test
+    void complianceGroupsALongListByReasonAndKeepsEveryMachineInTheDetails() throws IOException {
+        StringBuilder rows = new StringBuilder("name,os,build\n");
+        for (int i = 1; i <= 80; i++) {
+            rows.append("s%d,Windows Server 2025 Standard,%s\n".formatted(i, i > 78 ? "26100.2894" : ""));
+        }
+        String table = Files.writeString(folder.resolve("list.csv"), rows).toString();
+
+        InProcess.Result result = run("compliance", table, DAY, "--fail");
+
+        assertThat(result.exitCode()).isOne();
+        assertThat(Fold.firstScreen(result.out()))
+                .containsPattern("(?s)missing +2 +s79, s80 .*unknown +78 +s1, s2, s3 and 75 more")
+                .doesNotContain("s40");
+        assertThat(result.out()).containsPattern("s40 +unknown");
+    }
+
+    @Test
     void aPlanNamesTheProductAndTheLocalTime() {
         assertThat(text("plan", "--month=2027-01"))
                 .contains("at 19:00 Europe/Berlin.")

@@ -77,7 +77,8 @@ public final class TextReport {
         return page(
                 ComplianceSections.title(report),
                 ComplianceSections.verdict(report),
-                ComplianceSections.outline(report));
+                ComplianceSections.firstScreen(report),
+                ComplianceSections.details(report));
     }
 
     public static String render(ActualsReport report) {

@@ -15,15 +15,21 @@ import io.hotfleet.report.section.Section.Column;
 import io.hotfleet.report.section.Section.Paragraph;
 import io.hotfleet.report.section.Section.Row;
 import io.hotfleet.report.section.Section.Table;
+import io.hotfleet.report.section.WarningDigest;
 import io.hotfleet.report.wording.Language;
 import io.hotfleet.report.wording.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /// Compliance in words and tables: the unknown and the missing first.
 public final class ComplianceSections {
+    private static final int SCREEN_ROWS_MAX = 10;
+    private static final int NAMES_MAX = 3;
+
     private ComplianceSections() {}
 
     public static String title(ComplianceReport report) {
@@ -53,8 +59,59 @@ public final class ComplianceSections {
         return sentences;
     }
 
-    public static List<Section> outline(ComplianceReport report) {
-        return outline(report, notCompliant(report));
+    /// What follows the verdict on a terminal: everything, unless the list of machines is long.
+    public static List<Section> firstScreen(ComplianceReport report) {
+        return isShort(report)
+                ? outline(report, notCompliant(report))
+                : List.of(
+                        suffices(report),
+                        reasons(report),
+                        WarningDigest.of(report.warnings(), report.diagnostics())
+                                .section());
+    }
+
+    public static List<Section> details(ComplianceReport report) {
+        return isShort(report)
+                ? List.of()
+                : WarningDigest.of(report.warnings(), report.diagnostics())
+                        .inDetails(List.of(
+                                notCompliant(report),
+                                FleetSections.warnings(report.warnings(), report.diagnostics()),
+                                FleetSections.inputs(report.inputs(), report.inputMessages())));
+    }
+
+    private static boolean isShort(ComplianceReport report) {
+        return report.machines().size() - count(report, State.SUFFICES) <= SCREEN_ROWS_MAX;
+    }
+
+    /// One row for the machines that have the same reason: missing before unknown, and then the most frequent first.
+    private static Section reasons(ComplianceReport report) {
+        List<Row> rows = report.machines().stream()
+                .filter(machine -> machine.state() != State.SUFFICES)
+                .collect(Collectors.groupingBy(
+                        machine -> List.of(machine.state(), reason(report, machine)),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values()
+                .stream()
+                .sorted(Comparator.comparing(
+                                (List<Line> alike) -> alike.getFirst().state() != State.MISSING)
+                        .thenComparing(alike -> -alike.size()))
+                .map(alike -> Row.of(
+                        state(alike.getFirst()),
+                        Words.count(alike.size()),
+                        Words.names(alike.stream().map(Line::name).toList(), NAMES_MAX),
+                        reason(report, alike.getFirst())))
+                .toList();
+        Table table = new Table(
+                "",
+                List.of(
+                        Column.text(tr("Status")),
+                        Column.number(tr("Machines")),
+                        Column.wrapped(tr("Names")),
+                        Column.wrapped(tr("Reason"))),
+                rows.stream().limit(SCREEN_ROWS_MAX).toList());
+        return machines(tr("Why machines are not compliant"), table, rows.size());
     }
 
     /// A page has room for the compliant machines, too.
