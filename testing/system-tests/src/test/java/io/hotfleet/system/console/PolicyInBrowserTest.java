@@ -53,7 +53,9 @@ class PolicyInBrowserTest {
             throws IOException, InterruptedException {
         page.navigate("/fleets/edited/policy");
         assertThat(page.isVisible("[name=onFailure]")).isFalse();
+        assertThat(page.locator(".new-ring:visible").count()).isOne();
         page.getByText("Add a ring").first().click();
+        assertThat(page.locator(".new-ring:visible").count()).isEqualTo(2);
         page.getByText("More settings").click();
         page.getByLabel("Ring 2: Name").fill("pilot");
         page.getByLabel("Ring 2: Share").fill("12.5");
