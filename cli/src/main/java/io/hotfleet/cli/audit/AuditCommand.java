@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.cli.connection.CaCertOption;
 import io.hotfleet.cli.connection.SharedAddress;
+import io.hotfleet.cli.output.DetailsOption;
 import io.hotfleet.domain.audit.AuditHead;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Service;
@@ -109,7 +110,7 @@ public final class AuditCommand implements Callable<Integer> {
             return run(List.of(new Trail(server, client)), kept);
         }
         return RunningStack.use(
-                true,
+                !DetailsOption.isTerminal(),
                 lease -> run(
                         services()
                                 .map(each -> new Trail(each.module(), lease.client(each)))
