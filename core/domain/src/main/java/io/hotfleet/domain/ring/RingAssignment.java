@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
@@ -150,6 +151,15 @@ public final class RingAssignment {
             }
         });
         return warnings;
+    }
+
+    /// The stand-alone machines that the first ring names, and that the user has thus chosen to get untested updates.
+    public Set<String> testServers() {
+        return IntStream.range(0, rings.length)
+                .filter(unit ->
+                        rings[unit] == 0 && isNamed(unit) && !units.get(unit).cluster())
+                .mapToObj(unit -> units.get(unit).name())
+                .collect(Collectors.toSet());
     }
 
     private List<String> machines(List<Integer> group) {

@@ -6,6 +6,7 @@ import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.fleet.UpdatePlan.Entry;
+import io.hotfleet.domain.ring.RingAssignment;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.planner.cluster.Dependencies;
@@ -64,12 +65,12 @@ final class PlanWarnings {
                 .filter(entry ->
                         entry.action() == UpdatePlan.Action.INSTALL && entry.kb() != null && !entry.onlyOthers())
                 .toList();
-        List<Diagnostic> found =
-                new ArrayList<>(in.topology().assignment(in.plan().definition()).warnings());
+        RingAssignment assignment = in.topology().assignment(in.plan().definition());
+        List<Diagnostic> found = new ArrayList<>(assignment.warnings());
         if (policy.rings().size() == 1) {
             found.add(Diagnostic.of(DiagnosticCode.PLAN_ONE_RING));
         } else {
-            rolesWithoutPilot(found);
+            rolesWithoutPilot(assignment.testServers(), found);
             updatesWithoutPilot(installations, in.plan(), found);
         }
         policy.soakWarning().ifPresent(found::add);
@@ -101,8 +102,9 @@ final class PlanWarnings {
         }
     }
 
-    /// A role whose machines are all in one ring has no pilot, even if that ring is the first.
-    private void rolesWithoutPilot(List<Diagnostic> found) {
+    /// A role whose machines are all in one ring has no pilot, even if that ring is the first. A role that only one
+    /// test server has needs none.
+    private void rolesWithoutPilot(Set<String> testServers, List<Diagnostic> found) {
         Map<String, NavigableMap<Integer, List<String>>> roles = new TreeMap<>();
         in.topology().units().forEach(unit -> {
             for (Member member : unit.members()) {
@@ -116,9 +118,11 @@ final class PlanWarnings {
         // The assignment of rings has warned of some, and knows the cause.
         found.forEach(warning -> roles.remove(warning.arguments().getOrDefault("role", "")));
         roles.forEach((role, byRing) -> {
-            if (byRing.size() == 1 || byRing.firstKey() >= mainRing) {
+            List<String> earliest = byRing.firstEntry().getValue();
+            boolean loneTestServer = earliest.size() == 1 && testServers.contains(earliest.getFirst());
+            if ((byRing.size() == 1 && !loneTestServer) || byRing.firstKey() >= mainRing) {
                 found.add(Diagnostic.of(DiagnosticCode.PLAN_ROLE_WITHOUT_PILOT, role)
-                        .about(new TreeSet<>(byRing.firstEntry().getValue())));
+                        .about(new TreeSet<>(earliest)));
             }
         });
     }

@@ -136,6 +136,22 @@ class PlanTest extends FleetStory {
     }
 
     @Test
+    void loneTestServerNeedsNoPilotButAWholeRoleInTheFirstRingDoes() {
+        create(
+                "'rings': [{'name': 'test', 'sharePercent': 0, 'machines': ['lab-1', 'dns-*']}, {'name': 'broad', 'sharePercent': 100}]");
+        for (String role : List.of("lab", "dns", "erp")) {
+            roles = List.of(role);
+            servers(role, role.equals("dns") ? 2 : 1);
+        }
+        settle();
+
+        assertThat(plan().diagnostics())
+                .filteredOn(one -> one.code() == DiagnosticCode.PLAN_ROLE_WITHOUT_PILOT)
+                .map(one -> one.arguments().get("role"))
+                .containsExactly("dns", "erp");
+    }
+
+    @Test
     void aRequestSkipsTheWindowAndAHeldNodeLetsItsPeerGoOn() {
         window = MaintenanceWindow.parse("saturday 22:00 6 UTC");
         create();
