@@ -85,11 +85,11 @@ class MessageTest extends LiveTest {
         assertThat(mail())
                 .contains(
                         ": Rollout stopped (January 2025, KB5050009, Windows Server 2025); 500 machines crashed",
-                        "If the update is the cause, block it",
+                        "If the update is the cause, block or undo it",
+                        "hotfleet rollout undo FLEET KB",
                         "web-1: KB5050009",
                         "and 440 more",
-                        "http://localhost:8080/" + fleet.path("/rollouts/" + ROLLOUT))
-                .doesNotContain("undo");
+                        "http://localhost:8080/" + fleet.path("/rollouts/" + ROLLOUT));
         clock.move(Duration.ofHours(2));
         assertThat(mail()).isEmpty();
     }

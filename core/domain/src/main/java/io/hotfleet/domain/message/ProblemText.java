@@ -184,8 +184,8 @@ public enum ProblemText implements MessageCode {
 
     // Remedies
     DO_RESUME(
-            "No further machine gets the update until an operator resumes the rollout. If the update is at fault, block it with 'hotfleet release block'. Use 'hotfleet rollout resume' only after a false alarm.",
-            "Kein weiterer Computer erhält das Update, bis ein Operator den Rollout fortsetzt. Wenn das Update die Ursache ist, sperren Sie es mit „hotfleet release block“. Verwenden Sie „hotfleet rollout resume“ nur nach einem Fehlalarm."),
+            "No further machine gets the update until an operator resumes the rollout. If the update is at fault, 'hotfleet rollout undo FLEET KB' removes it with a restart, and 'hotfleet release block KB' only keeps it from spreading. Use 'hotfleet rollout resume' only after a false alarm.",
+            "Kein weiterer Computer erhält das Update, bis ein Operator den Rollout fortsetzt. Wenn das Update die Ursache ist, entfernt „hotfleet rollout undo FLEET KB“ es mit einem Neustart; „hotfleet release block KB“ verhindert nur weitere Installationen. Verwenden Sie „hotfleet rollout resume“ nur nach einem Fehlalarm."),
     DO_END_PAUSE(
             "When the pause is no longer needed, end it with 'hotfleet rollout resume'.",
             "Beenden Sie die Pause mit „hotfleet rollout resume“, sobald sie nicht mehr nötig ist."),
@@ -199,11 +199,11 @@ public enum ProblemText implements MessageCode {
             "Approve it on its page, or with 'hotfleet rollout approve FLEET {0} --reference TICKET'.",
             "Genehmigen Sie ihn auf seiner Seite oder mit „hotfleet rollout approve FLOTTE {0} --reference TICKET“."),
     DO_BLOCK_OR_ACCEPT(
-            "If the update is the cause, block it; the page of the rollout shows how to remove it. Otherwise, accept the machines in the rollout.",
-            "Wenn das Update die Ursache ist, sperren Sie es; die Seite des Rollouts zeigt, wie Sie es entfernen. Andernfalls akzeptieren Sie die Computer im Rollout."),
+            "If the update is the cause, block or undo it; the rollout's page and 'hotfleet rollout status' show how. Otherwise, accept the machines in the rollout.",
+            "Wenn das Update die Ursache ist, sperren oder entfernen Sie es; die Seite des Rollouts und „hotfleet rollout status“ zeigen, wie. Andernfalls akzeptieren Sie die Computer im Rollout."),
     DO_BLOCK_OR_DISMISS(
-            "If the update is the cause, block it; the page of the rollout shows how to remove it. Dismiss the finding only if it is harmless.",
-            "Wenn das Update die Ursache ist, sperren Sie es; die Seite des Rollouts zeigt, wie Sie es entfernen. Verwerfen Sie den Befund nur, wenn er harmlos ist."),
+            "If the update is the cause, block or undo it; the rollout's page and 'hotfleet rollout status' show how. Dismiss the finding only if it is harmless.",
+            "Wenn das Update die Ursache ist, sperren oder entfernen Sie es; die Seite des Rollouts und „hotfleet rollout status“ zeigen, wie. Verwerfen Sie den Befund nur, wenn er harmlos ist."),
     DO_REPAIR(
             "Correct the error on the machine. Hotfleet makes {0} attempts; after that, use 'hotfleet rollout offer'.",
             "Beheben Sie den Fehler auf dem Computer. Hotfleet unternimmt {0} Versuche; verwenden Sie danach „hotfleet rollout offer“."),
@@ -250,6 +250,9 @@ public enum ProblemText implements MessageCode {
     DO_UNBLOCK(
             "Unblock the update, or abort the rollout.", "Entsperren Sie das Update, oder brechen Sie den Rollout ab."),
     DO_LENGTHEN_WINDOW("Lengthen the maintenance window.", "Verlängern Sie das Wartungsfenster."),
+    DO_SUPPLY_FACTS(
+            "'hotfleet machine show' lists the unknown facts and how to read them. Add them to your inventory, and apply it with 'hotfleet apply' or in the console.",
+            "„hotfleet machine show“ nennt die unbekannten Angaben und zeigt, wie Sie sie ermitteln. Ergänzen Sie Ihr Inventar, und wenden Sie es mit „hotfleet apply“ oder in der Konsole an."),
     DO_REMOVE_CAUSE(
             "Remove the cause that is named. The rollout then continues by itself.",
             "Beheben Sie die genannte Ursache. Der Rollout läuft dann von selbst weiter."),

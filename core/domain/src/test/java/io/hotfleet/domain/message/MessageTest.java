@@ -68,6 +68,17 @@ class MessageTest {
         assertThat(installing).hasToString("hv-01 has not reported the result for KB1");
     }
 
+    /// Released databases have these values in place of a code.
+    @Test
+    void storedReasonsKeepTheirMeaningWhenTheEnglishChanges() {
+        assertThat(Stream.of(
+                        "no reason given",
+                        "new fleet, not yet resumed",
+                        "restored from a backup, waiting for its machines to report"))
+                .map(stored -> HoldText.remark(stored).code())
+                .containsExactly("NO_REASON_GIVEN", "NEW_FLEET", "RESTORED");
+    }
+
     @Test
     void argumentsAreNeitherTranslatedNorInterpreted() {
         assertThat(HoldText.HELD_BY.of("is down", "{0} 100 %s $1 {").text(Locale.GERMAN, BERLIN))

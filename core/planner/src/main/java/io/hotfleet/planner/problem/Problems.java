@@ -6,6 +6,7 @@ import io.hotfleet.domain.catalog.CatalogueAge;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.ProblemText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.time.PatchTuesday;
@@ -205,9 +206,21 @@ public final class Problems {
         add(machine, new Case(problem, null));
     }
 
-    /// The same for a problem that would waste the next window of its unit.
+    /// The same for a problem that would waste the next window of its unit. A failed daily check only predicts a
+    /// deferral, so it is omitted once the machine defers for the same cause.
     public void add(int machine, Unit unit, Problem problem) {
-        add(machine, new Case(problem, RingWindow.of(unit)));
+        if (problem.kind() != ProblemKind.NOT_READY || !hasDeferralWith(problem.remedy(), machine)) {
+            add(machine, new Case(problem, RingWindow.of(unit)));
+        }
+    }
+
+    /// Each known cause has a remedy of its own, whereas all unknown ones refer to the log.
+    private boolean hasDeferralWith(Message remedy, int machine) {
+        return !remedy.is(ProblemText.DO_READ_LOG)
+                && groups.values().stream()
+                        .anyMatch(group -> group.common().kind() == ProblemKind.DEFERRED
+                                && group.common().remedy().equals(remedy)
+                                && group.machines().get(machine));
     }
 
     private void add(int machine, Case one) {

@@ -3,6 +3,7 @@ package io.hotfleet.planner.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.domain.message.ProblemText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.AgentModes;
 import io.hotfleet.planner.machine.Command;
@@ -12,6 +13,7 @@ import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.machine.ReportMeaning.ReportCode;
 import io.hotfleet.planner.problem.Announcements;
 import io.hotfleet.planner.problem.Problem;
+import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.problem.Problems;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,6 +94,32 @@ class ProblemsTest extends FleetStory {
     }
 
     @Test
+    void fullDiskIsListedOnceAndHidesNoOtherCheck() {
+        create();
+        servers("web", 2);
+        now = SATURDAY;
+        settle();
+        defer("web-1", ReportCode.DISK_FULL);
+        finish("web-2");
+        pass(24);
+        var in = fleet.context();
+        var rollouts = List.of(rollout(FEBRUARY));
+        Problems list = Problems.readAll(in, rollouts);
+
+        for (String name : names("web", 2)) {
+            for (ProblemText remedy : List.of(ProblemText.DO_FREE_SPACE, ProblemText.DO_SET_CLOCK)) {
+                Problem check =
+                        Problem.of(ProblemKind.NOT_READY, remedy.name(), ProblemText.CAUSE_NOT_READY.of(), remedy.of());
+                list.add(number(name), in.topology().unitOf(number(name)), check.on(name, 0));
+            }
+        }
+
+        assertThat(list.list(in, rollouts))
+                .map(problem -> problem.id() + " " + problem.names())
+                .containsExactly("DISK_FULL [web-1]", "DO_FREE_SPACE [web-2]", "DO_SET_CLOCK [web-1, web-2]");
+    }
+
+    @Test
     void agentThatIgnoresItsCommandStaysListedAfterTheWindow() {
         create();
         servers("web", 1);
@@ -139,6 +167,7 @@ class ProblemsTest extends FleetStory {
         answer(ring(0).getFirst(), Outcome.FAILED, "0x80073712");
         pass(60);
 
+        assertThat(first().remedy().toString()).contains("rollout undo", "rollout resume");
         assertThat(first().window()).isEqualTo(Minutes.of(SATURDAY.plus(Duration.ofDays(7))));
         assertThat(messages)
                 .containsExactly(
