@@ -5,6 +5,7 @@ import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
+import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.progress.RolloutCounts;
 import io.hotfleet.planner.progress.UnitProgress;
 import io.hotfleet.planner.progress.UnitReader;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// - Updates are cumulative, so a fault usually persists. An earlier update's findings count until they lapse. Its harm
 ///   counts until the harmed machines have soaked this update, which they get before their rings.
-/// - Under the automatic gate, whatever counts against another product's update of the same month counts too.
+/// - Under the automatic gate, whatever counts against another product's update of the same month counts too. So
+///   does its undo, which confirms the fault even though it removes the evidence.
 @NullMarked
 final class Suspicions {
     /// So many harmed machines try a later update, because they ignore their batches.
@@ -54,13 +56,13 @@ final class Suspicions {
 
     Clearance.@Nullable Suspicion find() {
         inherit(target);
-        if (reader.in().policy().hasAutoGate() && target.key().kb() == null) {
+        if (reader.in().policy().hasAutoGate() && isRegular(target)) {
             for (Rollout other : all) {
-                if (other.key().kb() == null
-                        && other.key().month().equals(target.key().month())
-                        && !other.key().equals(target.key())) {
+                if (other.key().month().equals(target.key().month())
+                        && !other.key().product().equals(target.key().product())
+                        && isRegular(other)) {
                     addFindings(other, other);
-                    harm(other).ifPresent(what -> add(other, other, "harm", what));
+                    undo(other).or(() -> harm(other)).ifPresent(what -> add(other, other, "harm", what));
                     if (!other.state().ended() && counts.has(other)) {
                         inherit(other);
                     }
@@ -68,6 +70,16 @@ final class Suspicions {
             }
         }
         return why == null ? null : new Clearance.Suspicion(why, Set.copyOf(ids), affectedFrom);
+    }
+
+    /// Includes a cumulative update that an undo has separated from its month's hotpatch.
+    private boolean isRegular(Rollout rollout) {
+        return rollout.key().kb() == null
+                || rollout.offer(reader.plan()).filter(Offer::isApart).isPresent();
+    }
+
+    private Optional<Message> undo(Rollout rollout) {
+        return rollout.removes(reader.plan()) ? Optional.of(rollout.state().message()) : Optional.empty();
     }
 
     private void inherit(Rollout heir) {
@@ -101,7 +113,10 @@ final class Suspicions {
     }
 
     private void add(Rollout source, Rollout heir, String cause, Message what) {
-        String id = source.key().id() + "/" + cause;
+        // An operator's decision about a month also covers its cumulative update after an undo.
+        String id = source.offer(reader.plan())
+                        .map(Offer::skippedAs)
+                        .orElse(source.key().id().value()) + "/" + cause;
         if (Stream.concat(Stream.of(target), between(source, heir))
                 .noneMatch(one -> one.findings().dismissed().contains(id))) {
             ids.add(id);

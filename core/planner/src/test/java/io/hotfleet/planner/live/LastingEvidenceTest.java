@@ -19,6 +19,8 @@ import java.time.Duration;
 import java.time.YearMonth;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Evidence against an update lasts until it is explained.
 class LastingEvidenceTest extends FleetStory {
@@ -125,6 +127,55 @@ class LastingEvidenceTest extends FleetStory {
         assertThat(status(OLDER_FEBRUARY)).isEqualTo("HELD SUSPECTED_UPDATE");
         steer(OLDER_FEBRUARY).resume();
         assertThat(work()).containsExactly("old KB9001902 restart");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {HOTPATCH, CUMULATIVE})
+    void undoingAHarmfulUpdateDoesNotReleaseTheOtherProducts(String kb) {
+        crashBesideAnOlderProduct(kb);
+        steer(FEBRUARY).undo(kb);
+
+        assertThat(work()).noneMatch(command -> command.startsWith("old"));
+        settle(Duration.ofDays(10));
+        assertThat(status(OLDER_FEBRUARY)).isEqualTo("HELD SUSPECTED_UPDATE");
+
+        steer(OLDER_FEBRUARY).resume();
+        assertThat(work()).containsExactly("old KB9001902 restart");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {HOTPATCH, CUMULATIVE})
+    void aProductThatWasResumedIsNotHeldAgainByTheUndo(String kb) {
+        crashBesideAnOlderProduct(kb);
+        steer(OLDER_FEBRUARY).resume();
+        steer(FEBRUARY).undo(kb);
+
+        assertThat(work()).contains("old KB9001902 restart");
+    }
+
+    @Test
+    void anUndoForAFaultThatNoMachineReportedHoldsTheOtherProducts() {
+        tested(AUTO);
+        older("old", null);
+        work();
+        steer(FEBRUARY).undo();
+        settle(SOAK);
+
+        assertThat(work()).noneMatch(command -> command.startsWith("old"));
+        assertThat(status(OLDER_FEBRUARY)).isEqualTo("HELD SUSPECTED_UPDATE");
+    }
+
+    private void crashBesideAnOlderProduct(String kb) {
+        tested(AUTO);
+        older("old", null);
+        if (kb.equals(CUMULATIVE)) {
+            notEligible("test-1");
+        }
+        work();
+        settle(SOAK);
+        crash("test-1");
+        settle();
+        assertThat(status(OLDER_FEBRUARY)).isEqualTo("HELD SUSPECTED_UPDATE");
     }
 
     @Test

@@ -95,6 +95,11 @@ record HarmOracle(World world) {
         if (world.isPilot(machine) || !machine.evidence.isEmpty() || isSettled(update)) {
             return;
         }
+        check(
+                !world.policy.hasAutoGate() || world.undone.stream().noneMatch(update::isCounterpartOf),
+                "an undo holds the month's other products",
+                machine,
+                update);
         for (Update source : world.vendor.updates) {
             if (!rollouts.contains(source.rollout)
                     || isSettled(source)
@@ -108,9 +113,7 @@ record HarmOracle(World world) {
                 continue;
             }
             check(
-                    !(world.policy.hasAutoGate()
-                            && source.isCounterpartOf(update)
-                            && update.rollout.equals(update.skippedAs)),
+                    !(world.policy.hasAutoGate() && source.isCounterpartOf(update)),
                     "harm holds the month's other products",
                     machine,
                     source,
