@@ -2,6 +2,8 @@
 # fails. Each returns its problem as text or throws it, and none changes Windows.
 
 $ReadyBytesMin = 5GB
+# While one of these fails, each run repeats it.
+$CheapChecks = 'DISK_SPACE', 'RESTART_PENDING'
 
 function Get-SpaceProblem([long] $BytesMin) {
     $free = Get-FreeByte
@@ -28,6 +30,17 @@ function Format-CheckFailure([string] $Check, [Management.Automation.ErrorRecord
     "the check of $($CheckedThings[$Check]) returned an error: $text"
 }
 
+# Nobody must be advised to restart or clean up a machine again. A check that throws or hangs here is not repeated.
+function Clear-SolvedCheck {
+    $last = Read-OptionalDocument 'daily-checks'
+    $repeatable = $last.repeatable
+    if (-not $repeatable) { return }
+    Write-Document 'daily-checks' @{ atMs = $last.atMs; failed = $last.failed }
+    $failed = @($last.failed | Where-Object { $_.check -notin $repeatable -or (& $DailyChecks[$_.check]) })
+    Write-Document 'daily-checks' @{ atMs = $last.atMs; failed = $failed; repeatable = @($repeatable | Where-Object { $_ -in $failed.check }) }
+    if ($failed.Count -lt @($last.failed).Count) { Sync-Condition }
+}
+
 function Update-DailyCheck {
     $last = Read-OptionalDocument 'daily-checks'
     $pauseMs = if ($last.failed) { $HourMs } else { $DayMs }
@@ -41,6 +54,6 @@ function Update-DailyCheck {
         if ($detail) { $failed += [ordered] @{ check = $check; detail = Hide-Secret $detail; errorCode = Get-ErrorCode $detail } }
         if ($check -eq $last.running) { break }
     }
-    Write-Document 'daily-checks' @{ atMs = Get-NowMs; failed = $failed }
+    Write-Document 'daily-checks' @{ atMs = Get-NowMs; failed = $failed; repeatable = @($CheapChecks | Where-Object { $_ -in $failed.check -and $_ -ne $last.running }) }
     Sync-Condition
 }

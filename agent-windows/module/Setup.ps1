@@ -102,6 +102,7 @@ function Install-HotfleetAgent([hashtable] $Options) {
     [pscustomobject] @{
         Fleet = $answer.fleet; Machine = $answer.machine; Status = $answer.eligibility.status; Version = $AgentVersion; Mode = Get-AgentMode
         Result = $(if (-not $installed) { 'Installed' } elseif ($hasChanged) { 'Upgraded' } else { 'Current' })
+        Note = 'Status says only whether the machine can be hotpatched. A BLOCKED one gets cumulative updates.'
     }
 }
 

@@ -97,6 +97,7 @@ function Sync-Status([pscustomobject] $State, [string] $Restore) {
     try {
         Set-Operation 'run'
         $isSettled = Test-Settled $State
+        if (-not $State.work) { Invoke-Optional 'Repeating the failed checks' { Clear-SolvedCheck } }
         if ($isSettled) { Invoke-Optional 'The daily checks' { Update-DailyCheck } }
         Invoke-Optional 'Sending the offered updates' { Sync-Offer $State $Restore }
         if ($isSettled) {

@@ -129,6 +129,18 @@ class AgentTroubleTest {
     }
 
     @Test
+    void aFreedDiskAndADoneRestartAreNoticedAtOnce() throws IOException {
+        assertThat(shown("""
+                function Check { Clear-SolvedCheck; "$((ConvertFrom-Json $Fake.service.condition).checks.check)" }
+                Initialize-FakeAgent; $Fake.freeBytes = 3GB; $Fake.searchError = 0x8024402C; $Fake.staged = @('KB5051987')
+                $Fake.nowMs += $DayMs; Update-DailyCheck; Check
+                $Fake.freeBytes = $null; Check
+                $Fake.staged = @(); Check"""))
+                .containsExactly(
+                        "DISK_SPACE UPDATE_SOURCE RESTART_PENDING", "UPDATE_SOURCE RESTART_PENDING", "UPDATE_SOURCE");
+    }
+
+    @Test
     void aCheckThatWindowsCannotAnswerIsNamed() throws IOException {
         assertThat(shown("""
                 Initialize-FakeAgent; $Fake.searchError = 0x8024402C; $Fake.nowMs += $DayMs; Update-DailyCheck
