@@ -132,8 +132,9 @@ public final class FleetCommand {
             FleetApi fleet = deployment.fleet(option.or(name));
             String query = trustBackup ? "?trustBackup=true" : "";
             return print(fleet.patch().post(fleet.path("/resume") + query, null), () -> {
-                Terminal.line("Fleet %s is active. Follow it with 'hotfleet rollout status %s --watch'."
-                        .formatted(fleet.name(), fleet.name()));
+                Terminal.line(
+                        "Fleet %s is active. Its rollouts continue within a minute; follow them with 'hotfleet rollout status %s --watch'."
+                                .formatted(fleet.name(), fleet.name()));
                 FleetText.missingSinceRestore(fleet.view());
             });
         }

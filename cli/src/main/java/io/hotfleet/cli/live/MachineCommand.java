@@ -256,7 +256,7 @@ public final class MachineCommand {
                 Terminal.line("  " + Terminal.explained(gate.gate(), gate.meaning()));
             }
             if (explanation.next() != null) {
-                Terminal.field("Next step", explanation.next().step());
+                Terminal.field("To hotpatch", explanation.next().step());
                 explanation.next().steps().forEach(Show::step);
             }
             explanation

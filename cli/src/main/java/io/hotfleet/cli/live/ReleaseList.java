@@ -85,6 +85,12 @@ record ReleaseList(Catalogue catalogue, @Nullable Listing<BlockView> blocks, Ins
             if (!issues(release).isEmpty()) {
                 notes.add("known issue");
             }
+            catalogue.products().stream()
+                    .filter(other -> !other.equals(release.product())
+                            && catalogue.releases(other).stream()
+                                    .anyMatch(seen -> seen.product().equals(release.product())
+                                            && seen.kb().equals(release.kb())))
+                    .forEach(other -> notes.add("also for " + other));
             blocksOf(release).items().forEach(block -> notes.add("blocked for " + scope(block.fleet())));
             table.add(
                     release.product(),

@@ -2,6 +2,7 @@ package io.hotfleet.cli.live;
 
 import io.hotfleet.api.RolloutView;
 import io.hotfleet.domain.Kb;
+import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.terminal.Messages;
 import java.util.Comparator;
@@ -127,9 +128,19 @@ final class RolloutChoice {
 
     private static List<RolloutView> activeOrNewest(List<RolloutView> all) {
         List<RolloutView> active = filter(all, RolloutText::isActive);
-        if (!active.isEmpty()) {
-            return active;
-        }
+        return active.isEmpty() ? newest(all) : active;
+    }
+
+    /// The [#current] ones, and then each product's newest if it has done harm, which an active one must not hide.
+    static List<RolloutView> currentOrHarmful(List<RolloutView> all) {
+        List<RolloutView> harmful = filter(
+                newest(all),
+                one -> one.in(RolloutState.Name.UNDONE)
+                        || (one.in(RolloutState.Name.FINISHED) && one.unhealthy() > one.accepted()));
+        return Stream.concat(current(all).stream(), harmful.stream()).distinct().toList();
+    }
+
+    private static List<RolloutView> newest(List<RolloutView> all) {
         Map<String, RolloutView> newest = new LinkedHashMap<>();
         all.stream()
                 .sorted(Comparator.comparing(RolloutView::appeared))

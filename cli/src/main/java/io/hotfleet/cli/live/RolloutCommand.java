@@ -72,7 +72,7 @@ public final class RolloutCommand {
             description = "Show a rollout's updates, progress and failures, or wait for its end.",
             footer = {
                 "",
-                "Without ROLLOUT it shows the fleet's active rollouts, or else the newest of each product.",
+                "Without ROLLOUT it shows the fleet's active rollouts, or else the newest of each product. Without --watch, it adds a product's newest rollout if that is undone or has unhealthy machines.",
                 "",
                 "Exit codes:",
                 "  0  finished without failures; without --watch, also not finished yet",
@@ -116,7 +116,7 @@ public final class RolloutCommand {
         private static Listing<RolloutView> now(RolloutChoice.Chosen chosen) {
             Listing<RolloutView> listed = chosen.fleet().rollouts();
             List<RolloutView> all = listed.items();
-            List<RolloutView> found = chosen.among(all, RolloutChoice::current);
+            List<RolloutView> found = chosen.among(all, RolloutChoice::currentOrHarmful);
             String name = chosen.name();
             if (found.isEmpty() && name != null) {
                 throw Deployment.unknown("rollout", name, RolloutChoice.ids(all));

@@ -65,7 +65,7 @@ final class RolloutHealthCommand extends LiveCommand {
     }
 
     static List<RolloutView> relevant(List<RolloutView> all) {
-        List<RolloutView> current = RolloutChoice.current(all);
+        List<RolloutView> current = RolloutChoice.currentOrHarmful(all);
         return RolloutChoice.filter(
                 all, rollout -> current.contains(rollout) || (rollout.findings() > 0 && rollout.undo() == null));
     }
@@ -73,6 +73,15 @@ final class RolloutHealthCommand extends LiveCommand {
     private static void text(RolloutView rollout, RolloutHealth health) {
         HealthWords words = HealthWords.of(Locale.ENGLISH);
         Terminal.field("Rollout", "%s (%s)".formatted(rollout.id(), Terminal.word(rollout.state())));
+        int unhealthy = rollout.unhealthy() - rollout.accepted();
+        if (unhealthy > 0) {
+            Terminal.field(
+                    "Unhealthy",
+                    "%d %s crashed, went down or lost the update; see 'hotfleet rollout status %s %s'"
+                            .formatted(
+                                    unhealthy, unhealthy == 1 ? "machine" : "machines", rollout.fleet(), rollout.id()));
+            Terminal.field("", "The verdict below covers only the signals.");
+        }
         Terminal.field("Verdict", Terminal.word(health.verdict()));
         if (health.judgedAt() == null) {
             Terminal.field("", "No machine has sent signals since it installed this update.");

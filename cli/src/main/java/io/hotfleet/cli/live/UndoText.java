@@ -26,6 +26,7 @@ final class UndoText {
                 + (preview.awaitingAgent() == 0
                         ? "."
                         : ", and %d more once their agent is updated.".formatted(preview.awaitingAgent()))
+                + " Each restarts in its maintenance window, and at once if that is open."
                 + " They lose its security fixes of %s (%s), and those of earlier months that only this update brought them."
                         .formatted(
                                 preview.month(),

@@ -44,7 +44,12 @@ class NamedUpdateTest {
         List<String> cves = List.of("CVE-2026-1001", "CVE-2026-1002");
         assertThat(UndoText.consequence(new UndoPreview(
                         CUMULATIVE, YearMonth.of(2026, 11), 3, 2, cves, cves.subList(1, 2), 2, List.of())))
-                .contains("restarts 3 machines", "2 more", "CVE-2026-1001", "exploited: CVE-2026-1002");
+                .contains(
+                        "restarts 3 machines",
+                        "2 more",
+                        "at once if that is open",
+                        "CVE-2026-1001",
+                        "exploited: CVE-2026-1002");
     }
 
     @Test

@@ -31,6 +31,24 @@ class RolloutChoiceTest {
                 .containsExactly(FIX);
     }
 
+    @ParameterizedTest
+    @CsvSource({"FINISHED, 0, 2, FAILED", "FINISHED, 1, 1, UNFINISHED", "UNDONE, 0, 2, UNFINISHED"})
+    void anActiveProductDoesNotHideTheHarmOfAnother(String state, int accepted, int shown, RolloutResult result) {
+        ObjectNode crashed = LiveCommand.object()
+                .put("id", "2026-11-windows-server-2022")
+                .put("product", "windows-server-2022")
+                .put("appeared", "2026-11-10T18:00:00Z")
+                .put("state", state)
+                .put("unhealthy", 1)
+                .put("accepted", accepted);
+
+        List<RolloutView> found = RolloutChoice.currentOrHarmful(
+                List.of(Responses.read(crashed, RolloutView.class), rollout(MONTH, "HELD", "KB5131077", "10")));
+
+        assertThat(found).hasSize(shown);
+        assertThat(RolloutResult.of(found)).isEqualTo(result);
+    }
+
     @Test
     void undoDoesNotPickTheRunningFixByItself() {
         RolloutCommand.Undo undo = new RolloutCommand.Undo();
