@@ -186,6 +186,12 @@ public enum ProblemText implements MessageCode {
     DO_RESUME(
             "No further machine gets the update until an operator resumes the rollout. If the update is at fault, 'hotfleet rollout undo FLEET KB' removes it with a restart, and 'hotfleet release block KB' only keeps it from spreading. Use 'hotfleet rollout resume' only after a false alarm.",
             "Kein weiterer Computer erhält das Update, bis ein Operator den Rollout fortsetzt. Wenn das Update die Ursache ist, entfernt „hotfleet rollout undo FLEET KB“ es mit einem Neustart; „hotfleet release block KB“ verhindert nur weitere Installationen. Verwenden Sie „hotfleet rollout resume“ nur nach einem Fehlalarm."),
+    DO_DECIDE_SUSPECT(
+            "If you trust this rollout's update, continue with 'hotfleet rollout resume'. If it may have the same fault, leave it held until a fix appears.",
+            "Wenn Sie dem Update dieses Rollouts vertrauen, setzen Sie ihn mit „hotfleet rollout resume“ fort. Wenn es denselben Fehler haben kann, lassen Sie ihn angehalten, bis eine Korrektur erscheint."),
+    DO_DECIDE_HOTPATCH(
+            "The month's cumulative update is undone, so only the hotpatch remains. It has the same fixes, and may have the same fault. If you trust it, continue with 'hotfleet rollout resume'; otherwise block or undo it.",
+            "Das kumulative Update des Monats ist zurückgenommen, daher bleibt nur der Hotpatch. Er enthält dieselben Korrekturen und kann denselben Fehler haben. Wenn Sie ihm vertrauen, fahren Sie mit „hotfleet rollout resume“ fort; andernfalls sperren oder entfernen Sie ihn."),
     DO_END_PAUSE(
             "When the pause is no longer needed, end it with 'hotfleet rollout resume'.",
             "Beenden Sie die Pause mit „hotfleet rollout resume“, sobald sie nicht mehr nötig ist."),
@@ -201,6 +207,9 @@ public enum ProblemText implements MessageCode {
     DO_BLOCK_OR_ACCEPT(
             "If the update is the cause, block or undo it; the rollout's page and 'hotfleet rollout status' show how. Otherwise, accept the machines in the rollout.",
             "Wenn das Update die Ursache ist, sperren oder entfernen Sie es; die Seite des Rollouts und „hotfleet rollout status“ zeigen, wie. Andernfalls akzeptieren Sie die Computer im Rollout."),
+    DO_AWAIT_UNDO(
+            "The update is being undone, and a running machine removes it in its maintenance window. To remove it sooner, use 'hotfleet rollout undo FLEET KB --now'.",
+            "Das Update wird zurückgenommen; ein laufender Computer entfernt es in seinem Wartungsfenster. Früher geht es mit „hotfleet rollout undo FLEET KB --now“."),
     DO_BLOCK_OR_DISMISS(
             "If the update is the cause, block or undo it; the rollout's page and 'hotfleet rollout status' show how. Dismiss the finding only if it is harmless.",
             "Wenn das Update die Ursache ist, sperren oder entfernen Sie es; die Seite des Rollouts und „hotfleet rollout status“ zeigen, wie. Verwerfen Sie den Befund nur, wenn er harmlos ist."),

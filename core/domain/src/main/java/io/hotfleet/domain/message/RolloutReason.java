@@ -27,6 +27,10 @@ public enum RolloutReason implements MessageCode {
             "die Richtlinie oder die Updatequelle hält das Update dieses Monats für {0} von {1} Computern zurück; sie warten auf ein späteres Release"),
     // Rings
     RING_SOAK("ring {0} is in its soak time", "Ring {0} ist in der Beobachtungszeit"),
+    EMPTY_RING_SOAK(
+            "ring {0} has no machine for this update, but its soak time still applies",
+            "Ring {0} enthält keinen Computer für dieses Update, aber seine Beobachtungszeit gilt trotzdem",
+            "ring {0} is in its soak time"),
     RING_SOAK_ENDED(
             "the soak time of ring {0} has ended; waiting for its health check",
             "die Beobachtungszeit von Ring {0} ist vorbei; seine Integritätsprüfung steht aus"),
@@ -111,6 +115,10 @@ public enum RolloutReason implements MessageCode {
 
     RolloutReason(String english, String german) {
         wording = new Wording(english, german);
+    }
+
+    RolloutReason(String english, String german, String api) {
+        wording = new Wording(english, german, api);
     }
 
     @Override

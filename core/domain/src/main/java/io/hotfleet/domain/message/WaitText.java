@@ -10,8 +10,8 @@ public enum WaitText implements MessageCode {
             "the entitlement of {0} expired at {1}; check that licensing-service is available",
             "die Berechtigung von {0} ist am {1} abgelaufen; prüfen Sie, ob licensing-service verfügbar ist"),
     ELIGIBILITY_UNKNOWN(
-            "it is unknown whether {0} can be hotpatched; apply an inventory with the facts for {1}",
-            "ob {0} hotpatchfähig ist, ist unbekannt; wenden Sie ein Inventar mit den Angaben für {1} an",
+            "it is unknown whether {0} can be hotpatched; apply an inventory with its missing facts",
+            "ob {0} hotpatchfähig ist, ist unbekannt; wenden Sie ein Inventar mit den fehlenden Angaben an",
             "it is unknown whether {0} can be hotpatched; report the facts for {1} to licensing-service"),
     HOTPATCH_MISSING(
             "the catalogue has no hotpatch for {0}; import it, or import the cumulative update again as a baseline",

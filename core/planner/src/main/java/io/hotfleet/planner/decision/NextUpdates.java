@@ -130,8 +130,9 @@ public final class NextUpdates {
         Entitlements.Addition all = new Entitlements.Addition(Entitlements.NONE);
         for (Candidate candidate : candidates) {
             boolean eligible = candidate.status() == Status.ELIGIBLE;
-            // Which gate does not pass makes no difference to the selection.
-            List<Gate> gates = eligible ? List.of() : List.of(Gate.LICENCE);
+            // Which gate does not pass makes no difference to the selection, but a hold's reason prints it.
+            Gate gate = candidate.status() == Status.UNKNOWN ? new Gate("UNKNOWN") : Gate.LICENCE;
+            List<Gate> gates = eligible ? List.of() : List.of(gate);
             all.add(new Entitlements.Entry(
                     candidate.member().number(),
                     new Entitlement(0, Minutes.NEVER, eligible, gates, candidate.status() == Status.UNKNOWN)));

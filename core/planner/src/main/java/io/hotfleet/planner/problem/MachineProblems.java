@@ -110,6 +110,7 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
     }
 
     /// Empty unless the concern is evidence that still counts, and says more than that the machine is not back.
+    /// A machine that is running again after an undo needs nobody.
     Optional<Problem> unhealthy(MachineConcern concern) {
         ProblemKind kind =
                 switch (concern.kind()) {
@@ -118,7 +119,9 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
                     case SUSPECTED -> notBack().isPresent() ? null : ProblemKind.SUSPECTED;
                     default -> null;
                 };
-        if (kind == null || concern.accepted()) {
+        boolean undone = concern.kb() != null && reader.plan().removes(member.product(), concern.kb());
+        boolean recovered = undone && node().online() && !Objects.equals(node().kb(), concern.kb());
+        if (kind == null || concern.accepted() || recovered) {
             return Optional.empty();
         }
         long since = downSince();
@@ -134,7 +137,8 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
         Message update = concern.kb() != null && concern.why().is(RolloutReason.HAD_STOP_ERROR)
                 ? Message.verbatim(concern.kb())
                 : concern.why();
-        return Optional.of(own(kind, "", ProblemText.CAUSE_UNHEALTHY.of(), ProblemText.DO_BLOCK_OR_ACCEPT.of(), update)
+        ProblemText remedy = undone ? ProblemText.DO_AWAIT_UNDO : ProblemText.DO_BLOCK_OR_ACCEPT;
+        return Optional.of(own(kind, "", ProblemText.CAUSE_UNHEALTHY.of(), remedy.of(), update)
                 .in(concern.rollout())
                 .from(since));
     }

@@ -16,7 +16,7 @@ final class Remedies {
         ProblemText text =
                 switch (code) {
                     case UNHEALTHY, UNHEALTHY_PEER -> ProblemText.DO_BLOCK_OR_ACCEPT;
-                    case SUSPECTED_UPDATE -> ProblemText.DO_RESUME;
+                    case SUSPECTED_UPDATE -> ProblemText.DO_DECIDE_SUSPECT;
                     case HOLD -> ProblemText.DO_LIFT_HOLD;
                     case FLEET_PAUSED -> ProblemText.DO_RESUME_FLEET;
                     case BLOCKED -> ProblemText.DO_UNBLOCK;

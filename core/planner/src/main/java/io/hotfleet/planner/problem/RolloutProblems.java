@@ -3,7 +3,9 @@ package io.hotfleet.planner.problem;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.ProblemText;
+import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.progress.MachineConcern;
+import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.rollout.Findings;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutState;
@@ -76,10 +78,10 @@ record RolloutProblems(LiveView in, Rollout rollout) {
                         ProblemText.CAUSE_GIVEN.of(rollout.state().message()),
                         sharesItsMonth()
                                 ? CommonText.SPACED.of(
-                                        ProblemText.DO_RESUME.of(),
+                                        afterStop(),
                                         ProblemText.DO_PAUSE_MONTH.of(
                                                 rollout.key().month()))
-                                : ProblemText.DO_RESUME.of()));
+                                : afterStop()));
             case PAUSED ->
                 Optional.of(Problem.of(
                         ProblemKind.PAUSED, id, ProblemText.CAUSE_PAUSED.of(), ProblemText.DO_END_PAUSE.of()));
@@ -87,6 +89,20 @@ record RolloutProblems(LiveView in, Rollout rollout) {
             case UNDOING -> held(waiting).filter(problem -> problem.kind() == ProblemKind.HELD);
             case RUNNING, FINISHED, ABORTED, UNDONE -> Optional.empty();
         };
+    }
+
+    private Message afterStop() {
+        boolean onlyHotpatch = rollout.offer(in.plan())
+                .flatMap(Offer::apart)
+                .filter(cumulative -> in.plan().removes(cumulative.product(), cumulative.ownKb()))
+                .isPresent();
+        return (onlyHotpatch ? ProblemText.DO_DECIDE_HOTPATCH : ProblemText.DO_RESUME).of();
+    }
+
+    /// Units keep their reason until their next decision, which can be a minute after the fleet was resumed.
+    private boolean isFleetPaused() {
+        return in.state().restraints().restraints(List.of(0)).get().holds().stream()
+                .anyMatch(FleetHold::pausesFleet);
     }
 
     private boolean sharesItsMonth() {
@@ -97,6 +113,7 @@ record RolloutProblems(LiveView in, Rollout rollout) {
         WaitCode code = waiting.code();
         boolean deliberate = DELIBERATE.contains(code);
         if (code == WaitCode.APPROVAL
+                || (code == WaitCode.FLEET_PAUSED && !isFleetPaused())
                 || !(deliberate || in.minute() - rollout.changed() >= Problems.minutesOf(in, Problems.ORDINARY_WAIT))) {
             return Optional.empty();
         }

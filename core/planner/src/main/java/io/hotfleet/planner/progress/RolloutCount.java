@@ -222,8 +222,9 @@ public final class RolloutCount {
         long soakEnds = rollout.rings().soakEnds(policy);
         if (soakEnds < Minutes.NEVER) {
             String ring = policy.ringName(rollout.rings().open() - 1);
+            RolloutReason soaking = last.machines() == 0 ? RolloutReason.EMPTY_RING_SOAK : RolloutReason.RING_SOAK;
             Waiting soak = soakEnds > reader.minute()
-                    ? Waiting.until(WaitCode.SOAK, RolloutReason.RING_SOAK.of(ring), soakEnds)
+                    ? Waiting.until(WaitCode.SOAK, soaking.of(ring), soakEnds)
                     : new Waiting(WaitCode.SOAK, RolloutReason.RING_SOAK_ENDED.of(ring), null);
             return new Verdict(soak, stop, null);
         }

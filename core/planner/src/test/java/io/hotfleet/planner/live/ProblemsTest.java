@@ -2,6 +2,7 @@ package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.apply.FleetPause;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.message.ProblemText;
 import io.hotfleet.domain.time.Minutes;
@@ -15,6 +16,7 @@ import io.hotfleet.planner.problem.Announcements;
 import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.problem.Problems;
+import io.hotfleet.planner.restart.FleetHold;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -117,6 +119,53 @@ class ProblemsTest extends FleetStory {
         assertThat(list.list(in, rollouts))
                 .map(problem -> problem.id() + " " + problem.names())
                 .containsExactly("DISK_FULL [web-1]", "DO_FREE_SPACE [web-2]", "DO_SET_CLOCK [web-1, web-2]");
+    }
+
+    @Test
+    void crashIsListedUntilTheUndoHasRemovedItsUpdate() {
+        create();
+        servers("web", 1);
+        now = SATURDAY;
+        work();
+        crash("web-1");
+        settle();
+        steer(FEBRUARY).undo();
+        settle();
+        assertThat(problems()).containsExactly("STOP_ERROR [web-1]");
+        assertThat(first().remedy().toString()).contains("is being undone");
+
+        work();
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void stoppedMonthAsksAboutItsHotpatchOnceItsCumulativeUpdateIsUndone() {
+        create(RINGS, GATE);
+        servers("web", 2);
+        String pilot = ring(0).getFirst();
+        notEligible(pilot);
+        now = SATURDAY;
+        work();
+        crash(pilot);
+        settle();
+        steer(FEBRUARY).undo(CUMULATIVE);
+        work();
+
+        assertThat(first().kind()).isEqualTo(ProblemKind.STOPPED);
+        assertThat(first().remedy().toString()).contains("only the hotpatch remains");
+    }
+
+    @Test
+    void pauseIsNoProblemAsSoonAsTheFleetIsResumed() {
+        create();
+        servers("web", 1);
+        fleet.hold(FleetHold.of(new FleetPause("operator", null, now)));
+        now = SATURDAY;
+        settle();
+        assertThat(first().id()).isEqualTo("FLEET_PAUSED");
+
+        fleet.lift("");
+        assertThat(problems()).isEmpty();
     }
 
     @Test
