@@ -12,11 +12,14 @@ import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.domain.vendor.VendorData;
+import io.hotfleet.inventory.Fleet;
 import io.hotfleet.rehearsal.MonthPlan;
 import io.hotfleet.report.plan.PlanReport;
 import io.hotfleet.report.wording.Language;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.client.InputFile;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
@@ -115,14 +118,24 @@ final class PlanCommand implements Runnable {
         ReportOutputs.requireApart(wanted, overlay);
         VendorData vendor = LocalVendorData.current();
         // Strict like apply, because a row that was skipped would change the rings of other machines.
+        Fleet read = new Assessments(vendor).fleet(LocalFiles.sources(inputs), true);
         boolean past = month != null && month.isBefore(comingMonth());
         return MonthPlan.of(
-                        new Assessments(vendor).fleet(LocalFiles.sources(inputs), true),
+                        read,
                         month == null ? comingMonth() : month,
                         Objects.requireNonNullElse(seed, 1L),
                         vendor,
                         overlay.isEmpty() ? List.of() : LocalFiles.releases(overlay.getFirst()))
-                .with(past ? List.of(Diagnostic.of(DiagnosticCode.PLAN_IN_THE_PAST)) : List.of());
+                .with(past ? List.of(Diagnostic.of(DiagnosticCode.PLAN_IN_THE_PAST)) : catchUp(read, vendor));
+    }
+
+    /// Judges the day before, because on a Patch Tuesday the new updates are part of the plan.
+    private static List<Diagnostic> catchUp(Fleet read, VendorData vendor) {
+        Instant yesterday = LocalFiles.instant(null).minus(Duration.ofDays(1));
+        List<String> behind = new Assessments(vendor).behind(read, yesterday);
+        return behind.isEmpty()
+                ? List.of()
+                : List.of(Diagnostic.of(DiagnosticCode.PLAN_OMITS_CATCH_UP).about(behind));
     }
 
     private static YearMonth comingMonth() {

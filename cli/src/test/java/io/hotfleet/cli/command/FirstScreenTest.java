@@ -113,6 +113,26 @@ class FirstScreenTest {
     }
 
     @Test
+    void beingOffTheTrackDoesNotTurnUnknownFactsIntoNoSaving() throws IOException {
+        assertThat(run("rehearse", behind(), "--from=2027-01", "--to=2027-03").out())
+                .contains("It is unknown whether hotpatching would save", "collect the missing facts")
+                .doesNotContain("stay with cumulative updates");
+    }
+
+    @Test
+    void aPlanOfAComingMonthNamesTheServersThatWouldCatchUpBeforeIt() throws IOException {
+        assertThat(Fold.firstScreen(run("plan", behind(), "--month=2040-01").out())
+                        .replaceAll("\\s+", " "))
+                .containsPattern("before this plan begins.*: a ");
+        assertThat(text("plan", "--month=2040-01")).doesNotContain("already lack");
+    }
+
+    private String behind() throws IOException {
+        return Files.writeString(folder.resolve("behind.csv"), "name,os,kb\na,Windows Server 2025 Standard,KB5131080\n")
+                .toString();
+    }
+
+    @Test
     void aPlanNamesTheProductAndTheLocalTime() {
         assertThat(text("plan", "--month=2027-01"))
                 .contains("at 19:00 Europe/Berlin.")

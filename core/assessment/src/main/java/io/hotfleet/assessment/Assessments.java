@@ -105,6 +105,14 @@ public final class Assessments {
         return Compliance.report(PatchLevels.unknown(read), at, vendor.catalogue(), rings::of);
     }
 
+    /// The names of the machines that are known to lack the month's security update.
+    public List<String> behind(Fleet read, Instant at) {
+        return Compliance.report(PatchLevels.unknown(read), at, vendor.catalogue()).machines().stream()
+                .filter(machine -> machine.state() == ComplianceReport.State.MISSING)
+                .map(ComplianceReport.Line::name)
+                .toList();
+    }
+
     /// Whether each machine has the fix of a CVE.
     public CveReport cve(String cve, List<Source> sources, boolean strict, Instant at) {
         return new CveCompliance(cve, at, vendor.catalogue()).of(PatchLevels.unknown(fleet(sources, strict)));

@@ -12,6 +12,7 @@ import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.ChangeText;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.time.Minutes;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,9 +69,13 @@ public final class ChangeWords {
     }
 
     public static Message openings(MaintenanceWindow window, Instant now) {
-        return ChangeText.NEXT_THREE_OPENINGS.of(Message.joined(
+        Message next = ChangeText.NEXT_THREE_OPENINGS.of(Message.joined(
                 "; ",
                 window.openings(now, 3).stream().map(ZonedDateTime::toInstant).toList()));
+        MaintenanceWindow.Span span = window.at(Minutes.of(now));
+        return Minutes.instant(span.start()).isBefore(now)
+                ? ChangeText.OPEN_NOW.of(Minutes.instant(span.end()), next)
+                : next;
     }
 
     /// The first few, and the number of the others.

@@ -390,6 +390,9 @@ public enum DiagnosticCode {
     PLAN_IN_THE_PAST(
             WARNING,
             "This plan begins in the past, and does not show what has happened. For a live fleet, use --fleet."),
+    PLAN_OMITS_CATCH_UP(
+            WARNING,
+            "Some machines already lack an update. A live fleet would install it before this plan begins, which may restart them; `hotfleet apply --dry-run` shows when: {machines}"),
     PLAN_CLUSTER_SPLIT(
             WARNING,
             "These clusters need more than one night, and run on mixed builds in between. Lengthen their windows, or shorten the soak times: {machines}"),

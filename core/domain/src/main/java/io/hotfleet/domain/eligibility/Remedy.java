@@ -114,6 +114,10 @@ public enum Remedy {
         return effort == Effort.BY_HAND;
     }
 
+    public boolean readsAFact() {
+        return effort == Effort.READ;
+    }
+
     public boolean isFixable() {
         return effort == Effort.NOW || effort == Effort.RESTART;
     }

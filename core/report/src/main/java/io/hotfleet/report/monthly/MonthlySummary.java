@@ -49,6 +49,14 @@ record MonthlySummary(MonthlyReport report, ZoneId zone) {
         }
         note(
                 sentences,
+                tr("Servers that had a stop error"),
+                one -> had(one, MonthlyReport.MonthlyEventKind.STOP_ERROR));
+        note(
+                sentences,
+                tr("Servers from which an update was removed"),
+                one -> had(one, MonthlyReport.MonthlyEventKind.REMOVED));
+        note(
+                sentences,
                 tr("Servers that missed the deadline"),
                 one -> Boolean.TRUE.equals(one.exposure().late()));
         note(
@@ -133,6 +141,10 @@ record MonthlySummary(MonthlyReport report, ZoneId zone) {
                                 Words.count(report.exceptions().stream()
                                         .filter(one -> one.ended() == null)
                                         .count()))));
+    }
+
+    private static boolean had(MonthlyMachine machine, MonthlyReport.MonthlyEventKind kind) {
+        return machine.events().stream().anyMatch(event -> event.kind() == kind);
     }
 
     private static double median(List<Double> sorted) {

@@ -2,6 +2,7 @@ package io.hotfleet.report.rehearsal;
 
 import static io.hotfleet.report.wording.Language.tr;
 
+import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.report.wording.Words;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,23 @@ public final class Caveats {
                 Words.count(eligibility.unknown()),
                 Words.counted(servers, "server"),
                 Words.percent(eligibility.unknown(), servers)));
+    }
+
+    /// How many servers might hotpatch if their facts were known. A server that is off the track counts as blocked,
+    /// although only its unknown facts remain after the next baseline. So if no server is ready after the work
+    /// list, this includes those that need a fact read and no manual work.
+    static int undecided(Report report) {
+        int unread = 0;
+        int manual = 0;
+        for (Report.WorkItem item : WorkListSection.needed(report.workList())) {
+            Optional<Remedy> remedy = Remedy.named(item.remedy());
+            if (remedy.filter(Remedy::readsAFact).isPresent()) {
+                unread = Math.max(unread, item.machines());
+            } else if (remedy.filter(Remedy::isByHand).isPresent() && !WorkListSection.isUpgrade(item)) {
+                manual += item.machines();
+            }
+        }
+        return Math.max(report.eligibility().unknown(), report.eligibility().afterFixes() == 0 ? unread - manual : 0);
     }
 
     public static Optional<String> nodesDown(Report.Eligibility eligibility) {

@@ -51,7 +51,7 @@ public final class FirstPage {
         long asIs = Saving.of(report, Words.HOTPATCH).restarts();
         long fixed = Saving.of(report, Words.AFTER_FIXES).restarts();
         boolean saves = Math.max(asIs, fixed) > 0;
-        if (report.eligibility().unknown() > (saves ? report.servers() / 2 : 0)) {
+        if (Caveats.undecided(report) > (saves ? report.servers() / 2 : 0)) {
             return tr("Recommendation: collect the missing facts, and rehearse again before you decide.");
         }
         if (!saves) {
@@ -84,7 +84,7 @@ public final class FirstPage {
         if (isUnknown()) {
             return List.of(new Tile(
                     tr("Unknown"),
-                    Words.count(report.eligibility().unknown()),
+                    Words.count(Caveats.undecided(report)),
                     tr("of %s", Words.counted(report.servers(), "server"))));
         }
         tiles.add(new Tile(
@@ -177,7 +177,7 @@ public final class FirstPage {
 
     /// Servers with unknown facts are simulated without hotpatches, which is no evidence that there is no saving.
     private boolean isUnknown() {
-        return saving.restartsHigh() <= 0 && report.eligibility().unknown() > 0;
+        return saving.restartsHigh() <= 0 && Caveats.undecided(report) > 0;
     }
 
     private String afterName() {

@@ -67,7 +67,7 @@ public final class Headline {
         if (saving.restartsHigh() > 0) {
             return tr("Hotpatching saves %s %s %s.", restarts(saving), during, price);
         }
-        if (report.eligibility().unknown() > 0) {
+        if (Caveats.undecided(report) > 0) {
             return tr(
                     "It is unknown whether hotpatching would save restarts %s, because facts about the "
                             + "servers are missing. The work list shows how to collect them.",

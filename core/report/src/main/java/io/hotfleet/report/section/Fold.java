@@ -16,7 +16,7 @@ public final class Fold {
 
     /// In the language that is being rendered.
     public static String line() {
-        return MARK + tr("The details follow. On a terminal, add --all to see them.");
+        return MARK + tr("End of the summary. A terminal shows the details only with --all.");
     }
 
     /// The text up to and including its fold, or all of it if it has none. The last fold counts, so that a name which
