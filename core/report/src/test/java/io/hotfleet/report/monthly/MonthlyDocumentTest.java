@@ -66,7 +66,7 @@ class MonthlyDocumentTest {
                             true,
                             new MonthlyExposure(null, 28.0, false, AT, true, 28.0, List.of("KB5000001"), null),
                             0,
-                            List.of(),
+                            List.of(new MonthlyEvent(AT, MonthlyEventKind.STOP_ERROR, null, true, false)),
                             new MonthlyMissing(
                                     List.of("KB5131080"),
                                     YearMonth.of(2026, 10),
@@ -110,6 +110,7 @@ class MonthlyDocumentTest {
                 .contains(
                         "1 of 2. Without it: 1.",
                         "It is final.",
+                        "Servers that had a stop error: 1.",
                         "median</dt><dd><strong>16.1",
                         "&lt;script&gt;year-end",
                         "CVEs closed</dt><dd><strong>unknown")
