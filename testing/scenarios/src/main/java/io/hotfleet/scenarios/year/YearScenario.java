@@ -42,7 +42,9 @@ public final class YearScenario {
     private static final Duration DONE_BY = Duration.ofDays(18);
     // decisions come by the minute: a clock that stands would see none
     private static final double CRAWL = 240;
-    private static final int HURRY = 8;
+    // at this pace a month must still last longer than any stall of a busy host
+    private static final int HURRY = 3;
+    private static final Duration SHORTEST_MONTH = Duration.ofDays(28);
     private static final Duration BEHIND = Duration.ofDays(3);
     private static final Duration LONGEST = Duration.ofMinutes(45);
     private static final Duration TURN = Duration.ofSeconds(1);
@@ -187,7 +189,9 @@ public final class YearScenario {
                 return true;
             }
             Instant due = BEGIN.plusSeconds((long) (since.toSeconds() * factor));
-            keep(variant, now.plus(BEHIND).isBefore(due) ? Pace.HURRY : Pace.REGULAR);
+            // The next release may have appeared although a late round has not begun its rollout yet.
+            boolean betweenReleases = now.isBefore(rollout.appeared().plus(SHORTEST_MONTH));
+            keep(variant, betweenReleases && now.plus(BEHIND).isBefore(due) ? Pace.HURRY : Pace.REGULAR);
         } else {
             boolean late = now.isAfter(rollout.appeared().plus(DONE_BY));
             keep(variant, late ? Pace.CRAWL : Pace.REGULAR);
