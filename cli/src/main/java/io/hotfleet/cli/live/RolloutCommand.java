@@ -9,6 +9,7 @@ import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.rollout.MachineRequest;
 import io.hotfleet.planner.rollout.MonthDecision.MonthAction;
 import io.hotfleet.planner.rollout.RolloutState;
+import io.hotfleet.planner.wait.WaitCode;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.terminal.Messages;
 import java.time.Duration;
@@ -244,6 +245,16 @@ public final class RolloutCommand {
         @Override
         String verb() {
             return "resume";
+        }
+
+        /// It does not ask, because scripts call it without `--yes`.
+        @Override
+        void confirm(RolloutView rollout, String subject) {
+            if (rollout.waitsFor(WaitCode.SUSPECTED_UPDATE)) {
+                Messages.print(
+                        "this accepts that the update may have the fault of another, and lets it reach all machines; 'hotfleet rollout pause %s %s' stops it again"
+                                .formatted(rollout.fleet(), rollout.id()));
+            }
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.hotfleet.patch.rollout;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.agent.RingTables;
 import io.hotfleet.patch.planner.store.BlockTables;
+import io.hotfleet.patch.planner.store.FleetRecords;
 import io.hotfleet.patch.planner.store.MessageColumn;
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.ring.Expedite;
@@ -153,6 +154,9 @@ final class RolloutTables implements RolloutStore {
     @Override
     public void remark(Rollout rollout, Remark remark) {
         transaction.write(REMARK, fleet, rollout.key().id().value(), rollout.version(), remark.by(), remark.note());
+        if (rollout.state() instanceof RolloutState.Running) {
+            new FleetRecords(transaction, fleet).resumed(rollout, remark);
+        }
     }
 
     @Override

@@ -235,6 +235,27 @@ class MonthlyReportTest extends LiveTest {
     }
 
     @Test
+    void resumingAHeldRolloutIsOneExceptionWithItsCause() {
+        inJanuary("{}").machines(null, List.of("a", "b", "c", "d")).entitled(List.of("a", "b", "c", "d"));
+        settle(Duration.ofMinutes(1));
+        for (JsonNode command : fleet.commands().subList(0, 3)) {
+            String machine = command.get("machine").asText();
+            fleet.report(
+                    machine, Map.of("command", command.get("id").asLong(), "kb", BASELINE, "outcome", "RESTARTED"));
+            fleet.report(machine, Map.of("outcome", "RESTARTED", "cause", "STOP_ERROR"));
+        }
+        settle(Duration.ofMinutes(5));
+        fleet.steer(ROLLOUT, "resume?reason=driver");
+        fleet.steer(ROLLOUT, "expedite");
+        settle(DAY);
+
+        assertThat(january().exceptions())
+                .filteredOn(one -> one.kind().name().equals("ACCEPTED") && one.machine() == null)
+                .singleElement()
+                .satisfies(one -> assertThat(one.text()).contains("driver", "had a stop error"));
+    }
+
+    @Test
     void monthsOutsideTheLifeOfTheFleetHaveNoReport() {
         inJanuary("{}");
 

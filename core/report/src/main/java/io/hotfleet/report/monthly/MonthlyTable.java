@@ -223,7 +223,7 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
             case GLOBAL_BLOCK -> tr("Update blocked in all fleets");
             case EXCLUSION -> tr("Update excluded");
             case SKIP -> tr("Server skipped");
-            case ACCEPTED -> tr("Server accepted");
+            case ACCEPTED -> one.machine() == null ? tr("Held rollout resumed") : tr("Server accepted");
             case ROLLOUT_EXPEDITED -> tr("Rollout expedited");
             case ROLLOUT_PAUSED -> tr("Rollout paused");
             case ROLLOUT_STOPPED -> tr("Rollout stopped");

@@ -4,6 +4,7 @@ import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.rollout.Remark;
+import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
 import io.hotfleet.postgres.Sql;
 import io.hotfleet.postgres.Transaction;
@@ -39,6 +40,15 @@ public record FleetRecords(Transaction transaction, int fleet) {
             where m.fleet = $1 and m.machine = any($3) and k.skipped <> exists (
               select from fleet_record r
               where r.fleet = $1 and r.kind = 'SKIP' and r.subject = s.id and r.part = m.name and r.ended is null)""".formatted(NodeSql.isSkipped("s.id"));
+
+    /// A held rollout runs by an operator's decision only if that overrides the evidence which held it.
+    private static final String OVERRIDE = """
+            insert into fleet_record (fleet, kind, subject, actor, note, began, ended)
+            select $1, 'ACCEPTED', $2, $4, concat_ws('; ', $5::text, reason), present, present
+            from fleet_minute($1) present, (
+              select state, reason from rollout_decision
+              where fleet = $1 and rollout = $2 and version < $3 order by version desc limit 1) earlier
+            where state = 'HELD' and present is not null""";
 
     /// A freeze is recorded in advance, as a hold that has a part and an end. Only its future ever changes.
     private static final String END_FREEZES = """
@@ -105,6 +115,11 @@ public record FleetRecords(Transaction transaction, int fleet) {
     /// @param number what people call the ticket, if that is not its id
     public void ticket(String rollout, String id, @Nullable String number) {
         transaction.write("select keep_record($1, 'TICKET', $2, true, null, $4, $3)", fleet, rollout, id, number);
+    }
+
+    /// For an operator's decision after which the rollout runs.
+    public void resumed(Rollout rollout, Remark remark) {
+        transaction.write(OVERRIDE, fleet, rollout.key().id().value(), rollout.version(), remark.by(), remark.note());
     }
 
     public void deleteEndedBefore(int minute) {
