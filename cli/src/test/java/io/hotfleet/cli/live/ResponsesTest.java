@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotfleet.api.ClusterView;
 import io.hotfleet.api.RolloutView;
 import io.hotfleet.cli.connection.Responses;
+import io.hotfleet.domain.fleet.UpdatePlan;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +20,12 @@ class ResponsesTest {
                 Listing.of(List.of(received), RolloutView.class).filter(RolloutText::isActive);
         assertThat(RolloutText.line(active.items().getFirst())).isEqualTo("r  on-trial, 0 of 0 done; no verdict yet");
         assertThat(active.json()).containsExactly(received);
+    }
+
+    @Test
+    void aPlanWithoutDeadlinesDoesNotClaimToMeetThem() {
+        assertThat(Responses.read(LiveCommand.object(), UpdatePlan.class).late())
+                .isNull();
     }
 
     @Test

@@ -1,6 +1,8 @@
 package io.hotfleet.domain.fleet;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
@@ -41,7 +43,10 @@ public record UpdatePlan(
         List<Entry> machines,
         List<Diagnostic> diagnostics,
         List<String> warnings,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<LateMachines> late,
+
+        @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET) @Nullable
+        List<LateMachines> late,
+
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FleetProblem> problems,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Diagnostic> furtherDiagnostics) {
     private static final Set<DiagnosticCode> NEWER_CODES = Set.of(

@@ -22,6 +22,9 @@ public enum WaitText implements MessageCode {
     INSTALLED_UNKNOWN(
             "it is unknown whether {0} has {1}; wait for its agent to report, import its installed update, or register it again with a known one",
             "ob {1} auf {0} installiert ist, ist unbekannt; warten Sie auf die Meldung des Agents, importieren Sie das installierte Update, oder registrieren Sie den Computer erneut mit einem bekannten"),
+    KNOWN_AFTER_REMOVAL(
+            "its next update is planned once it has reported its build after the removal",
+            "das nächste Update wird geplant, sobald der Computer nach dem Entfernen seinen Build gemeldet hat"),
     CATALOGUE_BEHIND(
             "the catalogue lacks the last Patch Tuesday of {0}, so the policy cannot be applied; import it",
             "im Katalog fehlt der letzte Patchday für {0}, daher lässt sich die Richtlinie nicht anwenden; importieren Sie ihn"),

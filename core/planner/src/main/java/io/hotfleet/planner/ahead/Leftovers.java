@@ -55,7 +55,21 @@ final class Leftovers {
             @Nullable String kb,
             boolean restart,
             @Nullable Offer offer,
-            Why why) {}
+            Why why) {
+
+        /// A plan cannot know which build a removal leaves, but the agent will report it.
+        Left afterRemoval() {
+            return why.reason().is(WaitText.TRACK_UNKNOWN) || why.reason().is(WaitText.INSTALLED_UNKNOWN)
+                    ? new Left(
+                            machine,
+                            action,
+                            null,
+                            false,
+                            offer,
+                            new Why(why.code(), WaitText.KNOWN_AFTER_REMOVAL.of(), true))
+                    : this;
+        }
+    }
 
     /// @param unfinished whether more would happen if time went on
     Leftovers(LiveContext in, boolean unfinished) {

@@ -67,6 +67,7 @@ final class PlanEntries {
         BitSet listed = new BitSet();
         BitSet working = new BitSet();
         BitSet held = new BitSet();
+        BitSet removing = new BitSet();
         for (PunctualAgents.Done work : done) {
             Command command = work.command();
             entries.add(entry(
@@ -76,15 +77,20 @@ final class PlanEntries {
                     null));
             listed.set(command.machine());
             working.set(command.machine(), work.end() > in.minute());
+            removing.set(command.machine(), command.action() == Command.Action.UNINSTALL);
         }
-        leftovers.all().filter(left -> !working.get(left.machine())).forEach(left -> {
-            entries.add(entry(
-                    left.machine(),
-                    new Step(action(left.action()), left.kb(), left.restart(), left.offer()),
-                    null,
-                    left.why()));
-            held.set(left.machine());
-        });
+        leftovers
+                .all()
+                .filter(left -> !working.get(left.machine()))
+                .map(left -> removing.get(left.machine()) ? left.afterRemoval() : left)
+                .forEach(left -> {
+                    entries.add(entry(
+                            left.machine(),
+                            new Step(action(left.action()), left.kb(), left.restart(), left.offer()),
+                            null,
+                            left.why()));
+                    held.set(left.machine());
+                });
         for (String product : notImported) {
             Leftovers.Why why =
                     new Leftovers.Why("NOT_IMPORTED", MonthText.PRODUCT_NOT_IMPORTED.of(month, product), false);
@@ -132,7 +138,10 @@ final class PlanEntries {
                         : unit.window().zone().getId(),
                 work == null ? null : night(unit.window(), work.start()),
                 offer == null ? null : rolloutIds.computeIfAbsent(offer, Offer::rollout),
-                offer != null && restraints.missingApproval(offer, in.policy()).isPresent(),
+                offer != null
+                        && !in.plan().removes(member.product(), step.kb())
+                        && (why == null || !why.settled())
+                        && restraints.missingApproval(offer, in.policy()).isPresent(),
                 why == null ? null : why.code(),
                 why == null ? null : english.computeIfAbsent(why.reason(), Message::toString),
                 why == null ? null : why.reason(),

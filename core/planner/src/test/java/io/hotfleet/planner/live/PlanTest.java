@@ -152,6 +152,25 @@ class PlanTest extends FleetStory {
     }
 
     @Test
+    void anUndoNeedsNeitherApprovalNorANewRegistration() {
+        create(APPROVAL);
+        servers("s", 2);
+        names("s", 2).forEach(this::notEligible);
+        fleet.approve(new RolloutId(FEBRUARY));
+        settle();
+        finish("s-1");
+        entitle("s-1");
+        settle();
+        steer(FEBRUARY).undo(CUMULATIVE);
+        settle();
+
+        assertThat(plan().machines())
+                .noneMatch(Entry::awaitsApproval)
+                .map(Entry::reason)
+                .anyMatch(reason -> reason != null && reason.contains("after the removal"));
+    }
+
+    @Test
     void aRequestSkipsTheWindowAndAHeldNodeLetsItsPeerGoOn() {
         window = MaintenanceWindow.parse("saturday 22:00 6 UTC");
         create();
