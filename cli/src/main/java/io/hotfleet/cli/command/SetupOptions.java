@@ -100,6 +100,9 @@ final class SetupOptions {
             Messages.print(proposal.groups().stream()
                     .map(group -> "%s (%d)".formatted(group.name(), group.machines()))
                     .collect(Collectors.joining(", then ", "rings: ", "; --rings changes the order")));
+        } else if (test.isEmpty()) {
+            Messages.print(
+                    "warning: no test server is named, so production servers may get an update first; add --test NAMES, or --column ring=HEADING for a column such as Environment");
         }
         Messages.print(
                 proposal.controllers().isEmpty()

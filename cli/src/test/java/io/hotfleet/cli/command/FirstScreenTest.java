@@ -127,6 +127,15 @@ class FirstScreenTest {
         assertThat(text("plan", "--month=2040-01")).doesNotContain("already lack");
     }
 
+    @Test
+    void initWarnsUnlessATestServerIsNamed() throws IOException {
+        String[] init = {"init", "-", "--zone=UTC", "--window=saturday 22:00-04:00", "--from", behind(), "--approval"};
+        assertThat(run(init).err().toString()).contains("no test server is named");
+
+        init[init.length - 1] = "--test=a";
+        assertThat(run(init).err().toString()).contains("next, run").doesNotContain("no test server");
+    }
+
     private String behind() throws IOException {
         return Files.writeString(folder.resolve("behind.csv"), "name,os,kb\na,Windows Server 2025 Standard,KB5131080\n")
                 .toString();
