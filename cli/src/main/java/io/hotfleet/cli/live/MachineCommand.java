@@ -190,10 +190,14 @@ public final class MachineCommand {
                 summary(details.machine());
                 ClusterText.printFor(name, clusters.items(), groups.items());
                 Terminal.field("Deferred", deferral(updates.items()));
+                String held = Terminal.message(
+                        Responses.read(outlook, SlotOutlook.class).why());
+                Terminal.field("Restart held", held);
                 Terminal.field(
-                        "Restart held",
-                        Terminal.message(
-                                Responses.read(outlook, SlotOutlook.class).why()));
+                        "",
+                        held.isEmpty()
+                                ? ""
+                                : "A request such as 'machine restart' may still restart it; see its --dry-run.");
                 explanation(details.explanation());
                 SecurityText.printOffered(details.offered());
                 updates(updates.items());

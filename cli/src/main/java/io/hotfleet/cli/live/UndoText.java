@@ -26,7 +26,10 @@ final class UndoText {
                 + (preview.awaitingAgent() == 0
                         ? "."
                         : ", and %d more once their agent is updated.".formatted(preview.awaitingAgent()))
-                + " Each restarts in its maintenance window, and at once if that is open."
+                + (preview.restarting().isEmpty()
+                        ? ""
+                        : " Each restarts in its maintenance window, and at once if that is open: %s."
+                                .formatted(named(preview)))
                 + " They lose its security fixes of %s (%s), and those of earlier months that only this update brought them."
                         .formatted(
                                 preview.month(),
@@ -34,6 +37,12 @@ final class UndoText {
                 + (preview.exploitedCves().isEmpty()
                         ? ""
                         : " Known to be exploited: %s.".formatted(String.join(", ", preview.exploitedCves())));
+    }
+
+    private static String named(UndoPreview preview) {
+        List<String> shown = preview.restarting().stream().limit(MACHINES_SHOWN).toList();
+        int more = preview.restarts() - shown.size();
+        return String.join(", ", shown) + (more > 0 ? " and %d more".formatted(more) : "");
     }
 
     static void printKept(UndoPreview preview) {

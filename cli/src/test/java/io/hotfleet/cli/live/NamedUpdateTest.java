@@ -43,11 +43,19 @@ class NamedUpdateTest {
     void theConfirmationNamesTheRestartsAndTheLostFixes() {
         List<String> cves = List.of("CVE-2026-1001", "CVE-2026-1002");
         assertThat(UndoText.consequence(new UndoPreview(
-                        CUMULATIVE, YearMonth.of(2026, 11), 3, 2, cves, cves.subList(1, 2), 2, List.of())))
+                        CUMULATIVE,
+                        YearMonth.of(2026, 11),
+                        3,
+                        2,
+                        cves,
+                        cves.subList(1, 2),
+                        2,
+                        List.of(),
+                        List.of("a", "b", "c"))))
                 .contains(
                         "restarts 3 machines",
                         "2 more",
-                        "at once if that is open",
+                        "at once if that is open: a, b, c.",
                         "CVE-2026-1001",
                         "exploited: CVE-2026-1002");
     }

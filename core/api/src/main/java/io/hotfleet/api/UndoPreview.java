@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param exploitedCves those of them that are known to be exploited
 /// @param kept the number of machines that do not remove it
 /// @param keptOn the first 1,000 of those, by name
+/// @param restarting the first 1,000 machines that restart, by name
 @NullMarked
 public record UndoPreview(
         String kb,
@@ -28,7 +29,8 @@ public record UndoPreview(
         @Nullable List<String> lostCves,
         List<String> exploitedCves,
         int kept,
-        List<KeptUpdate> keptOn) {
+        List<KeptUpdate> keptOn,
+        List<String> restarting) {
     private static final int MACHINES_MAX = 1_000;
 
     /// @param reason the message in English
@@ -53,6 +55,7 @@ public record UndoPreview(
                 effect.keeping().entrySet().stream()
                         .limit(MACHINES_MAX)
                         .map(one -> new KeptUpdate(one.getKey(), one.getValue().toString(), one.getValue()))
-                        .toList());
+                        .toList(),
+                effect.restarting().stream().sorted().limit(MACHINES_MAX).toList());
     }
 }

@@ -63,8 +63,8 @@ public enum RolloutReason implements MessageCode {
             "was overdue from installing {0}, and came back without it",
             "war nach der Installation von {0} überfällig und ist ohne das Update zurückgekehrt"),
     PILOT_AWAITED(
-            "{0} waits until a pilot for {1} has soaked the update",
-            "{0} wartet, bis ein Pilot für {1} die Beobachtungszeit mit dem Update bestanden hat"),
+            "{0} waits until a pilot for {1} has soaked the update; if its product has none, the other products' pilots count",
+            "{0} wartet, bis ein Pilot für {1} die Beobachtungszeit mit dem Update bestanden hat; hat sein Produkt keinen, zählen die Piloten der anderen Produkte"),
     PILOT_MISSING(
             "{0} waits, because no pilot for {1} can install the update and no machine can stand in; repair or accept the pilot",
             "{0} wartet, weil kein Pilot für {1} das Update installieren und kein Computer einspringen kann; reparieren oder akzeptieren Sie den Piloten"),

@@ -14,6 +14,7 @@ import io.hotfleet.planner.state.WorkingSet;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,11 +23,15 @@ import org.jspecify.annotations.NullMarked;
 
 /// What the undo of an update means for the machines of its product.
 ///
-/// @param restarts the number of machines that restart to remove it
+/// @param restarting the machines that restart to remove it
 /// @param awaitingAgent the number that do so too, once their agent states that it can
 /// @param keeping why each machine that may have the update does not remove it, by name
 @NullMarked
-public record UndoEffect(int restarts, int awaitingAgent, Map<String, Message> keeping) {
+public record UndoEffect(List<String> restarting, int awaitingAgent, Map<String, Message> keeping) {
+
+    public int restarts() {
+        return restarting.size();
+    }
 
     static UndoEffect of(LiveContext in, String product, String kb) {
         FleetPlan plan = in.plan();
@@ -35,7 +40,7 @@ public record UndoEffect(int restarts, int awaitingAgent, Map<String, Message> k
                 .filter(member -> member.product().equals(product))
                 .toList();
         Map<String, Message> keeping = new TreeMap<>();
-        int restarts = 0;
+        List<String> restarting = new ArrayList<>();
         int awaitingAgent = 0;
         for (int from = 0; from < machines.size(); from += WorkingSet.UNITS_MAX) {
             List<Member> some = machines.subList(from, Math.min(machines.size(), from + WorkingSet.UNITS_MAX));
@@ -54,11 +59,11 @@ public record UndoEffect(int restarts, int awaitingAgent, Map<String, Message> k
                     keeping.put(member.name(), obstacle.message());
                     awaitingAgent += obstacle.code() == WaitCode.AGENT_OUTDATED ? 1 : 0;
                 } else {
-                    restarts++;
+                    restarting.add(member.name());
                 }
             }
         }
-        return new UndoEffect(restarts, awaitingAgent, keeping);
+        return new UndoEffect(restarting, awaitingAgent, keeping);
     }
 
     /// Includes a machine that is installing the update, and one that another undo may return to it.
