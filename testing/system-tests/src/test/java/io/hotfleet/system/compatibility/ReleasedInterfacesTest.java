@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotfleet.system.stack.OwnStack;
 import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -22,6 +25,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// A program that was written for a release works with today's command line and services.
 @ExtendWith(SharedStack.class)
 class ReleasedInterfacesTest {
+    private static final Duration LONGEST_ROUND = Duration.ofSeconds(30);
+
     private static Client client;
 
     @BeforeAll
@@ -114,19 +119,33 @@ class ReleasedInterfacesTest {
 
     @ParameterizedTest
     @MethodSource("io.hotfleet.system.compatibility.Release#all")
-    void recordedCallsHaveTheSameStatusAndFields(Release release) throws IOException {
+    void recordedCallsHaveTheSameStatusAndFields(Release release) throws IOException, InterruptedException {
         List<Step> calls = Step.listOf(release.json("calls.json"));
         List<String> differences = new ArrayList<>();
         for (Step step : calls) {
-            JsonNode response = client.run(step);
-            Set<String> shape = Responses.shape(response, step.texts("same"));
-            step.texts("shape").stream()
-                    .filter(line -> !shape.contains(line))
-                    .forEach(line -> differences.add(
-                            "call: %s lacks %s; status %s".formatted(step.name(), line, response.path("status"))));
+            List<String> missing = missingFields(release, step);
+            // Some fields appear only after the scheduler's next round, so a read is repeated until then.
+            Instant limit = Instant.now().plus(LONGEST_ROUND);
+            while (!missing.isEmpty()
+                    && differences.isEmpty()
+                    && step.isRead()
+                    && Instant.now().isBefore(limit)) {
+                Thread.sleep(OwnStack.POLL_INTERVAL);
+                missing = missingFields(release, step);
+            }
+            differences.addAll(missing);
         }
 
         assertThat(calls).isNotEmpty();
-        assertThat(release.unlisted(differences)).isEmpty();
+        assertThat(differences).isEmpty();
+    }
+
+    private static List<String> missingFields(Release release, Step step) throws IOException {
+        JsonNode response = client.run(step);
+        Set<String> shape = Responses.shape(response, step.texts("same"));
+        return release.unlisted(step.texts("shape").stream()
+                .filter(line -> !shape.contains(line))
+                .map(line -> "call: %s lacks %s; status %s".formatted(step.name(), line, response.path("status")))
+                .toList());
     }
 }

@@ -34,6 +34,10 @@ record Step(JsonNode json) {
         return json.has("note") ? line + " (" + json.path("note").asText() + ")" : line;
     }
 
+    boolean isRead() {
+        return json.path("call").asText().contains(" GET ");
+    }
+
     List<String> texts(String field) {
         return json.path(field).valueStream().map(JsonNode::asText).toList();
     }
