@@ -1,6 +1,7 @@
 package io.hotfleet.system.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,11 +11,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -119,25 +120,31 @@ class ReleasedInterfacesTest {
 
     @ParameterizedTest
     @MethodSource("io.hotfleet.system.compatibility.Release#all")
-    void recordedCallsHaveTheSameStatusAndFields(Release release) throws IOException, InterruptedException {
+    void recordedCallsHaveTheSameStatusAndFields(Release release) throws IOException {
         List<Step> calls = Step.listOf(release.json("calls.json"));
         List<String> differences = new ArrayList<>();
         for (Step step : calls) {
             List<String> missing = missingFields(release, step);
-            // Some fields appear only after the scheduler's next round, so a read is repeated until then.
-            Instant limit = Instant.now().plus(LONGEST_ROUND);
-            while (!missing.isEmpty()
-                    && differences.isEmpty()
-                    && step.isRead()
-                    && Instant.now().isBefore(limit)) {
-                Thread.sleep(OwnStack.POLL_INTERVAL);
-                missing = missingFields(release, step);
+            if (!missing.isEmpty() && differences.isEmpty() && step.isRead()) {
+                missing = missingAfterNextRound(release, step);
             }
             differences.addAll(missing);
         }
 
         assertThat(calls).isNotEmpty();
         assertThat(differences).isEmpty();
+    }
+
+    /// Some fields appear only when the scheduler has seen the preceding write.
+    private static List<String> missingAfterNextRound(Release release, Step read) throws IOException {
+        try {
+            return await().atMost(LONGEST_ROUND)
+                    .pollInterval(OwnStack.POLL_INTERVAL)
+                    .pollInSameThread()
+                    .until(() -> missingFields(release, read), List::isEmpty);
+        } catch (ConditionTimeoutException e) {
+            return missingFields(release, read);
+        }
     }
 
     private static List<String> missingFields(Release release, Step step) throws IOException {
