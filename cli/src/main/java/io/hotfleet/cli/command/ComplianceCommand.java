@@ -74,9 +74,13 @@ final class ComplianceCommand implements Callable<Integer> {
         if (fleet.isEmpty() == (liveFleet == null)) {
             throw Failure.badInput("name either the files of a fleet, or a live fleet with --fleet and --cve");
         }
-        if (liveFleet != null && (cve == null || check.at() != null)) {
+        if (liveFleet != null && cve == null) {
             throw Failure.badInput(
-                    "--fleet needs --cve and takes no --at; for the month's update, run 'hotfleet machine list' or 'hotfleet report'");
+                    "--fleet needs --cve; for the month's update, run 'hotfleet machine list %s' or 'hotfleet report %1$s'"
+                            .formatted(liveFleet));
+        }
+        if (liveFleet != null && check.at() != null) {
+            throw Failure.badInput("--fleet takes no --at");
         }
         server.check();
         Map<String, OutputFile> wanted = details.applyTo(check.outputs());

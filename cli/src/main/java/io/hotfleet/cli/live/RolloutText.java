@@ -187,7 +187,8 @@ final class RolloutText {
             return "";
         }
         String until = Terminal.time(waiting.until());
-        return Terminal.message(waiting.why()) + (until.isEmpty() ? "" : " (until " + until + ")");
+        String label = waiting.code().equals("DEFERRED") ? "next attempt at" : "until";
+        return Terminal.message(waiting.why()) + (until.isEmpty() ? "" : " (%s %s)".formatted(label, until));
     }
 
     /// For example `2/5`: of five machines that had the hotpatch, two no longer have it.

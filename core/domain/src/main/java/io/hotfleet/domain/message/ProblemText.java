@@ -13,6 +13,9 @@ public enum ProblemText implements MessageCode {
             "{0} {0|problem needs|problems need} attention, and may prevent planned updates.",
             "{0} {0|Problem erfordert|Probleme erfordern} Aufmerksamkeit und {0|kann|können} geplante Updates verhindern."),
     PROBLEM_SINCE("Since {0}.", "Seit {0}."),
+    PROBLEM_WINDOW_OPEN(
+            "A maintenance window is open until {0}, so restarts may follow at once.",
+            "Ein Wartungsfenster ist bis {0} offen, daher können sofort Neustarts folgen."),
     PROBLEM_WINDOW("The next maintenance window begins on {0}.", "Das nächste Wartungsfenster beginnt am {0}."),
 
     // Titles. The argument is the number of machines.

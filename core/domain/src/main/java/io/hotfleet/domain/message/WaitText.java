@@ -48,6 +48,9 @@ public enum WaitText implements MessageCode {
             "{0} ist offline und hat das Ergebnis für {1} nicht gemeldet"),
     REQUESTED_RESTART("the requested restart", "den angeforderten Neustart"),
     RESTART_FOR_FIXES("the restart for fixes", "den Neustart für die Korrekturen"),
+    LASTS_UNTIL_RESTART(
+            "{0}; this lasts until the machine is restarted, for example with 'hotfleet machine restart'",
+            "{0}; das bleibt so, bis der Computer neu gestartet wird, etwa mit „hotfleet machine restart“"),
     THE_RESTART("the restart", "den Neustart"),
     DEFERRED("{0} deferred {1}: {2}", "{0} hat {1} zurückgestellt: {2}"),
     NO_REASON_REPORTED("no reason was reported", "es wurde kein Grund gemeldet"),

@@ -190,10 +190,11 @@ public record NodeReport(
 
     /// What a person is told of a command that was given back.
     public Message deferral(Member member) {
-        return WaitText.DEFERRED.of(
+        Message reason = WaitText.DEFERRED.of(
                 member.name(),
                 kb == null ? WaitText.THE_RESTART.of() : kb,
                 state == null ? WaitText.NO_REASON_REPORTED.of() : Message.english(state));
+        return is(ReportCode.RESTART_PENDING) ? WaitText.LASTS_UNTIL_RESTART.of(reason) : reason;
     }
 
     /// How a report ends; the order is stored.

@@ -1,7 +1,9 @@
 package io.hotfleet.planner.problem;
 
 import io.hotfleet.domain.fleet.FleetProblem;
+import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.ProblemText;
 import io.hotfleet.domain.message.WindowsError;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.rollout.RolloutId;
@@ -65,6 +67,12 @@ public record Problem(
 
     Problem wasting(long next) {
         return new Problem(kind, rollout, id, cause, remedy, since, next, count, machines);
+    }
+
+    /// Ends the remedy with a warning, because whoever follows it may expect restarts only in the next window.
+    Problem duringWindow(long end) {
+        Message advice = CommonText.SPACED.of(remedy, ProblemText.PROBLEM_WINDOW_OPEN.of(Minutes.instant(end)));
+        return new Problem(kind, rollout, id, cause, advice, since, window, count, machines);
     }
 
     /// Starts the remedy with the diagnoses of the first error codes in the machines' details.

@@ -73,11 +73,11 @@ public final class Problems {
     /// The machines that have one problem.
     private record Group(Problem common, BitSet machines, Map<Integer, Case> cases) {
         Problem sum(LiveView in) {
-            return common.from(cases.values().stream()
+            return withWindows(common, cases.values().stream().flatMap(one -> Stream.ofNullable(one.window())), in)
+                    .from(cases.values().stream()
                             .mapToLong(one -> one.problem().since())
                             .min()
                             .orElse(Minutes.NEVER))
-                    .wasting(nextStart(cases.values().stream().flatMap(one -> Stream.ofNullable(one.window())), in))
                     .on(
                             machines.cardinality(),
                             cases.values().stream()
@@ -182,8 +182,8 @@ public final class Problems {
             own.keySet().removeIf(key -> !key.rollout().equals(id));
             int lacking = own.values().stream().mapToInt(BitSet::cardinality).sum();
             for (Problem problem : new RolloutProblems(in, rollout).all(approved, lacking)) {
-                all.add(problem.in(id)
-                        .wasting(nextStart(own.keySet().stream().flatMap(key -> Stream.ofNullable(key.window())), in)));
+                all.add(withWindows(
+                        problem.in(id), own.keySet().stream().flatMap(key -> Stream.ofNullable(key.window())), in));
             }
         }
         // A freeze of a whole rollout is not repeated for each of its machines.
@@ -281,16 +281,19 @@ public final class Problems {
         return found;
     }
 
-    private static long nextStart(Stream<RingWindow> windows, LiveView in) {
+    /// Adds when the next of some windows begins, and whether one is open now.
+    private static Problem withWindows(Problem problem, Stream<RingWindow> windows, LiveView in) {
         FreezeCalendar freezes = FreezeCalendar.of(in.policy());
-        return windows.distinct()
-                .mapToLong(one -> {
-                    MaintenanceWindow.Span span = freezes.open(one.window(), one.ring(), in.minute());
-                    return span.start() > in.minute()
-                            ? span.start()
-                            : freezes.open(one.window(), one.ring(), span.end()).start();
-                })
-                .min()
-                .orElse(Minutes.NEVER);
+        long next = Minutes.NEVER;
+        long openUntil = in.minute();
+        for (RingWindow one : windows.distinct().toList()) {
+            MaintenanceWindow.Span span = freezes.open(one.window(), one.ring(), in.minute());
+            if (span.start() <= in.minute()) {
+                openUntil = Math.max(openUntil, span.end());
+                span = freezes.open(one.window(), one.ring(), span.end());
+            }
+            next = Math.min(next, span.start());
+        }
+        return (openUntil > in.minute() ? problem.duringWindow(openUntil) : problem).wasting(next);
     }
 }

@@ -169,6 +169,32 @@ class ProblemsTest extends FleetStory {
     }
 
     @Test
+    void remedyWarnsOfRestartsOnlyWhileTheWindowIsOpen() {
+        create();
+        servers("web", 1);
+        fleet.hold(FleetHold.of(new FleetPause("operator", null, now)));
+        now = SATURDAY;
+        settle();
+        assertThat(first().remedy().toString()).contains("fleet resume", "is open until", "04:00");
+
+        pass(6);
+
+        assertThat(first().remedy().toString()).contains("fleet resume").doesNotContain("is open");
+    }
+
+    @Test
+    void waitForAPendingRestartNamesItsRemedyAtOnce() {
+        create();
+        servers("web", 1);
+        now = SATURDAY;
+        settle();
+
+        defer("web-1", ReportCode.RESTART_PENDING);
+
+        assertThat(rollout(FEBRUARY).waiting().message().toString()).contains("hotfleet machine restart");
+    }
+
+    @Test
     void agentThatIgnoresItsCommandStaysListedAfterTheWindow() {
         create();
         servers("web", 1);
