@@ -138,9 +138,14 @@ final class RequestReader {
         return new WaitReasons(planner)
                 .obstacleTo(request, unit, member, in.minute())
                 .or(() -> Optional.ofNullable(found)
+                        .filter(hold -> !isRemedy(request, hold))
                         .filter(hold -> FOUND_BY_ROUNDS.contains(hold.code())
                                 || (request.action() == RequestAction.UPDATE && isAboutFirstMachine(hold))))
                 .orElse(verdictOverdue && request.action() != RequestAction.RESTART ? HealthGate.OVERDUE : null);
+    }
+
+    private static boolean isRemedy(OpenRequest request, Obstacle hold) {
+        return request.action() == RequestAction.RESTART && hold.message().is(WaitText.LASTS_UNTIL_RESTART);
     }
 
     /// A request for an other update skips rings and soaks, but waits for the result of its first machine.

@@ -12,6 +12,7 @@ import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.machine.ReportMeaning.ReportCode;
+import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.problem.Announcements;
 import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.problem.ProblemKind;
@@ -192,6 +193,22 @@ class ProblemsTest extends FleetStory {
         defer("web-1", ReportCode.RESTART_PENDING);
 
         assertThat(rollout(FEBRUARY).waiting().message().toString()).contains("hotfleet machine restart");
+    }
+
+    @Test
+    void requestedRestartDoesNotWaitForThePendingRestart() {
+        create();
+        servers("web", 1);
+        now = SATURDAY;
+        settle();
+        defer("web-1", ReportCode.RESTART_PENDING);
+
+        var request = submit("r", RequestAction.RESTART, "web-1");
+
+        assertThat(request.parts().getFirst().obstacle()).isNull();
+        assertThat(states("r")).containsExactly("WAITING");
+        settle();
+        assertThat(command("web-1").restart()).isTrue();
     }
 
     @Test
