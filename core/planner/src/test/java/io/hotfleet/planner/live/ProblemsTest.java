@@ -212,6 +212,21 @@ class ProblemsTest extends FleetStory {
     }
 
     @Test
+    void requestedRestartDoesNotWaitForThePendingRestartOfAnotherNode() {
+        create();
+        cluster("hv", 3);
+        now = SATURDAY;
+        settle();
+        defer("hv-1", ReportCode.RESTART_PENDING);
+
+        submit("r", RequestAction.RESTART, "hv-2");
+
+        assertThat(states("r")).containsExactly("WAITING");
+        settle();
+        assertThat(command("hv-2").restart()).isTrue();
+    }
+
+    @Test
     void agentThatIgnoresItsCommandStaysListedAfterTheWindow() {
         create();
         servers("web", 1);
