@@ -42,6 +42,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -161,7 +162,7 @@ public final class PostgresLiveState implements LiveState {
 
     @Override
     public void saveObstacles(Map<Integer, @Nullable Obstacle> obstacles, long minute) {
-        new StateWriter(sql, fleet).holds(obstacles, minute);
+        new StateWriter(sql, fleet).holds(new TreeMap<>(obstacles), minute);
     }
 
     @Override

@@ -90,7 +90,9 @@ final class Batches {
                                 own, window -> window.at(REFERENCE).start()))
                 .toArray();
         List<Integer> sorted = new ArrayList<>(shuffled);
-        sorted.sort(Comparator.<Integer>comparingInt(unit -> rings[unit]).thenComparingLong(unit -> opens[unit]));
+        sorted.sort((one, other) -> rings[one] == rings[other]
+                ? Long.compare(opens[one], opens[other])
+                : Integer.compare(rings[one], rings[other]));
         int[] turns = new int[rings.length];
         for (int turn = 0; turn < turns.length; turn++) {
             turns[sorted.get(turn)] = turn;

@@ -200,7 +200,10 @@ public final class ReportApplier {
         }
         Standing before = plan.standing(member.product(), node.kb(), node.track());
         Standing after = before.after(release, plan.catalogue());
-        return after.equals(before) ? updated : updated.installed(after.last().kb(), after.track());
+        String kb = after.last().kb();
+        return kb.equals(node.kb()) && after.track().equals(before.track())
+                ? updated
+                : updated.installed(kb, after.track());
     }
 
     private Node failed(Node node, Command answered, Member member, NodeReport report) {

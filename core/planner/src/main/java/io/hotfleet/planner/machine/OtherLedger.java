@@ -21,7 +21,7 @@ public record OtherLedger(boolean reported, List<Entry> entries, List<Entry> mis
     public static final OtherLedger UNKNOWN = new OtherLedger(false, List.of(), List.of());
 
     private static final OtherLedger EMPTY = new OtherLedger(true, List.of(), List.of());
-    private static final Comparator<Entry> BY_KB = Comparator.comparing(Entry::kb);
+    private static final Comparator<Entry> BY_KB = (one, other) -> one.kb().compareTo(other.kb());
     private static final int INSTALLED_MAX = 24;
     private static final int REPLACED_MAX = 12;
     private static final long RETRY_MINUTES = Duration.ofDays(1).toMinutes();
@@ -138,7 +138,9 @@ public record OtherLedger(boolean reported, List<Entry> entries, List<Entry> mis
                 installed.add(new Installed(one.kb, one.mayRestart, one.since, one.at, one.rollout, one.on));
             }
         }
-        installed.sort((one, other) -> Long.compare(other.at, one.at));
+        if (installed.size() > INSTALLED_MAX) {
+            installed.sort((one, other) -> Long.compare(other.at, one.at));
+        }
         List<Entry> now = new ArrayList<>(installed.subList(0, Math.min(installed.size(), INSTALLED_MAX)));
         List<String> vanished = missing.isEmpty()
                 ? List.of()
@@ -174,7 +176,7 @@ public record OtherLedger(boolean reported, List<Entry> entries, List<Entry> mis
             return this;
         }
         List<Entry> now = new ArrayList<>(entries);
-        now.remove(known);
+        now.removeIf(entry -> entry.kb().equals(kb));
         int times = known instanceof Failed failed ? failed.times + 1 : 1;
         switch (result.outcome()) {
             case INSTALLED -> now.add(new Installed(kb, known.mayRestart(), known.since(), minute, rollout, windows));

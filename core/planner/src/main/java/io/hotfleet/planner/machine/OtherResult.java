@@ -2,6 +2,7 @@ package io.hotfleet.planner.machine;
 
 import io.hotfleet.domain.message.WindowsError;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
@@ -31,9 +32,9 @@ public record OtherResult(
     }
 
     public static List<OtherResult> allInstalled(Command command) {
-        return command.others().stream()
-                .map(kb -> new OtherResult(kb, OtherOutcome.INSTALLED, null))
-                .toList();
+        OtherResult[] results = new OtherResult[command.others().size()];
+        Arrays.setAll(results, i -> new OtherResult(command.others().get(i), OtherOutcome.INSTALLED, null));
+        return List.of(results);
     }
 
     /// The results for all other updates of a command that has ended. Those that were not tried have none.

@@ -31,6 +31,7 @@ public final class BatchCount {
     }
 
     /// @param before the unit's previous tally; null if it has none
+    @SuppressWarnings("ReferenceEquality") // equal tallies are one instance
     void put(UnitProgress progress, @Nullable Ring before, Ring now) {
         UnitState state = progress.facts().snapshot().state();
         int unit = state.unit();
@@ -43,7 +44,7 @@ public final class BatchCount {
                 && state.due() > progress.reader().minute();
         boolean delays = now.pending() > 0 && !stuck && !lags(progress);
         inOrder.set(unit, held == WaitCode.ORDER || held == WaitCode.OTHER_UPDATE);
-        if (Objects.equals(now, before) && delays == awaited.get(unit)) {
+        if (now == before && delays == awaited.get(unit)) {
             return;
         }
         Batch batch = batches(now.ring())

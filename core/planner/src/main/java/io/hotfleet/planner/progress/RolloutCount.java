@@ -48,11 +48,11 @@ public final class RolloutCount {
     private final Map<Ring, Ring> shared = new HashMap<>();
     private final SortedMap<Integer, Ring> rings = new TreeMap<>();
     private final BatchCount batches = new BatchCount();
-    private final Map<Scope, Waiting> waitingByScope = new HashMap<>();
     private final Map<Integer, Message> illnessByRing = new HashMap<>();
 
     private @Nullable RolloutProgress progress;
     private @Nullable Ranking ranking;
+    private @Nullable Waiting firstWait;
 
     /// The units that may have work: those of the open rings and batches, or all of them in an undo.
     private record Scope(int rings, int batches, boolean undoes) {}
@@ -130,7 +130,7 @@ public final class RolloutCount {
         if (ranking != null) {
             ranking.ranks.set(state.unit(), rank(state.unit(), ranking.rollout, unit.reader()));
         }
-        waitingByScope.clear();
+        firstWait = null;
         illnessByRing.clear();
         return now.heldUnits() > 0
                         || unit.rollout().state().undoes()
@@ -263,18 +263,20 @@ public final class RolloutCount {
                 rollout.rings().batches(),
                 rollout.state().undoes());
         if (ranking == null || !ranking.scope.equals(scope)) {
+            firstWait = null;
             ranking = new Ranking(scope, rollout, new DueIndex(tallies.length, UNRANKED));
             for (int unit = 1; unit < tallies.length; unit++) {
                 ranking.ranks.set(unit, rank(unit, rollout, reader));
             }
         }
         DueIndex ranks = ranking.ranks;
-        return waitingByScope.computeIfAbsent(
-                scope,
-                unused -> ranks.minimum() == UNRANKED
-                        ? withoutWork()
-                        : reader.progress(ranks.next(0, ranks.minimum() + 1), rollout)
-                                .waiting());
+        if (firstWait == null) {
+            firstWait = ranks.minimum() == UNRANKED
+                    ? withoutWork()
+                    : reader.progress(ranks.next(0, ranks.minimum() + 1), rollout)
+                            .waiting();
+        }
+        return firstWait;
     }
 
     private long rank(int unit, Rollout rollout, UnitReader reader) {

@@ -41,7 +41,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +70,7 @@ final class LiveDecisions {
     private final Withdrawals withdrawals;
     private final OtherTrials trials;
     private final List<Command> commands = new ArrayList<>();
-    private final Map<Integer, @Nullable Obstacle> holds = new TreeMap<>();
+    private final Map<Integer, @Nullable Obstacle> holds = new HashMap<>();
     private final Set<Integer> deferred = new HashSet<>();
     private final Set<Integer> answering = new HashSet<>();
     private final Set<Integer> busy = new HashSet<>();
@@ -204,7 +203,9 @@ final class LiveDecisions {
 
     /// In the order of their commands.
     private List<UnitSnapshot> inHand() {
-        return units.snapshots().stream().sorted(units.decisionOrder()).toList();
+        List<UnitSnapshot> sorted = units.snapshots();
+        sorted.sort(units.decisionOrder());
+        return sorted;
     }
 
     private UnitDecider planner(RolloutGates rollouts) {
