@@ -35,12 +35,15 @@ use_utf8_locale() {
 }
 
 is_short_run() { # arguments of the command; true if it only calls the services, or reads files of less than 1 MiB in all
-  local argument previous='' size files=()
   case ${1:-} in
     apply | fleet | machine | rollout | hold | release) return 0 ;;
-    check | explain | compliance | lint | actuals | plan) ;;
+    check | explain | compliance | lint | actuals | plan) reads_less_than 1048576 "${@:2}" ;;
     *) return 1 ;;
   esac
+}
+
+reads_less_than() { # bytes, arguments after the command's name
+  local argument previous='' size files=()
   for argument in "${@:2}"; do
     if [ "$previous" = --json ] || [ "$previous" = --csv ] || [ "$previous" = --html ]; then
       : # an output
@@ -54,7 +57,7 @@ is_short_run() { # arguments of the command; true if it only calls the services,
   [ ${#files[@]} -gt 0 ] || return 0
   size=$(wc -c -- "${files[@]}")
   read -r size _ <<<"${size##*$'\n'}"
-  [ "$size" -lt 1048576 ]
+  [ "$size" -lt "$1" ]
 }
 
 set_launcher() { # Java's folder, Hotfleet's folder, start cache or '', arguments of the command; sets launcher
@@ -64,8 +67,9 @@ set_launcher() { # Java's folder, Hotfleet's folder, start cache or '', argument
   if is_short_run "${@:4}"; then
     launcher+=(-XX:TieredStopAtLevel=1)
   elif [ "${4:-}" = rehearse ]; then
-    # Beside a thread for each strategy, a single compiler thread would get too little of the processors.
-    launcher+=(-XX:CICompilerCount=6 -XX:-UseDynamicNumberOfCompilerThreads)
+    # Beside a thread for each strategy, a single compiler thread would get too little of the processors. With a
+    # small fleet, it is the other way round.
+    reads_less_than 16384 "${@:5}" || launcher+=(-XX:CICompilerCount=6 -XX:-UseDynamicNumberOfCompilerThreads)
     # What survives one collection lasts for a simulated month, so copying it again gains nothing.
     launcher+=(-XX:MaxTenuringThreshold=1 -XX:InitialTenuringThreshold=1)
   fi
@@ -90,7 +94,7 @@ set_launcher() { # Java's folder, Hotfleet's folder, start cache or '', argument
 make_start_cache() { # Java's folder, Hotfleet's folder, jar, cache, log
   local home="$4.$$.home" fresh="$4.$$.new" status=0
   HOTFLEET_HOME=$home HOTFLEET_DATABASE_URL='' "$1/bin/java" "${JAVA_OPTIONS[@]}" "${CACHED_OPTIONS[@]}" \
-    "${COLLECTOR_OPTIONS[@]}" "-XX:AOTCacheOutput=$fresh" "-Dhotfleet.checkout=$2" \
+    "${COLLECTOR_OPTIONS[@]}" "${COMPILER_OPTIONS[@]}" "-XX:AOTCacheOutput=$fresh" "-Dhotfleet.checkout=$2" \
     -cp "$3" io.hotfleet.cli.command.CacheTraining </dev/null >"$5" 2>&1 || status=$?
   rm -rf "$home" "$fresh.config"
   exit_if_interrupted "$status"

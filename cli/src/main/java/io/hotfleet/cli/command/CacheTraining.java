@@ -51,19 +51,20 @@ final class CacheTraining {
         Path rings = Files.writeString(
                 output.resolve("rings.yaml"),
                 clusteredFleet()
-                        + "servers: [{name: \"s-[001-500]\"}]\npolicy: {failureGate: auto, otherUpdates: with-restart, clusterSoak: 30m, rings: [{name: pilot, share: 5%, perRole: 1, soak: 1d}, {name: broad, share: 100%, batch: 25%}]}\n");
+                        + "servers: [{name: \"s-[0001-2000]\", window: {day: sunday, start: \"01:00\", hours: 5}}]\npolicy: {failureGate: auto, otherUpdates: with-restart, clusterSoak: 30m, rings: [{name: test, machines: [s-0001], soak: 1d}, {name: pilot, share: 5%, perRole: 1, soak: 1d}, {name: broad, share: 100%, batch: 25%, batchSoak: 2h}]}\n");
         String fleet = examples.resolve("contoso.yaml").toString();
         String json = "--json=" + output.resolve("report.json");
         String csv = "--csv=" + output.resolve("report.csv");
         String html = "--html=" + output.resolve("report.html");
         return List.of(
+                // The first rehearsal leaves the profiles, and those with rings need them most.
+                List.of("rehearse", rings.toString(), "--from=2026-01", "--to=2026-12", json),
                 List.of("--help"),
                 List.of("lint", examples.resolve("template.json").toString(), "--fail-on=never"),
                 List.of("check", fleet, json, csv),
                 List.of("explain", "legacy-01", fleet),
                 List.of("compliance", fleet),
                 List.of("plan", rings.toString(), "--month=2025-01", json),
-                List.of("rehearse", rings.toString(), "--to=2025-03", json),
                 List.of("rehearse", fleet, json, csv, html),
                 List.of("rehearse", clusters.toString(), json));
     }

@@ -227,6 +227,15 @@ class ScriptTest {
     }
 
     @Test
+    void onlyRehearsalsOfLargeFilesGetFurtherCompilerThreads() throws Exception {
+        run(false, "rehearse " + Files.write(checkout.resolve("small.csv"), new byte[2_000]));
+        assertThat(log("java").getLast()).doesNotContain("CICompilerCount");
+
+        run(false, "rehearse " + Files.write(checkout.resolve("large.csv"), new byte[100_000]));
+        assertThat(log("java").getLast()).contains("CICompilerCount");
+    }
+
+    @Test
     void anUnknownPartIsBadUsage() throws Exception {
         Ended ended = run(false, "build docs");
 
