@@ -2,6 +2,7 @@ package io.hotfleet.benchmarks.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.hotfleet.benchmarks.GeneratedEstate;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Service;
@@ -19,21 +20,18 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record ApplyBench(StackLease lease, Home home) {
 
-    static final String HEADER = "%9s  %-13s  %9s  %9s".formatted("machines", "shape", "first (s)", "again (s)");
+    static final String HEADER = "%9s  %9s  %9s".formatted("machines", "first (s)", "again (s)");
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private record Run(double seconds, JsonNode result) {}
 
     /// Prints one row, and returns whether both services have the machines and the second run changed nothing.
-    boolean run(GeneratedFleet fleet) {
+    boolean run(GeneratedEstate estate) {
+        Path file = estate.write();
         String name = "bench-apply-" + ProcessHandle.current().pid();
         String path = "/api/v1/fleets/" + name;
-        Path file = fleet.write();
-        file.toFile().deleteOnExit();
         try {
-            Files.writeString(
-                    file, Files.readString(file).replaceFirst("[{]", "{\"defaults\": {\"kb\": \"KB5126646\"}, "));
             Run first = apply(file, name);
             Run again = apply(file, name);
             JsonNode live = ServiceClient.json(send(Service.PATCH, "GET", path));
@@ -44,8 +42,8 @@ record ApplyBench(StackLease lease, Home home) {
                             == first.result().path("machines").asInt()
                     && live.hasNonNull("paused");
             System.out.printf(
-                    "%9d  %-13s  %9.1f  %9.1f%s%n",
-                    fleet.machines(), fleet.shape().shown(), first.seconds(), again.seconds(), right ? "" : "  WRONG");
+                    "%9d  %9.1f  %9.1f%s%n",
+                    estate.machines().size(), first.seconds(), again.seconds(), right ? "" : "  WRONG");
             return right;
         } catch (IOException e) {
             throw Failure.of("cannot measure apply", e);

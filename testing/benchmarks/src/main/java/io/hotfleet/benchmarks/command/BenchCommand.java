@@ -1,5 +1,6 @@
 package io.hotfleet.benchmarks.command;
 
+import io.hotfleet.benchmarks.GeneratedEstate;
 import io.hotfleet.benchmarks.command.GeneratedFleet.Shape;
 import io.hotfleet.benchmarks.months.MonthsBench;
 import io.hotfleet.stack.Failure;
@@ -25,11 +26,13 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "commands   what users run, as whole processes: check and rehearse of examples/contoso.yaml, and a year of"
-                    + " generated fleets in clusters of four. Reports wall time, processor time and peak memory, and with"
+                    + " generated fleets in clusters of four and of an estate with several products, roles, schedules and"
+                    + " related machines. Reports wall time, processor time and peak memory, and with"
                     + " --beside their ratios to another checkout",
             "rehearsal  a year of generated fleets through the services, stand-alone and in clusters of four: time, report"
                     + " rate and memory. Verifies the restarts and the digest",
-            "apply      hotfleet apply of generated fleets (10k machines), and a repeat without changes. Verifies the fleet",
+            "estate     measures nothing, but prints the fleet file of the estate for one size and a seed",
+            "apply      hotfleet apply of an estate (10k machines), and a repeat without changes. Verifies the fleet",
             "simulate   hotfleet simulate of a baseline month in clusters of four (4 and 1k machines). Verifies the verdict",
             "inventory  check of Resource Graph exports with 4 KiB per machine: time, rate and memory. Verifies the verdicts",
             "import     hotfleet import of generated 8 MB documents of MSRC and CISA in each form: time and memory. Verifies the stored CVEs",
@@ -42,6 +45,8 @@ import picocli.CommandLine.Parameters;
                     + " report is lost",
             "reports    reports, heartbeats and polls over 1 to 128 connections: rate, latency at half that rate and cost,"
                     + " relative to PostgreSQL alone. Verifies the stored rows and counters",
+            "idle       agents without work that call through the gateway with proofs, and 200 idle fleets: processor time"
+                    + " and transactions of the whole stack. --sizes are the numbers of agents. Verifies each response",
             "monthly    hotfleet report for 10k machines with a year of history. Verifies each machine's row",
             "slots      latency of a slot request, relative to one PostgreSQL commit. Verifies each response",
             "crashes    kills patch-service and its database at random while nodes report. Verifies that each acknowledged"
@@ -61,7 +66,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "WHAT",
             defaultValue = "commands",
             description =
-                    "commands (default), rehearsal, apply, simulate, inventory, import, kernel, jmh, start, failover, floods, health, monthly, reports, slots or crashes")
+                    "commands (default), rehearsal, apply, simulate, inventory, import, kernel, jmh, start, failover, floods, health, idle, monthly, reports, slots, crashes or estate")
     private String what;
 
     @Option(
@@ -72,7 +77,10 @@ public final class BenchCommand implements Callable<Integer> {
                     + " 1k,10k,100k,1m for kernel)")
     private List<String> sizes;
 
-    @Option(names = "--beside", paramLabel = "CHECKOUT", description = "also run the commands of another checkout")
+    @Option(
+            names = "--beside",
+            paramLabel = "CHECKOUT",
+            description = "also measure another checkout; for commands and idle")
     private Path beside;
 
     @Option(
@@ -85,7 +93,8 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--seed",
             defaultValue = "1",
-            description = "the random seed for commands, kernel, health and crashes (default: ${DEFAULT-VALUE})")
+            description =
+                    "the random seed for commands, estate, apply, kernel, health, idle and crashes (default: ${DEFAULT-VALUE})")
     private long seed;
 
     @Option(
@@ -166,8 +175,8 @@ public final class BenchCommand implements Callable<Integer> {
             throw Failure.badInput("--events applies to bench health, and needs --data too");
         }
         check("--threads", threads);
-        if (beside != null && !what.equals("commands")) {
-            throw Failure.badInput("--beside applies to bench commands, not to bench " + what);
+        if (beside != null && !List.of("commands", "idle").contains(what)) {
+            throw Failure.badInput("--beside applies to bench commands and idle, not to bench " + what);
         }
         if (gateway && (!what.equals("reports") || replicas != null)) {
             throw Failure.badInput("--gateway applies only to bench reports, without --replicas");
@@ -175,13 +184,15 @@ public final class BenchCommand implements Callable<Integer> {
         return switch (what) {
             case "commands" -> commands(Sizes.REHEARSAL.read(sizes == null ? COMMAND_SIZES : sizes));
             case "rehearsal" -> rehearsal(Sizes.REHEARSAL.read(sizes == null ? REHEARSAL_SIZES : sizes));
-            case "apply" -> apply(Sizes.REHEARSAL.read(sizes == null ? List.of("10k") : sizes));
+            case "estate" -> estate(Sizes.ESTATE.read(sizes == null ? List.of("10k") : sizes));
+            case "apply" -> apply(Sizes.ESTATE.read(sizes == null ? List.of("10k") : sizes));
             case "simulate" -> SimulateBench.run(Sizes.REHEARSAL.read(sizes == null ? List.of("4", "1k") : sizes));
             case "inventory" -> inventory(Sizes.INVENTORY.read(sizes == null ? INVENTORY_SIZES : sizes));
             case "import" -> ImportBench.run(name -> checkout(Home.current().checkout(), name)) ? 0 : 1;
             case "kernel" -> kernel(Sizes.KERNEL.read(sizes == null ? KERNEL_SIZES : sizes));
             case "jmh" -> new BenchmarkProcess(Home.current()).jmh();
             case "health" -> new BenchmarkProcess(Home.current()).health(data, events, trials, seed);
+            case "idle" -> idle(Sizes.AGENTS.read(sizes == null ? List.of("2k", "11k") : sizes));
             case "start" -> start();
             case "failover" -> new BenchmarkProcess(Home.current()).failover();
             case "reports" -> reports(new BenchmarkProcess(Home.current()));
@@ -194,7 +205,7 @@ public final class BenchCommand implements Callable<Integer> {
             default ->
                 throw Failure.badInput(
                         ("'%s' is not a benchmark; choose from: commands, rehearsal, apply, simulate, inventory, import, kernel, jmh,"
-                                        + " start, reports, crashes, failover, floods, slots, health, monthly, months")
+                                        + " start, reports, crashes, failover, floods, slots, health, idle, monthly, months, estate")
                                 .formatted(what));
         };
     }
@@ -218,6 +229,13 @@ public final class BenchCommand implements Callable<Integer> {
                 : process.replicas(replicas, seconds);
     }
 
+    /// The other checkout gets only the first number of agents.
+    private int idle(List<Integer> agents) {
+        BenchmarkProcess process = new BenchmarkProcess(Home.current());
+        int own = process.idle(Home.current().checkout(), seed, agents);
+        return beside == null ? own : Math.max(own, process.idle(beside, seed, agents.subList(0, 1)));
+    }
+
     private int commands(List<Integer> machines) {
         int comparedMax = Sizes.KERNEL.read("--beside-max", besideMax);
         Path root = Home.current().checkout();
@@ -231,13 +249,22 @@ public final class BenchCommand implements Callable<Integer> {
             bench.measure(Job.rehearseExample(root), all);
             for (int size : machines) {
                 withYear(size, Shape.CLUSTERS, job -> bench.measure(job, size <= comparedMax ? all : List.of(own)));
-                GeneratedFleet fleet = new GeneratedFleet(size, Shape.CLUSTERS);
-                Path file = fleet.writeWithRings();
-                file.toFile().deleteOnExit();
-                bench.measure(Job.planMonth(fleet, file), List.of(own));
+                if (Sizes.ESTATE.accepts(size)) {
+                    Path file = GeneratedEstate.of(size, seed).write();
+                    bench.measure(Job.rehearseEstate(size, file, seed), size <= comparedMax ? all : List.of(own));
+                    bench.measure(Job.planMonth(size, file), List.of(own));
+                }
             }
         }
         return bench.finish() ? 0 : 1;
+    }
+
+    private int estate(List<Integer> machines) {
+        if (machines.size() > 1) {
+            throw Failure.badInput("bench estate takes one size");
+        }
+        System.out.println(GeneratedEstate.of(machines.getFirst(), seed).json());
+        return 0;
     }
 
     private int kernel(List<Integer> machines) {
@@ -285,15 +312,13 @@ public final class BenchCommand implements Callable<Integer> {
         });
     }
 
-    private static int apply(List<Integer> sizes) {
+    private int apply(List<Integer> sizes) {
         return RunningStack.use(false, lease -> {
             ApplyBench bench = new ApplyBench(lease, Home.current());
             System.out.println(ApplyBench.HEADER);
             boolean right = true;
             for (int machines : sizes) {
-                for (Shape shape : Shape.values()) {
-                    right &= bench.run(new GeneratedFleet(machines, shape));
-                }
+                right &= bench.run(GeneratedEstate.of(machines, seed));
             }
             return right ? 0 : 1;
         });

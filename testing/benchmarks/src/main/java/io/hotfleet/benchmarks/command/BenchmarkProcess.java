@@ -116,13 +116,27 @@ final class BenchmarkProcess {
         return onOwnStack(FLOODS, List.of());
     }
 
+    /// Agents and fleets without work, on the packaged services of a checkout.
+    int idle(Path checkout, long seed, List<Integer> agents) {
+        return onOwnStack(
+                checkout.toAbsolutePath(),
+                "io.hotfleet.benchmarks.live.IdleBench",
+                Stream.concat(Stream.of(seed), agents.stream())
+                        .map(Object::toString)
+                        .toList());
+    }
+
     private int onOwnStack(String main, List<String> arguments) {
+        return onOwnStack(home.checkout(), main, arguments);
+    }
+
+    private int onOwnStack(Path checkout, String main, List<String> arguments) {
         SourceBuild.SERVICES.update();
         Path own = home.prepare()
                 .folder()
                 .resolve("bench-" + ProcessHandle.current().pid());
         Launch launch = new Launch(
-                Stream.concat(LOAD_OPTIONS.stream(), Stream.of("-Dhotfleet.checkout=" + home.checkout()))
+                Stream.concat(LOAD_OPTIONS.stream(), Stream.of("-Dhotfleet.checkout=" + checkout))
                         .toList(),
                 Map.of(Setting.HOTFLEET_HOME.name(), own.toString(), Setting.HOTFLEET_DATABASE_URL.name(), ""),
                 main,

@@ -44,21 +44,10 @@ record GeneratedFleet(int machines, Shape shape) {
 
     /// Writes the fleet file into a temporary file: JSON, as YAML may not have as many bytes as a large fleet needs.
     Path write() {
-        return write("{}");
-    }
-
-    Path writeWithRings() {
-        return write("""
-                {"clusterSoak": "30m", "rings": [{"name": "pilot", "share": "5%", "soak": "2d"},
-                 {"name": "broad", "share": "100%", "batch": "50%", "batchSoak": "1h"}]}""");
-    }
-
-    private Path write(String policy) {
         try {
             Path file = Files.createTempFile("hotfleet-bench", ".json");
             try (BufferedWriter out = Files.newBufferedWriter(file)) {
                 out.write("{\"fleet\": \"bench-%d\", ".formatted(machines));
-                out.write("\"policy\": %s, ".formatted(policy));
                 switch (shape) {
                     case STAND_ALONE -> writeServers(out);
                     case CLUSTERS -> writeClusters(out);

@@ -48,17 +48,23 @@ record Job(String name, List<String> arguments, Function<JsonNode, String> resul
                 fleet.restarts() + " restarts");
     }
 
-    /// A baseline month, in which every machine restarts once.
-    static Job planMonth(GeneratedFleet fleet, Path file) {
+    /// The year 2026, for which the catalogue has all its products. Its restarts cannot be predicted, so the runs
+    /// are verified by their equal digests.
+    static Job rehearseEstate(int machines, Path file, long seed) {
         return new Job(
-                String.format(
-                        Locale.ROOT,
-                        "plan %,d, %s",
-                        fleet.machines(),
-                        fleet.shape().shown()),
-                List.of("plan", file.toString(), "--month", "2025-01"),
+                String.format(Locale.ROOT, "rehearse %,d, estate", machines),
+                List.of("rehearse", file.toString(), "--from", "2026-01", "--seed", Long.toString(seed), "--quiet"),
+                report -> report.path("servers").asInt() + " servers",
+                machines + " servers");
+    }
+
+    /// A baseline month, in which every machine restarts once.
+    static Job planMonth(int machines, Path file) {
+        return new Job(
+                String.format(Locale.ROOT, "plan %,d, estate", machines),
+                List.of("plan", file.toString(), "--month", "2026-07"),
                 plan -> plan.at("/totals/restarts").asInt() + " restarts",
-                fleet.machines() + " restarts");
+                machines + " restarts");
     }
 
     /// Whether every run gave the expected result, and the same digest.

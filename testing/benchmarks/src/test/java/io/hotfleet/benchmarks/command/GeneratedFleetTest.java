@@ -18,7 +18,7 @@ class GeneratedFleetTest {
         Path file = new GeneratedFleet(machines, Shape.STAND_ALONE).write();
 
         assertThat(Files.readAllLines(file))
-                .containsExactly("{\"fleet\": \"bench-%d\", \"policy\": {}, \"servers\": [{\"name\": \"node-[%s]\"}]}"
+                .containsExactly("{\"fleet\": \"bench-%d\", \"servers\": [{\"name\": \"node-[%s]\"}]}"
                         .formatted(machines, range));
         Files.delete(file);
     }

@@ -1,0 +1,164 @@
+package io.hotfleet.benchmarks;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotfleet.stack.Failure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+
+/// An invented company's servers as a fleet file, under the policy of `hotfleet init`. A size and a seed always give
+/// the same file.
+///
+/// It has test servers, domains whose controllers never restart together, and applications. Each application has a
+/// role, a product and a schedule. A third have a database cluster, which may have its witness on one of the
+/// application's servers, or come before them in the order. **The shares are assumptions**, not a survey.
+@NullMarked
+public final class GeneratedEstate {
+    public static final int MACHINES_MIN = 20;
+
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final int MACHINES_PER_TEST_SERVER = 40;
+    private static final int MACHINES_PER_DOMAIN = 1_500;
+    private static final int APPLICATION_SERVERS_MAX = 30;
+    private static final int CLUSTER_NODES_MAX = 4;
+    private static final int OWN_ROLES = 18;
+
+    /// Each entry is a tenth of the applications.
+    private static final List<String> PRODUCTS =
+            List.of("2025", "2025", "2025", "2025", "2022-azure-edition", "2022", "2022", "2022", "2019", "2016");
+
+    private static final List<String> SCHEDULES =
+            List.of("weekend", "weekend", "weekend", "midweek", "night", "monthly");
+    private static final List<String> KNOWN_ROLES = List.of("web-server", "file-server", "app-server");
+
+    private static final String COMMON = """
+            {"fleet": "estate", "zone": "Europe/Berlin",
+             "schedules": {"weekend": "saturday 21:00 8h", "midweek": "wednesday 20:00 5h", "night": "sunday 02:00 4h",
+               "monthly": "patch-tuesday+17d 22:00 6h"},
+             "defaults": {"kb": "up-to-date"},
+             "policy": {
+               "rings": [{"name": "test", "machines": ["test-*"], "soak": "1d"},
+                 {"name": "pilot", "share": "5%", "perRole": 1, "soak": "2d"},
+                 {"name": "broad", "share": "100%", "batch": "50%", "batchSoak": "1h"}],
+               "failureGate": "auto", "healthFindings": "hold", "clusterSoak": "30m", "otherUpdates": "with-restart",
+               "freezes": [{"name": "stocktaking", "from": "2026-06-26", "to": "2026-07-03"}]}}""";
+
+    private final Random random;
+    private final ObjectNode file;
+    private final List<String> names = new ArrayList<>();
+
+    private GeneratedEstate(long seed) throws IOException {
+        this.random = new Random(seed);
+        this.file = (ObjectNode) JSON.readTree(COMMON);
+    }
+
+    /// @param machines at least [#MACHINES_MIN]
+    public static GeneratedEstate of(int machines, long seed) {
+        try {
+            GeneratedEstate estate = new GeneratedEstate(seed);
+            estate.fill(machines);
+            return estate;
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    public List<String> machines() {
+        return List.copyOf(names);
+    }
+
+    public String json() {
+        return file.toString();
+    }
+
+    /// A temporary file, which is deleted when this process ends.
+    public Path write() {
+        try {
+            Path path = Files.writeString(Files.createTempFile("hotfleet-estate", ".json"), json());
+            path.toFile().deleteOnExit();
+            return path;
+        } catch (IOException e) {
+            throw Failure.of("cannot write the fleet", e);
+        }
+    }
+
+    private void fill(int machines) {
+        for (String name : take("test", Math.max(2, machines / MACHINES_PER_TEST_SERVER))) {
+            describe(add("servers", name), "test", pick(PRODUCTS), "midweek");
+        }
+        for (int domain = 0; domain <= machines / MACHINES_PER_DOMAIN; domain++) {
+            addDomain("dc" + domain);
+        }
+        for (int number = 0; names.size() < machines; number++) {
+            addApplication("app" + number, machines - names.size());
+        }
+    }
+
+    private void addDomain(String name) {
+        String product = pick(PRODUCTS);
+        ArrayNode members =
+                add("neverTogether", name).put("kind", "domain-controllers").putArray("machines");
+        for (String controller : take(name, random.nextInt(2, 6))) {
+            members.add(controller);
+            describe(add("servers", controller), "domain-controller", product, "night");
+        }
+    }
+
+    private void addApplication(String name, int room) {
+        String role = random.nextBoolean() ? pick(KNOWN_ROLES) : "service-" + random.nextInt(OWN_ROLES);
+        String product = pick(PRODUCTS);
+        String schedule = pick(SCHEDULES);
+        // Most applications are small.
+        int size = 1 + random.nextInt(1 + random.nextInt(APPLICATION_SERVERS_MAX));
+        List<String> servers = take(name, Math.min(room, size));
+        servers.forEach(server -> describe(add("servers", server), role, product, schedule));
+        if (room - servers.size() >= CLUSTER_NODES_MAX && random.nextInt(3) == 0) {
+            String database = name + "-db";
+            ObjectNode cluster = add("clusters", database).put("witness", "cloud");
+            describe(cluster, "sql-server", pick(PRODUCTS), schedule);
+            take(database, random.nextInt(2, CLUSTER_NODES_MAX + 1)).forEach(cluster.putArray("nodes")::add);
+            switch (random.nextInt(5)) {
+                case 0 -> cluster.put("witness", "file-share").put("witnessHost", servers.getFirst());
+                case 1 -> {
+                    ObjectNode order = file.withArrayProperty("order").addObject();
+                    order.putArray("first").add(database);
+                    servers.forEach(order.putArray("then")::add);
+                }
+                default -> {}
+            }
+        }
+    }
+
+    private static void describe(ObjectNode entry, String role, String product, String schedule) {
+        entry.put("product", "windows-server-" + product)
+                .put("window", schedule)
+                .putArray("roles")
+                .add(role);
+        if (product.endsWith("azure-edition")) {
+            entry.put("platform", "azure");
+        }
+    }
+
+    private ObjectNode add(String list, String name) {
+        return file.withArrayProperty(list).addObject().put("name", name);
+    }
+
+    private List<String> take(String prefix, int count) {
+        List<String> taken = IntStream.rangeClosed(1, count)
+                .mapToObj(number -> prefix + "-" + number)
+                .toList();
+        names.addAll(taken);
+        return taken;
+    }
+
+    private String pick(List<String> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}

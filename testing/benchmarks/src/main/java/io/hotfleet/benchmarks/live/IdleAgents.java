@@ -1,0 +1,121 @@
+package io.hotfleet.benchmarks.live;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hotfleet.stack.Failure;
+import io.hotfleet.stack.Service;
+import java.io.IOException;
+import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.NullMarked;
+
+/// Agents without work that call in turns, as the Windows agent does: through the gateway, and with a proof in each
+/// request. There may be more agents than machines, because only the number of connections then differs.
+@NullMarked
+final class IdleAgents {
+    /// As 12,000 agents make them. Fewer agents take their turns more often than once a minute.
+    private static final int MINUTES_PER_SECOND = 200;
+
+    private static final int THREADS = 8;
+
+    final AgentConnection.Counts counts = new AgentConnection.Counts(new LongAdder(), new LongAdder());
+    private final URI gateway;
+    private final SSLContext tls;
+    private final String fleet;
+    private final List<AgentIdentity> identities = new ArrayList<>();
+    private List<AgentConnection> connections = List.of();
+    private int turn;
+
+    enum Version {
+        /// A heartbeat and a poll, each on a new connection.
+        UNTIL_0_4,
+        /// Keeps its connection, and polls only if the response to the heartbeat calls for it.
+        CURRENT
+    }
+
+    IdleAgents(URI gateway, SSLContext tls, String fleet) {
+        this.gateway = gateway;
+        this.tls = tls;
+        this.fleet = fleet;
+    }
+
+    void enrol(List<String> machines, String onboardingToken) throws IOException, GeneralSecurityException {
+        URI url = gateway.resolve(Service.LICENSING.prefix() + "/api/v1/connect");
+        AgentConnection connection = new AgentConnection(tls, counts);
+        for (String machine : machines) {
+            AgentIdentity agent = AgentIdentity.create(machine, onboardingToken);
+            String body = "{\"hardwareId\": \"%s\", \"machine\": \"%s\", \"facts\": {}}"
+                    .formatted(UUID.randomUUID(), machine);
+            identities.add(agent.enrolled(
+                    connection.call(agent, url, body).at("/token/accessToken").asText()));
+        }
+        connection.close();
+    }
+
+    /// Ends the present agents, and starts others.
+    void replace(int agents) throws IOException {
+        for (AgentConnection connection : connections) {
+            connection.close();
+        }
+        connections = Stream.generate(() -> new AgentConnection(tls, counts))
+                .limit(agents)
+                .toList();
+    }
+
+    /// The next agents each spend one idle minute.
+    void spend(int minutes, Version version) throws InterruptedException {
+        long start = System.nanoTime();
+        try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
+            List<Callable<Boolean>> all = new ArrayList<>();
+            for (int i = 0; i < minutes; i++) {
+                int agent = turn++ % connections.size();
+                long due = start + Duration.ofSeconds(i).toNanos() / MINUTES_PER_SECOND;
+                all.add(() -> {
+                    LockSupport.parkNanos(due - System.nanoTime());
+                    return staysIdle(identities.get(agent % identities.size()), connections.get(agent), version);
+                });
+            }
+            for (Future<Boolean> minute : threads.invokeAll(all)) {
+                if (!minute.get()) {
+                    throw Failure.of("a heartbeat was not recorded, or an idle agent got a command");
+                }
+            }
+        } catch (ExecutionException e) {
+            throw Failure.of("an agent's call failed: " + e.getCause(), e);
+        }
+    }
+
+    private boolean staysIdle(AgentIdentity agent, AgentConnection connection, Version version)
+            throws IOException, GeneralSecurityException {
+        JsonNode heard =
+                call(agent, connection, version, "heartbeats", "[{\"machine\": \"%s\"}]".formatted(agent.machine()));
+        boolean skipsPoll = version == Version.CURRENT && heard.path("idle").asBoolean();
+        return heard.path("received").asInt() == 1
+                && (skipsPoll
+                        || call(agent, connection, version, "changes?after=0&machine=" + agent.machine(), "")
+                                .path("items")
+                                .isEmpty());
+    }
+
+    private JsonNode call(AgentIdentity agent, AgentConnection connection, Version version, String path, String body)
+            throws IOException, GeneralSecurityException {
+        JsonNode response = connection.call(
+                agent, gateway.resolve(Service.PATCH.prefix() + "/api/v1/fleets/" + fleet + "/" + path), body);
+        if (version == Version.UNTIL_0_4) {
+            connection.close();
+        }
+        return response;
+    }
+}
