@@ -391,21 +391,22 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
         if (all.periods().isEmpty() || isWorking()) {
             return Optional.empty();
         }
-        Stream<FreezeCalendar> urgent = reader.plan().removes(member.product(), node().kb())
-                ? Stream.of(all.passing(reader.plan().blocks().freezesPassed(node().kb())))
+        Stream<FreezeCalendar.Period> urgent = reader.plan().removes(member.product(), node().kb())
+                ? all
+                        .passing(reader.plan().blocks().freezesPassed(node().kb()))
+                        .during(facts.snapshot().unit().ring(), reader.minute(), reader.minute() + 1)
+                        .stream()
                 : lacking.stream()
                         .filter(rollout -> reader.gates()
                                 .expedited()
                                 .containsKey(rollout.key().id().value()))
-                        .map(rollout -> new UnitProgress(
+                        .flatMap(rollout -> new UnitProgress(
                                         reader,
                                         facts,
                                         rollout,
                                         rollout.offer(reader.plan()).orElse(null))
-                                .freezes(member));
-        return urgent.flatMap(freezes ->
-                        freezes.during(facts.snapshot().unit().ring(), reader.minute(), reader.minute() + 1).stream())
-                .findFirst()
+                                .freeze(member).stream());
+        return urgent.findFirst()
                 .map(freeze -> own(
                         ProblemKind.BLOCKED,
                         "FREEZE",

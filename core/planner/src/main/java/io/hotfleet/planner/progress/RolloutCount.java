@@ -8,6 +8,7 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.ring.Clearance;
+import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.rollout.Findings;
 import io.hotfleet.planner.rollout.HarmLimits;
 import io.hotfleet.planner.rollout.RingState;
@@ -327,12 +328,21 @@ public final class RolloutCount {
         }
 
         boolean held = open.heldUnits() > 0
-                && open.heldUnits() == open.openUnits()
+                && (open.heldUnits() == open.openUnits() || areOthersSpared(rollout))
                 && waiting.code() != WaitCode.PILOT_AWAITED
                 && waiting.code() != WaitCode.SUSPECTED_UPDATE
                 && waiting.code() != WaitCode.ORDER
                 && waiting.code() != WaitCode.OTHER_UPDATE;
         return new Verdict(waiting, stop, held ? firstOf(waiting.message(), open.heldUnits()) : null);
+    }
+
+    /// Whether the open units that are not held only have spared restarts. Those rank behind all others.
+    private boolean areOthersSpared(Rollout rollout) {
+        Ring first = tallies[firstUnit];
+        return Expedite.firstSparedRing(rollout.rings().expedite()) != Expedite.NO_RING
+                && first != null
+                && first.heldUnits() > 0
+                && first.pending() > 0;
     }
 
     /// The wait of the unit that is due first; if all are held, that of the first one in the lowest ring.

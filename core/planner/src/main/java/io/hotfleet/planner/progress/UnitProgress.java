@@ -177,8 +177,21 @@ public record UnitProgress(
         return unit().ring() >= Expedite.firstSparedRing(rollout.rings().expedite()) && needsRestart(member);
     }
 
+    /// The freeze that keeps the machine from its next step in this rollout now.
+    public Optional<FreezeCalendar.Period> freeze(Member member) {
+        return freezes(member)
+                .during(unit().ring(), reader.minute(), reader.minute() + 1)
+                .or(() -> sparingFreeze(member));
+    }
+
+    private Optional<FreezeCalendar.Period> sparingFreeze(Member member) {
+        return Expedite.sparingFreeze(
+                        rollout.rings().expedite(), reader.plan().freezes(), unit().ring(), reader.minute())
+                .filter(unused -> needsRestart(member));
+    }
+
     /// The freezes that the machine's next step in this rollout may not pass.
-    public FreezeCalendar freezes(Member member) {
+    private FreezeCalendar freezes(Member member) {
         Expedite expedite = reader.gates().expedited().get(rollout.key().id().value());
         long passed = expedite == null ? 0 : expedite.freezesPassed(needsRestart(member), reader.minute());
         String has = facts.snapshot().node(member.number()).kb();
@@ -201,10 +214,10 @@ public record UnitProgress(
                 Waiting.until(
                         code,
                         members().stream()
-                                .flatMap(
-                                        member -> freezes(member)
-                                                .delaying(unit().window(), unit().ring(), reader.minute(), until)
-                                                .stream())
+                                .flatMap(member -> freezes(member)
+                                        .delaying(unit().window(), unit().ring(), reader.minute(), until)
+                                        .or(() -> sparingFreeze(member))
+                                        .stream())
                                 .findFirst()
                                 .map(FreezeCalendar.Period::why)
                                 .orElseGet(() -> WaitText.WINDOW_AWAITED.of(name)),

@@ -1,5 +1,8 @@
 package io.hotfleet.planner.ring;
 
+import io.hotfleet.domain.fleet.FreezeCalendar;
+import java.util.Comparator;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +35,17 @@ public record Expedite(int soakMinutes, long restartsUntil, long freezesBefore, 
 
     public Expedite sparing(int ring) {
         return new Expedite(soakMinutes, restartsUntil, freezesBefore, ring);
+    }
+
+    /// The freeze for whose end the restarts of a ring wait, because they are spared. It may be another ring's.
+    public static Optional<FreezeCalendar.Period> sparingFreeze(
+            @Nullable Expedite expedite, FreezeCalendar freezes, int ring, long minute) {
+        return expedite == null || ring < expedite.sparedFrom
+                ? Optional.empty()
+                : freezes.periods().stream()
+                        .filter(freeze -> freeze.start() <= minute && freeze.start() < expedite.freezesBefore)
+                        .filter(freeze -> freeze.end() > minute)
+                        .max(Comparator.comparingLong(FreezeCalendar.Period::end));
     }
 
     public static int firstSparedRing(@Nullable Expedite expedite) {

@@ -146,7 +146,8 @@ final class LiveDecisions {
             if (unit.state().due() <= minute && !liveness.postpones(unit.unit())) {
                 UnitSnapshot now = unit.state().open() == null ? decide(planner, unit) : await(planner, unit);
                 long review = in.policy().hasAutoGate()
-                        ? MachineReview.next(in, now, holds.get(now.unit().number()))
+                        ? MachineReview.next(
+                                in, rollouts, now, holds.get(now.unit().number()))
                         : Minutes.NEVER;
                 units.put(review < now.state().due() ? now.due(review) : now);
             }

@@ -2,6 +2,7 @@ package io.hotfleet.planner.round;
 
 import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Mark;
@@ -9,13 +10,16 @@ import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.policy.Offer;
+import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.ring.RolloutGates;
 import io.hotfleet.planner.selection.LiveSelector;
+import io.hotfleet.planner.selection.Selection;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.LiveState;
 import io.hotfleet.planner.state.LiveView;
 import io.hotfleet.planner.state.Withdrawals;
 import io.hotfleet.planner.state.WorkingSet;
+import io.hotfleet.planner.unit.SelectedUpdate;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
@@ -33,13 +37,16 @@ import org.jspecify.annotations.Nullable;
 ///
 /// - A machine that stays away from its installation is overdue. If it returns without the update, its command ends.
 /// - Under the automatic gate, a lone power loss or unexplained restart lapses after a day, and a machine whose own
-///   trouble lasts to the middle or the end of a window has missed that window.
+///   trouble lasts to the middle or the end of a window has missed that window. If an expedite frees it from its
+///   window, an hour takes the window's place.
 @NullMarked
 record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
     private static final long LAPSE_MINUTES = Duration.ofDays(1).toMinutes();
 
     /// Takes the place of the window for a machine that has none.
     private static final long TURN_MINUTES = Duration.ofHours(6).toMinutes();
+
+    private static final long EXPEDITED_TURN_MINUTES = Duration.ofHours(1).toMinutes();
 
     void run() {
         Map<Integer, Obstacle> held =
@@ -149,29 +156,61 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
         if (since == Minutes.NEVER && isStuck(held)) {
             since = unit.state().at();
         }
-        Offer due = since == Minutes.NEVER || marks.has(Mark.Kind.OUTAGE)
-                ? null
+        if (since == Minutes.NEVER || marks.has(Mark.Kind.OUTAGE)) {
+            return marks;
+        }
+        int ring = unit.unit().ring();
+        SelectedUpdate urgent = urgent(node, member, ring);
+        Offer due = urgent != null
+                ? urgent.offer()
                 : new LiveSelector(in.selector(gates))
-                        .select(node, member, unit.unit().ring(), in.minute())
+                        .select(node, member, ring, in.minute())
                         .map(next -> next.update().offer())
                         .orElse(null);
         Mark.Event known = marks.first(Mark.Kind.MISSED_WINDOW);
         if (due == null || (known != null && known.at() >= due.appears())) {
             return marks;
         }
-        long from = Math.max(since, gates.opens(due, unit.unit().ring(), member));
-        // If it has not returned from its installation, the update may be the cause.
+        long from = Math.max(since, gates.opens(due, ring, member));
+        if (from >= in.minute()) {
+            return marks;
+        }
         MaintenanceWindow window = unit.unit().window();
         long patience = window == null
                 ? TURN_MINUTES
                 : Duration.ofSeconds(window.seconds() / 4).toMinutes();
-        return from < in.minute() && turnEnds(in, unit, from, patience) <= in.minute() && !isInstalling(in, unit, node)
+        long ends = urgent == null ? turnEnds(in, unit, from, patience) : from + EXPEDITED_TURN_MINUTES;
+        // If it has not returned from its installation, the update may be the cause.
+        return ends <= in.minute() && !isInstalling(in, unit, node)
                 ? marks.with(new Mark.Event(Mark.Kind.MISSED_WINDOW, null, in.minute(), false))
                 : marks;
     }
 
+    /// The update that an expedite lets the machine begin now, whatever its window; or null.
+    private @Nullable SelectedUpdate urgent(Node node, Member member, int ring) {
+        Map<String, Expedite> expedited = gates.expedited();
+        if (expedited.isEmpty() || in.policy().installer() == Policy.Installer.EXTERNAL) {
+            return null;
+        }
+        long minute = in.minute();
+        return new LiveSelector(in.selector(gates).among(offer -> expedited.containsKey(offer.rollout())))
+                .select(node, member, ring, minute)
+                .map(Selection::update)
+                .filter(update -> {
+                    Expedite expedite = expedited.get(update.offer().rollout());
+                    return expedite != null
+                            && (!update.restart() || minute < expedite.restartsUntil())
+                            && in.plan()
+                                    .freezes()
+                                    .passing(expedite.freezesBefore())
+                                    .during(ring, minute, minute + 1)
+                                    .isEmpty();
+                })
+                .orElse(null);
+    }
+
     /// When a unit that has just been decided needs its next review; or NEVER.
-    static long next(LiveView in, UnitSnapshot unit, @Nullable Obstacle held) {
+    static long next(LiveView in, RolloutGates gates, UnitSnapshot unit, @Nullable Obstacle held) {
         if (held == null && !unit.hasMarks()) {
             return Minutes.NEVER;
         }
@@ -179,6 +218,10 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
         for (Node node : unit.nodes()) {
             if (isStuck(held) || node.marks().troubledSince() < Minutes.NEVER) {
                 next = Math.min(next, turnEnds(in, unit, in.minute(), 0));
+                if (!gates.expedited().isEmpty() && !node.marks().has(Mark.Kind.MISSED_WINDOW)) {
+                    // On the hour, so that deciding the unit again does not postpone its review.
+                    next = Math.min(next, (in.minute() / EXPEDITED_TURN_MINUTES + 1) * EXPEDITED_TURN_MINUTES);
+                }
             }
             for (Mark mark : node.marks().entries()) {
                 long lapses = lapses(mark, node.marks());

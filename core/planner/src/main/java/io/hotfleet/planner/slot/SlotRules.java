@@ -24,6 +24,7 @@ import io.hotfleet.planner.restart.RelatedMachines;
 import io.hotfleet.planner.restart.RestartRules;
 import io.hotfleet.planner.restart.RestartSlot;
 import io.hotfleet.planner.restart.Restraints;
+import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.ring.RingGate;
 import io.hotfleet.planner.ring.RolloutGates;
 import io.hotfleet.planner.selection.LiveSelector;
@@ -318,7 +319,10 @@ record SlotRules(
 
     private Optional<Obstacle> closed(Offer offer, int ring, Member member, long minute) {
         if (rollouts.opens(offer, ring, member) <= minute) {
-            return restraints.missingApproval(offer, policy()).map(as(WaitCode.APPROVAL));
+            return restraints
+                    .missingApproval(offer, policy())
+                    .map(as(WaitCode.APPROVAL))
+                    .or(() -> spared(offer, ring, minute));
         }
         RolloutGates.Entry rollout = rollouts.of(offer).orElse(null);
         if (rollout == null) {
@@ -333,6 +337,19 @@ record SlotRules(
                     case HALTED -> new Obstacle(WaitCode.HOLD, RolloutReason.PAUSED_OR_STOPPED.of(rollout.id()));
                     case ACTIVE, FINISHED -> new Obstacle(WaitCode.SOAK, opening(rollout, ring, minute));
                 });
+    }
+
+    /// The ring has opened only for the hotpatch, and another tool may install the update that restarts.
+    private Optional<Obstacle> spared(Offer offer, int ring, long minute) {
+        Expedite expedite = rollouts.expedited().get(offer.rollout());
+        return ring < Expedite.firstSparedRing(expedite)
+                ? Optional.empty()
+                : Expedite.sparingFreeze(expedite, known.plan().freezes(), ring, minute)
+                        .map(WaitReasons::frozen)
+                        // The freeze is over, but no round has yet returned the rollout to its first frozen ring.
+                        .or(() -> Optional.of(new Obstacle(
+                                WaitCode.SOAK,
+                                RolloutReason.OPENS_WHEN_DONE.of(offer.rollout(), policy().ringName(ring)))));
     }
 
     private boolean isFirstToGo(int ring, Member member) {

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.Freeze;
+import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.PolicySetting;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.entitlement.Entitlement;
 import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.problem.ProblemKind;
@@ -15,10 +18,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FreezeTest extends FleetStory {
     private static final LocalDate DAY = LocalDate.parse("2025-02-13");
+    private static final String ONE_PILOT = RINGS.replace("50", "25");
 
     @Test
     void anUnstartedCommandIsWithdrawnInTimeAndOnlyALongWaitIsAProblem() {
@@ -141,6 +148,100 @@ class FreezeTest extends FleetStory {
         steer(FEBRUARY).expedite(0, 0, true);
 
         assertThat(work()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPilotThatIsDownGetsAStandInWithinTwoHoursOfAnExpedite(boolean inFreeze) {
+        window = MaintenanceWindow.parse("saturday 22:00-04:00 UTC");
+        if (inFreeze) {
+            frozen(ONE_PILOT, AUTO);
+        } else {
+            create(ONE_PILOT, AUTO);
+        }
+        servers("s", 4);
+        settle();
+        switchOff(ring(0).getFirst());
+
+        steer(FEBRUARY).expedite(30, 0, inFreeze);
+        assertThat(work()).isEmpty();
+        IntStream.range(0, 12).forEach(_ -> settle(Duration.ofMinutes(10)));
+        assertThat(work()).singleElement().asString().endsWith(HOTPATCH);
+        settle(Duration.ofMinutes(30));
+        assertThat(work()).hasSize(2).allMatch(command -> command.endsWith(HOTPATCH));
+    }
+
+    @Test
+    void aPilotWithAnExpiredEntitlementDoesNotHoldAPassingExpedite() {
+        window = MaintenanceWindow.parse("saturday 22:00-04:00 UTC");
+        frozen(RINGS, AUTO);
+        servers("s", 4);
+        settle();
+        fleet.entitle(number(ring(0).getFirst()), new Entitlement(0, Minutes.of(now), true, List.of()));
+
+        steer(FEBRUARY).expedite(0, 0, true);
+        workWithout(Duration.ofHours(2), _ -> {});
+
+        assertThat(counts(FEBRUARY).done()).isEqualTo(3);
+    }
+
+    @Test
+    void aPilotThatIsDownMissesNoTurnInAFreezeThatTheExpediteDoesNotPass() {
+        frozen(ONE_PILOT, AUTO);
+        servers("s", 4);
+        settle();
+        switchOff(ring(0).getFirst());
+
+        steer(FEBRUARY).expedite(30, 0, false);
+        settle();
+        settle(Duration.ofDays(1));
+
+        assertThat(counts(FEBRUARY).absent()).isZero();
+    }
+
+    @Test
+    void aPilotThatIsDownStallsAPassingExpediteVisiblyUnderAStrictGate() {
+        frozen(RINGS, GATE);
+        servers("s", 6);
+        settle();
+        notEligible(ring(0).getFirst());
+        switchOff(ring(0).getLast());
+
+        steer(FEBRUARY).expedite(30, 0, true);
+        assertThat(work()).containsExactly(ring(0).get(1) + " " + HOTPATCH);
+        settle(Duration.ofHours(1));
+
+        assertThat(status(FEBRUARY)).isEqualTo("HELD NODE_DOWN");
+        assertThat(Problems.of(fleet.context())).extracting(Problem::kind).contains(ProblemKind.STALLED);
+    }
+
+    @Test
+    void aSparedRestartInAnUnfrozenRingIsListedAndGetsNoSlot() {
+        create(RINGS);
+        fleet.setPolicy(policy(RINGS)
+                .with(
+                        PolicySetting.FREEZES,
+                        List.of(new Freeze("audit", DAY.minusDays(3), DAY.plusDays(2), "pilot", null))));
+        servers("s", 4);
+        settle();
+        String pilot = ring(0).getLast();
+        String later = ring(1).getLast();
+        notEligible(pilot);
+        notEligible(later);
+        settle();
+        steer(FEBRUARY).expedite(0, 0, true);
+        assertThat(work()).hasSize(2).allMatch(command -> command.endsWith(HOTPATCH));
+
+        assertThat(refusal(later)).contains("the freeze audit");
+        assertThat(Problems.of(fleet.context()))
+                .filteredOn(problem -> problem.id().equals("FREEZE"))
+                .flatExtracting(Problem::names)
+                .containsExactlyInAnyOrder(pilot, later);
+
+        settle(Duration.ofDays(5));
+        assertThat(slot(later, "cau")).isEqualTo("SOAK");
+        assertThat(work())
+                .containsExactly(pilot + " " + CUMULATIVE + " restart", later + " " + CUMULATIVE + " restart");
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.planner.action.Steering;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Reason;
+import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.rollout.Rollout;
@@ -18,6 +19,8 @@ import java.util.stream.Stream;
 
 /// Which rollouts operators have expedited, and the rules that follow from that and from `hotpatchWindow`.
 final class Expedites {
+    private static final int ABSENCE_MINUTES = 120;
+
     private final World world;
 
     // By the ids of rollouts. A ring that a short soak has opened stays open, so the soak is not forgotten.
@@ -28,6 +31,12 @@ final class Expedites {
     private final Map<String, Long> exceptions = new HashMap<>();
     private final Set<String> everPassing = new HashSet<>();
 
+    /// Since when the rounds have found each pilot down while it could install an expedited hotpatch.
+    private Map<Absence, Long> absences = Map.of();
+
+    /// @param seq the pilot's last report
+    private record Absence(Machine pilot, int seq, String rollout) {}
+
     Expedites(World world) {
         this.world = world;
     }
@@ -35,7 +44,10 @@ final class Expedites {
     void expedite(String rollout, Dice dice) {
         int soak = dice.of(0, 10, 60);
         int restarts = dice.of(0, 0, 30, 3 * World.DAY);
-        boolean passes = world.schedules.wantsException(dice);
+        expedite(rollout, soak, restarts, world.schedules.wantsException(dice));
+    }
+
+    void expedite(String rollout, int soak, int restarts, boolean passes) {
         if (steer(rollout, steering -> steering.expedite(soak, restarts, passes))) {
             exceptions.remove(rollout);
             if (passes) {
@@ -76,8 +88,7 @@ final class Expedites {
 
     /// Whether an operator has let the command pass a freeze that begins in this minute.
     boolean passes(Command command, long freezeStart) {
-        Predicate<String> excepted =
-                key -> exceptions.containsKey(key) && freezeStart < exceptions.get(key) + 7L * World.DAY;
+        Predicate<String> excepted = key -> isExcepted(key, freezeStart);
         Update has = world.machine(command.machine()).has;
         if (command.action() == Command.Action.FIX || command.isForOthers()) {
             return false;
@@ -94,9 +105,70 @@ final class Expedites {
                                 .anyMatch(id -> !command.restart() || world.now < restartsUntil.get(id)));
     }
 
-    /// Whether the update is a hotpatch that may have gone through a freeze without this machine's restart.
-    boolean mayHaveSpared(Machine machine, Update update) {
-        return update.isHotpatch() && everPassing.contains(update.rollout) && !update.awaits(machine);
+    /// The automatic gate passes by a pilot that is down within hours, whatever its window.
+    void afterRound() {
+        Map<Absence, Long> now = new HashMap<>();
+        for (Machine pilot : world.ring(0)) {
+            Update update = world.vendor.newestFor(pilot);
+            if (pilot.signedOff && pilot.work == null && pilot.batch == 0 && couldInstallNow(pilot, update)) {
+                Absence absence = new Absence(pilot, pilot.seq, update.rollout);
+                long since = Math.max(world.outageEnded, absences.getOrDefault(absence, world.now));
+                now.put(absence, since);
+                world.rollouts().stream()
+                        .filter(rollout -> rollout.key().id().value().equals(update.rollout))
+                        .filter(rollout -> world.now > since + ABSENCE_MINUTES
+                                && !rollout.state().halted())
+                        .forEach(rollout -> Violation.check(
+                                world.counts(rollout).excused() > 0,
+                                "an expedited hotpatch does not wait for a pilot that is down",
+                                pilot,
+                                update));
+            }
+        }
+        absences = now;
+    }
+
+    private boolean couldInstallNow(Machine pilot, Update update) {
+        return world.policy.hasAutoGate()
+                && world.policy.installer() != Policy.Installer.EXTERNAL
+                && restartsUntil.containsKey(update.rollout)
+                && update.isHotpatch()
+                && update.awaits(pilot)
+                && pilot.is(Machine.Verdict.ELIGIBLE, world.now)
+                && !pilot.isIrregular(update)
+                && pilot.failed.isEmpty()
+                && pilot.skipped.isEmpty()
+                && world.blocked.isEmpty()
+                && !world.schedules.isFrozen(pilot, world.now, start -> isExcepted(update.rollout, start));
+    }
+
+    /// Another tool may install the cumulative update. A hotpatch that has passed a freeze was no trial of that.
+    void checkSlot(Machine machine, Update update) {
+        if (!everPassing.contains(update.rollout)
+                || world.everFinished.contains(update.rollout)
+                || !machine.lacks(update)) {
+            return;
+        }
+        for (Machine earlier : world.machines) {
+            boolean spared = earlier.ring < machine.ring
+                    && earlier.lacks(update)
+                    && earlier.is(Machine.Verdict.NOT_ELIGIBLE, world.now)
+                    && world.schedules.isFrozen(earlier, world.now, _ -> false);
+            Violation.check(
+                    !spared || world.rollouts().stream().noneMatch(rollout -> spares(rollout, update, earlier)),
+                    "another tool gets no slot ahead of a spared restart",
+                    machine,
+                    earlier);
+        }
+    }
+
+    private static boolean spares(Rollout rollout, Update update, Machine machine) {
+        return rollout.key().id().value().equals(update.rollout)
+                && Expedite.firstSparedRing(rollout.rings().expedite()) <= machine.ring;
+    }
+
+    private boolean isExcepted(String key, long freezeStart) {
+        return exceptions.containsKey(key) && freezeStart < exceptions.get(key) + 7L * World.DAY;
     }
 
     /// Whether the command may begin outside its window.

@@ -15,6 +15,7 @@ public final class History {
     private static final int WITH_CONTROLLERS_ONE_IN = 3;
     private static final int REINSTALLED_ONE_IN = 4;
     private static final int UNDONE_BY_KB_ONE_IN = 11;
+    private static final int EMERGENCY_ONE_IN = 13;
 
     private final long seed;
     private final List<Event> events;
@@ -73,6 +74,9 @@ public final class History {
             simulation.registrar.create(store, dice);
             simulation.passUntil(simulation.world.now + 1);
             simulation.round();
+            if (seed % EMERGENCY_ONE_IN == 5) {
+                simulation.world.schedules.emergency(simulation, new Dice(seed + 5));
+            }
             for (Event event : events) {
                 if (seed % MONITORED_ONE_IN == 0) {
                     simulation.world.monitoring.happen(new Dice(~event.seed()));

@@ -262,6 +262,9 @@ final class Oracle {
                     && (work.command() == null || !work.command().isForOthers())) {
                 checkSpread(machine, work.update());
             }
+            if (work.action() != Command.Action.UNINSTALL && work.command() == null) {
+                world.expedites.checkSlot(machine, world.vendor.newestFor(machine));
+            }
             if (work.action() == Command.Action.INSTALL && work.command() == null) {
                 check(
                         !world.halted.contains(work.update().rollout),

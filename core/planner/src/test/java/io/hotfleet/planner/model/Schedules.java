@@ -1,5 +1,6 @@
 package io.hotfleet.planner.model;
 
+import io.hotfleet.domain.fleet.FailureGate;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 
 /// The schedules and freezes of every fourth fleet. They have their own dice, so that other choices stay the same.
@@ -109,7 +111,7 @@ final class Schedules {
             // Without this, few histories would have an expedite or an undo during a freeze.
             Dice own = new Dice(windows.seed());
             world.expedites.passWithUndo(own);
-            if (world.machines.stream().anyMatch(machine -> isFrozen(machine, world.now, null))) {
+            if (world.machines.stream().anyMatch(machine -> isFrozenFor(machine, world.now, null))) {
                 world.expedites.expedite(world.vendor.newest().rollout, own);
             }
         }
@@ -127,6 +129,41 @@ final class Schedules {
         }
     }
 
+    /// An update is expedited while the pilots are frozen, and one of them is down or needs a restart.
+    void emergency(Simulation simulation, Dice dice) {
+        Update newest = world.vendor.newest();
+        List<Machine> pilots = world.ring(0).stream()
+                .filter(machine -> machine.isIdle() && machine.canInstall(newest))
+                .toList();
+        if (pilots.isEmpty() || !newest.isHotpatch() || world.policy.rings().size() < 2) {
+            return;
+        }
+        LocalDate today = LocalDate.ofInstant(Minutes.instant(world.now), ZONE);
+        simulation.operator.setPolicy(world.policy
+                .with(PolicySetting.FAILURE_GATE, FailureGate.AUTO)
+                .with(
+                        PolicySetting.FREEZES,
+                        List.of(new Freeze("pilots", today, today.plusDays(1), world.policy.ringName(0), null))));
+        if (pilots.size() == 1 || dice.oneIn(3)) {
+            simulation.agents.switchOff(dice.pick(pilots), true);
+        } else {
+            simulation.operator.entitle(
+                    List.of(dice.pick(pilots)), Machine.Verdict.NOT_ELIGIBLE, RandomFleet.ENTITLED_MINUTES);
+        }
+        List<Machine> later =
+                world.ring(world.policy.rings().size() - 1).stream().limit(1).toList();
+        simulation.operator.entitle(later, Machine.Verdict.NOT_ELIGIBLE, RandomFleet.ENTITLED_MINUTES);
+        simulation.operator.approveAll();
+        world.expedites.expedite(newest.rollout, 0, 0, true);
+        for (long end = world.now + 4 * 60; world.now < end; ) {
+            simulation.hurry();
+            simulation.step();
+            simulation.passUntil(world.now + 30);
+        }
+        simulation.round();
+        later.stream().filter(Machine::isIdle).forEach(simulation.agents::useOtherTool);
+    }
+
     /// The machines of the named schedule move with it.
     void follow(Policy policy) {
         for (Machine machine : world.machines) {
@@ -141,12 +178,19 @@ final class Schedules {
     }
 
     /// @param command null for work that Hotfleet has not ordered
-    boolean isFrozen(Machine machine, long minute, Command command) {
+    boolean isFrozenFor(Machine machine, long minute, Command command) {
+        return isFrozen(
+                machine,
+                minute,
+                start -> command != null
+                        && (world.requests.passesFreeze(command) || world.expedites.passes(command, start)));
+    }
+
+    /// @param passed whether the freeze that begins in a minute does not count
+    boolean isFrozen(Machine machine, long minute, LongPredicate passed) {
         LocalDate day = LocalDate.ofInstant(Minutes.instant(minute), ZONE);
         return world.policy.allFreezes().stream()
-                .filter(freeze -> command == null
-                        || !(world.requests.passesFreeze(command)
-                                || world.expedites.passes(command, midnight(freeze.from()))))
+                .filter(freeze -> !passed.test(midnight(freeze.from())))
                 .anyMatch(freeze -> !day.isBefore(freeze.from())
                         && !day.isAfter(freeze.to())
                         && (freeze.ring() == null
@@ -162,7 +206,7 @@ final class Schedules {
     /// Whether it begins or ends in a freeze, whatever exceptions there are.
     boolean runsIntoFreeze(Command command) {
         Machine machine = world.machine(command.machine());
-        return isFrozen(machine, command.at(), null) || isFrozen(machine, command.at() + minutes(command), null);
+        return isFrozenFor(machine, command.at(), null) || isFrozenFor(machine, command.at() + minutes(command), null);
     }
 
     /// By default a hotpatch takes 2 minutes, another update 25, and a restart 8.
@@ -176,7 +220,7 @@ final class Schedules {
             Violation.check(
                     !active
                             || !seen.add(command)
-                            || !isFrozen(world.machine(command.machine()), command.at() + minutes(command), command)
+                            || !isFrozenFor(world.machine(command.machine()), command.at() + minutes(command), command)
                             || command.at() < world.now,
                     "nothing starts that would run into a freeze",
                     command);

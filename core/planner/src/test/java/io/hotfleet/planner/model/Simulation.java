@@ -50,6 +50,7 @@ final class Simulation {
         world.site.afterRound(feed);
         oracle.afterRound(feed);
         world.schedules.afterRound(feed);
+        world.expedites.afterRound();
         world.machines.forEach(machine -> machine.commandedInLastRound = false);
         feed.forEach(command -> world.machine(command.machine()).commandedInLastRound = true);
         Violation.check(missed == 0, "the sweep finds no unit asleep with work to do");

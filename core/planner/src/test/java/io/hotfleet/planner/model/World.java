@@ -197,7 +197,7 @@ final class World {
     /// @param command may have an exception from a freeze; or null
     boolean isHeld(Machine machine, Command command) {
         return paused
-                || schedules.isFrozen(machine, now, command)
+                || schedules.isFrozenFor(machine, now, command)
                 || backups.holds(machine)
                 || holds.values().stream()
                         .anyMatch(hold -> (hold.until() == null || Minutes.of(hold.until()) > now)
