@@ -208,6 +208,26 @@ class PolicySettingsTest {
     }
 
     @Test
+    void anExtraWindowFromElsewhereEndsWhenAFileNamesOtherMachinesInItsRing() {
+        String rings = "rings: [{name: pilot, %s, soak: %s}, {name: broad, share: 100%%}]";
+        Policy live = stated(rings.formatted("machines: [a, b], extraWindow: thursday 19:00-23:00", "2d"))
+                .ofNewFleet();
+        DeclaredPolicy older = stated(rings.formatted("share: 10%", "2d"));
+
+        assertThat(older.appliedTo(live, older)).isEqualTo(older.ofNewFleet());
+        assertThat(stated("").appliedTo(live, older).extraWindows()).isNull();
+        assertThat(stated(rings.formatted("machines: [a, c]", "2d"))
+                        .appliedTo(live, older)
+                        .extraWindows())
+                .isNull();
+        assertThat(stated(rings.formatted("machines: [b, a]", "3d"))
+                        .appliedTo(live, older)
+                        .extraWindows())
+                .containsOnlyKeys("pilot");
+        assertThat(stated("").appliedTo(live, DeclaredPolicy.NONE)).isEqualTo(live);
+    }
+
+    @Test
     void assumptionsAreStoredWithoutThoseOfRehearsals() throws IOException {
         String stored = JSON.writeValueAsString(
                 Sources.read("servers: [a]\nassumptions: {restart: 1m, softRestart: 20s, otherRestartsPerYear: 2}")

@@ -142,6 +142,9 @@ public record DeclaredPolicy(
             // A deleted line must not move every window to UTC.
             case SettingType.Zone() when zone == null -> live.zone();
             case SettingType.Schedules() -> merged(live.schedules(), owned.schedules, schedules);
+            case SettingType.WindowsByRing windows
+            when setting == PolicySetting.EXTRA_WINDOWS ->
+                merged(extraWindowsOfSameMachines(live, owned), owned.extraWindows, extraWindows);
             case SettingType.WindowsByRing windows ->
                 merged(byRing(setting.setIn(live)), byRing(setting.statedIn(owned)), byRing(setting.statedIn(this)));
             case SettingType.Freezes() -> mergedFreezes(live.freezes(), owned.freezes, freezes);
@@ -150,6 +153,18 @@ public record DeclaredPolicy(
                         ? setting.statedOver(live, this)
                         : setting.setIn(owned.states(setting) ? DEFAULTS : live);
         });
+    }
+
+    /// An extra window was agreed for the machines that its ring named, so it ends with a ring that names others.
+    private Map<String, String> extraWindowsOfSameMachines(Policy live, DeclaredPolicy owned) {
+        Map<String, String> kept = new TreeMap<>(live.allExtraWindows());
+        if (rings != null || owned.rings != null) {
+            List<Policy.Ring> after = rings == null ? List.of() : rings;
+            live.rings().stream()
+                    .filter(ring -> after.stream().noneMatch(ring::namesTheSameAs))
+                    .forEach(ring -> kept.remove(ring.name()));
+        }
+        return kept;
     }
 
     /// A file's `hotpatchWindow` is either a choice or a schedule, so a choice removes the schedule.

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -293,6 +294,13 @@ public record Policy(
 
         public boolean namesMembers() {
             return !machines.isEmpty() || !roles.isEmpty() || assigned != null;
+        }
+
+        boolean namesTheSameAs(Ring other) {
+            return name.equals(other.name)
+                    && Set.copyOf(machines).equals(Set.copyOf(other.machines))
+                    && Set.copyOf(roles).equals(Set.copyOf(other.roles))
+                    && (assigned == null) == (other.assigned == null);
         }
     }
 
