@@ -1,6 +1,8 @@
 package io.hotfleet.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.message.Message;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -34,5 +36,12 @@ public record UnknownRelease(
     public record PrefilledEntry(
             OfferedKind kind,
             List<Release> releases,
-            @Nullable String refusal) {}
+            @Nullable String refusal,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Message message) {
+        public @Nullable Message why() {
+            return Message.besideOptional(refusal, message);
+        }
+    }
 }

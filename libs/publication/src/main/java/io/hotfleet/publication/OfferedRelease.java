@@ -1,10 +1,11 @@
 package io.hotfleet.publication;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.SharedHistory;
+import io.hotfleet.domain.message.EmergencyText;
+import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.inventory.vendor.Section;
 import io.hotfleet.inventory.vendor.VendorDocument;
@@ -31,7 +32,7 @@ public record OfferedRelease(String product, String kb, String title, Instant se
 
     /// @param kind that of a [Release], or `OUT_OF_BAND_HOTPATCH`
     /// @param date null for the Patch Tuesday of its month, or for the first offer if it is out of band
-    /// @throws InvalidInput if the update cannot be of this kind
+    /// @throws KindRefused if the update cannot be of this kind
     public Release entry(Catalogue catalogue, String kind, @Nullable LocalDate date) {
         PublishedUpdate.Kind published =
                 kind.equals("CUMULATIVE") ? PublishedUpdate.Kind.MONTHLY : PublishedUpdate.Kind.valueOf(kind);
@@ -41,13 +42,13 @@ public record OfferedRelease(String product, String kb, String title, Instant se
                 .filter(one -> !one.kb().equals(kb))
                 .toList();
         if (day.isAfter(firstOffered())) {
-            throw refused("it was already offered on " + firstOffered());
+            throw new KindRefused(EmergencyText.KIND_OFFERED_EARLIER.of(firstOffered()));
         }
         if (known.isEmpty()) {
-            throw refused("the catalogue has no release of " + product);
+            throw new KindRefused(EmergencyText.KIND_WITHOUT_RELEASES.of(product));
         }
         if (published.isHotpatch() && !SharedHistory.hasHotpatches(product)) {
-            throw refused(product + " has no hotpatches");
+            throw new KindRefused(EmergencyText.KIND_WITHOUT_HOTPATCHES.of(product));
         }
         int build = known.stream()
                 .map(Release::build)
@@ -72,14 +73,14 @@ public record OfferedRelease(String product, String kb, String title, Instant se
                         0,
                         "offered to machines, and confirmed by an administrator"));
         if (change.rows().isEmpty()) {
-            throw refused(change.lines().getFirst());
+            throw new KindRefused(EmergencyText.KIND_WITHOUT_BASELINE.of(product));
         }
         ObjectNode row = (ObjectNode) change.rows().getFirst();
         row.put("revision", revision).put("confidence", "uncertain").putNull("note");
         Release entry = Section.RELEASES.read(List.of(row), "").getFirst();
         for (Release other : known) {
             if (regular && other.month().equals(entry.month()) && excludes(other, entry)) {
-                throw refused("%s already has %s as its %s".formatted(entry.month(), other.kb(), other.kind()));
+                throw new KindRefused(EmergencyText.KIND_TAKEN.of(entry.month(), other.kb()));
             }
         }
         return entry;
@@ -111,7 +112,18 @@ public record OfferedRelease(String product, String kb, String title, Instant se
         return Release.appears(day).isAfter(seen) ? day.minusDays(1) : day;
     }
 
-    private static InvalidInput refused(String why) {
-        return new InvalidInput("", why);
+    public static final class KindRefused extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final transient Message why;
+
+        KindRefused(Message why) {
+            super(why.toString(), null, false, false);
+            this.why = why;
+        }
+
+        public Message why() {
+            return why;
+        }
     }
 }

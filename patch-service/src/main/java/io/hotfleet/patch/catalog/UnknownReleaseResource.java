@@ -54,6 +54,6 @@ class UnknownReleaseResource {
             @PathParam("kb") String kb, @RestQuery @NotNull OfferedKind kind, @RestQuery @Nullable LocalDate date) {
         List<Release> entries = unknown.entries(kb, kind, date);
         imports.add(entries, caller.get().subject());
-        return new PrefilledEntry(kind, entries, null);
+        return new PrefilledEntry(kind, entries, null, null);
     }
 }

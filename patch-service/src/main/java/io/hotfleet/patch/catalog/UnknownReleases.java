@@ -4,7 +4,6 @@ import io.hotfleet.api.UnknownRelease;
 import io.hotfleet.api.UnknownRelease.OfferedFleet;
 import io.hotfleet.api.UnknownRelease.OfferedKind;
 import io.hotfleet.api.UnknownRelease.PrefilledEntry;
-import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.SharedHistory;
@@ -101,9 +100,9 @@ record UnknownReleases(Database database, OnlineImport imports) {
                     byProduct.computeIfAbsent(SharedHistory.calendarOf(offer.product()), product -> new OfferedRelease(
                                     product, offer.kb(), offer.title(), Minutes.instant(offer.since()))
                             .entry(catalogue, kind.name(), date)));
-            return new PrefilledEntry(kind, List.copyOf(byProduct.values()), null);
-        } catch (InvalidInput e) {
-            return new PrefilledEntry(kind, List.of(), e.getMessage());
+            return new PrefilledEntry(kind, List.copyOf(byProduct.values()), null, null);
+        } catch (OfferedRelease.KindRefused e) {
+            return new PrefilledEntry(kind, List.of(), e.getMessage(), e.why());
         }
     }
 

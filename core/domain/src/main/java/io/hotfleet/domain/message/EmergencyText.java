@@ -47,6 +47,13 @@ public enum EmergencyText implements MessageCode {
     DO_CONFIRM_RELEASE(
             "An administrator of all fleets can confirm a prefilled entry. Until the catalogue has the update, no machine gets it.",
             "Ein Administrator aller Flotten kann einen vorbereiteten Eintrag bestätigen. Solange das Update im Katalog fehlt, erhält es kein Computer."),
+    KIND_OFFERED_EARLIER("it was already offered on {0}", "es wurde schon am {0} angeboten"),
+    KIND_WITHOUT_RELEASES("the catalogue has no release of {0}", "der Katalog enthält kein Release von {0}"),
+    KIND_WITHOUT_HOTPATCHES("{0} has no hotpatches", "für {0} gibt es keine Hotpatches"),
+    KIND_WITHOUT_BASELINE(
+            "the catalogue lacks the baseline of its quarter for {0}; add that first",
+            "im Katalog fehlt die Baseline seines Quartals für {0}; fügen Sie diese zuerst hinzu"),
+    KIND_TAKEN("{0} already has {1} as its regular update", "{0} hat mit {1} bereits sein reguläres Update"),
     LABEL_EXPEDITE_FIX("Expedite {1}", "{1} beschleunigen"),
     WHEN_EXPEDITE_FIX(
             "To protect the machines of all products as soon as possible",
