@@ -20,7 +20,7 @@ public final class LocalRehearsal {
 
     public LocalRehearsal(RehearsalPlan plan) {
         this.plan = plan;
-        this.runs = new RunSet(plan);
+        this.runs = RunSet.distinct(plan);
     }
 
     /// May be called from any thread.

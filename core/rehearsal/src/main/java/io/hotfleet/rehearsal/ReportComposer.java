@@ -108,7 +108,9 @@ final class ReportComposer {
                 fleet.inputMessages(),
                 AssumptionsUsed.of(fleet.assumptions()),
                 AssumptionsUsed.of(fleet.policy()),
-                History.combine(results.values().stream().map(RunResult::digest).toList()));
+                History.combine(results.entrySet().stream()
+                        .map(run -> run.getValue().digests().get(run.getKey()))
+                        .toList()));
     }
 
     private Optional<Message> pace() {

@@ -1,7 +1,10 @@
 package io.hotfleet.rehearsal;
 
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.eligibility.Eligibility;
+import io.hotfleet.inventory.Machine;
 import io.hotfleet.planner.policy.Strategy;
+import io.hotfleet.rehearsal.simulation.FleetEvent;
 import io.hotfleet.rehearsal.simulation.RunProgress;
 import io.hotfleet.rehearsal.simulation.RunResult;
 import io.hotfleet.rehearsal.simulation.RunSpec;
@@ -24,19 +27,40 @@ public final class RunSet {
     static final String ALL_BASELINES = "-ALL";
 
     private final RehearsalPlan plan;
-    private final List<RunSpec> specs;
+    private final List<RunSpec> specs = new ArrayList<>();
 
+    /// The names of all runs, in the order of the report's digest.
+    private final List<String> names = new ArrayList<>();
+
+    /// Every run is a fleet of its own, as the services' progress lists them.
     public RunSet(RehearsalPlan plan) {
+        this(plan, true);
+    }
+
+    private RunSet(RehearsalPlan plan, boolean runsFixes) {
         this.plan = plan;
-        this.specs = new ArrayList<>();
-        for (Strategy strategy : Strategy.values()) {
-            specs.add(spec(strategy, ""));
-        }
-        if (plan.outlook().isUncertain()) {
+        for (String suffix : plan.outlook().isUncertain() ? List.of("", ALL_BASELINES) : List.of("")) {
             for (Strategy strategy : Strategy.values()) {
-                specs.add(spec(strategy, ALL_BASELINES));
+                String name = strategy.name() + suffix;
+                names.add(name);
+                if (!runsFixes && strategy == Strategy.HOTPATCH) {
+                    specs.add(spec(strategy, suffix, List.of(name, Strategy.HOTPATCH_AFTER_FIXES + suffix)));
+                } else if (runsFixes || strategy == Strategy.CUMULATIVE) {
+                    specs.add(spec(strategy, suffix, List.of(name)));
+                }
             }
         }
+    }
+
+    /// If no machine has anything to fix, one run stands for both strategies that hotpatch. Installations in the
+    /// files prevent that, because each run warns in its own name of those that it refuses.
+    static RunSet distinct(RehearsalPlan plan) {
+        boolean hasFixes = plan.input().fleet().machines().stream()
+                .map(Machine::facts)
+                .distinct()
+                .anyMatch(facts -> Eligibility.decide(facts).fixable());
+        return new RunSet(
+                plan, hasFixes || plan.input().events().stream().anyMatch(FleetEvent.Install.class::isInstance));
     }
 
     public RehearsalPlan plan() {
@@ -62,16 +86,15 @@ public final class RunSet {
     private Map<String, RunResult> run(StrategyRunner runner, MachinesAtOnce room, ThreadFactory factory)
             throws InterruptedException {
         Map<String, RunResult> results = new LinkedHashMap<>();
-        specs.forEach(spec -> results.put(spec.name(), null));
+        names.forEach(name -> results.put(name, null));
         try (ExecutorService threads = Executors.newThreadPerTaskExecutor(factory)) {
-            CompletionService<Map.Entry<String, RunResult>> running = new ExecutorCompletionService<>(threads);
+            CompletionService<RunResult> running = new ExecutorCompletionService<>(threads);
             int machines = plan.weight();
-            specs.forEach(spec -> running.submit(
-                    () -> Map.entry(spec.name(), room.within(machines, () -> runner.run(plan.input(), spec)))));
+            specs.forEach(spec -> running.submit(() -> room.within(machines, () -> runner.run(plan.input(), spec))));
             try {
                 for (int i = 0; i < specs.size(); i++) {
-                    Map.Entry<String, RunResult> ended = running.take().get();
-                    results.put(ended.getKey(), ended.getValue());
+                    RunResult ended = running.take().get();
+                    ended.digests().keySet().forEach(name -> results.put(name, ended));
                 }
             } catch (ExecutionException e) {
                 threads.shutdownNow();
@@ -85,12 +108,12 @@ public final class RunSet {
         return results;
     }
 
-    private RunSpec spec(Strategy strategy, String suffix) {
+    private RunSpec spec(Strategy strategy, String suffix, List<String> sameRuns) {
         List<Release> releases = new ArrayList<>(plan.overlay());
         releases.addAll(
                 suffix.isEmpty() ? plan.outlook().planned() : plan.outlook().allBaselines());
         return new RunSpec(
-                strategy.name() + suffix,
+                sameRuns,
                 releases,
                 plan.terms().pricePlan(),
                 plan.terms().detail() && suffix.isEmpty(),

@@ -4,6 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
 /// What happened in one play, in global order, as a SHA-256.
 ///
@@ -14,7 +17,7 @@ import java.util.HexFormat;
 public final class History {
     private static final int TEXT_BYTES_MAX = 4096;
 
-    private final MessageDigest digest = sha256();
+    private final Map<String, MessageDigest> digests = new LinkedHashMap<>();
     private final EventQueue waiting;
     private final String[] machines;
     private final byte[] line = new byte[TEXT_BYTES_MAX];
@@ -25,9 +28,16 @@ public final class History {
     /// @param play the first word of the history, such as the strategy
     /// @param machines names by index; kept, not copied
     public History(String play, String[] machines) {
+        this(List.of(play), machines);
+    }
+
+    /// The history of several plays that have the same events.
+    public History(List<String> plays, String[] machines) {
         this.machines = machines;
         this.waiting = new EventQueue(Math.max(machines.length, 16));
-        digest.update((play + '\n').getBytes(StandardCharsets.UTF_8));
+        for (String play : plays) {
+            digests.computeIfAbsent(play, absent -> sha256()).update((play + '\n').getBytes(StandardCharsets.UTF_8));
+        }
     }
 
     /// @param seq number of the machine's report
@@ -49,7 +59,9 @@ public final class History {
             word(machines[waiting.subject()]);
             number(waiting.cargo() >>> 8);
             number(waiting.cargo() & 0xFF);
-            digest.update(line, 0, length);
+            for (MessageDigest digest : digests.values()) {
+                digest.update(line, 0, length);
+            }
             events++;
         }
     }
@@ -59,9 +71,13 @@ public final class History {
     }
 
     /// Settles what is left and closes the history; call it once.
-    public String close() {
+    ///
+    /// @return the digest of each play
+    public Map<String, String> close() {
         settle(Long.MAX_VALUE);
-        return HexFormat.of().formatHex(digest.digest());
+        Map<String, String> closed = new LinkedHashMap<>();
+        digests.forEach((play, digest) -> closed.put(play, HexFormat.of().formatHex(digest.digest())));
+        return closed;
     }
 
     /// The SHA-256 of several histories, in the order given.

@@ -54,6 +54,6 @@ class HistoryTest {
     private static String digest(String play, long minute, int machine, int seq, int outcome) {
         History history = new History(play, MACHINES);
         history.add(minute, machine, seq, outcome);
-        return history.close();
+        return history.close().get(play);
     }
 }

@@ -219,8 +219,12 @@ public record OutageLog(OutageCount earlier, List<Outage> recent) {
 
     /// For a cluster whose witness no other cluster serves, or not any more.
     OutageLog unserved(long minute) {
-        boolean lasts = recent.stream().anyMatch(one -> one.part() == Part.WITNESS_CLUSTER && one.lasts());
-        return lasts ? ended(Part.WITNESS_CLUSTER, "", minute) : this;
+        for (Outage one : recent) {
+            if (one.part() == Part.WITNESS_CLUSTER && one.lasts()) {
+                return ended(Part.WITNESS_CLUSTER, "", minute);
+            }
+        }
+        return this;
     }
 
     public OutageLog withResync(int minutes) {

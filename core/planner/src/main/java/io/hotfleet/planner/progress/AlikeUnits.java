@@ -6,6 +6,7 @@ import io.hotfleet.planner.rollout.RolloutProgress;
 import io.hotfleet.planner.selection.Situation;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,11 @@ final class AlikeUnits {
 
     private Kind root = new Kind();
     private int kinds;
+    private final BitSet unchanged = new BitSet();
+
+    /// By machine, the branch of its ring and situation when it was last counted.
+    private @Nullable Kind[] seen = {};
+
     private List<Object> basis = List.of();
 
     /// A tree whose levels are the ring and then each machine's situation. Neighbours mostly take the same branch.
@@ -49,6 +55,9 @@ final class AlikeUnits {
             root = new Kind();
             kinds = 0;
         }
+        if (seen.length <= reader.in().topology().lastMachine()) {
+            seen = new Kind[reader.in().topology().lastMachine() + 1];
+        }
     }
 
     /// The unit's tallies in the order of the rollouts, for the caller to fill in; null if the unit is troubled.
@@ -60,7 +69,8 @@ final class AlikeUnits {
             return null;
         }
         UnitSnapshot unit = facts.snapshot();
-        Kind kind = root.then(unit.unit().ring());
+        Kind ring = root.then(unit.unit().ring());
+        Kind kind = ring;
         for (int i = 0; i < unit.nodes().size(); i++) {
             Node node = unit.nodes().get(i);
             Situation own = Situation.of(
@@ -70,12 +80,21 @@ final class AlikeUnits {
                     || (!facts.incidents().isEmpty() && facts.incidents().containsKey(node.machine()))) {
                 return null;
             }
-            kind = kind.then(own);
+            Kind alone = ring.then(own);
+            unchanged.set(node.machine(), alone.equals(seen[node.machine()]));
+            seen[node.machine()] = alone;
+            kind = i == 0 ? alone : kind.then(alone);
         }
         if (kind.tallies.length == 0) {
             kind.tallies = new RolloutProgress.Ring[rollouts];
             kinds++;
         }
         return kind.tallies;
+    }
+
+    /// Whether a machine of an untroubled unit was in the same situation, under the same gates,
+    /// at the last two calls of [#of].
+    boolean isUnchanged(int machine) {
+        return unchanged.get(machine);
     }
 }

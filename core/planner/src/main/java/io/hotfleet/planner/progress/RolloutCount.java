@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -97,12 +98,14 @@ public final class RolloutCount {
     /// Returns the unit's tally if it also applies to [AlikeUnits]; otherwise null.
     ///
     /// @param known such a result for a unit like this one
+    /// @param unchanged see [AlikeUnits#isUnchanged]
     @SuppressWarnings("ReferenceEquality") // equal tallies are one instance
     @Nullable
-    Ring put(UnitProgress unit, @Nullable Ring known) {
+    Ring put(UnitProgress unit, @Nullable Ring known, IntPredicate unchanged) {
         UnitState state = unit.facts().snapshot().state();
         Ring before = tallies[state.unit()];
-        boolean same = known != null && known == before && !unusual.get(state.unit());
+        boolean staysUsual = known != null && before != null && !unusual.get(state.unit());
+        boolean same = staysUsual && known == before;
         unusual.set(state.unit(), known == null);
         if (same && known != null && known.openUnits() == 0) {
             // This is the usual case in the rollouts of earlier months.
@@ -110,7 +113,7 @@ public final class RolloutCount {
         }
         Ring now = known == null ? shared.computeIfAbsent(unit.tally(), tally -> tally) : known;
         if (unit.reader().in().policy().hasAutoGate()) {
-            traits.put(unit);
+            traits.put(unit, staysUsual ? unchanged : machine -> false);
             trying.set(
                     state.unit(),
                     state.open() != null

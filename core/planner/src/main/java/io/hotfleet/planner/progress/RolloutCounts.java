@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -183,6 +184,7 @@ public final class RolloutCounts {
             return;
         }
         alike.prepare(reader, rollouts);
+        IntPredicate unchanged = alike::isUnchanged;
         RolloutProgress.Ring[][] known = new RolloutProgress.Ring[read.size()][];
         for (int unit = 0; unit < known.length; unit++) {
             known[unit] = alike.of(reader, read.get(unit), rollouts.size());
@@ -199,9 +201,9 @@ public final class RolloutCounts {
                 }
                 UnitProgress progress = new UnitProgress(reader, read.get(unit), rollout, offer);
                 if (known[unit] == null) {
-                    count.put(progress, null);
+                    count.put(progress, null, unchanged);
                 } else {
-                    known[unit][i] = count.put(progress, known[unit][i]);
+                    known[unit][i] = count.put(progress, known[unit][i], unchanged);
                 }
             }
         }

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// The machines of one rollout by their traits (see [Clearance]). Only the automatic gate needs them.
 @NullMarked
 public final class TraitCount {
-    private final Map<String, Trait> traits = new TreeMap<>();
+    private final Map<String, Trait> traits = new HashMap<>();
     private final List<@Nullable Entry> byMachine = new ArrayList<>();
     private final Map<Entry, Entry> shared = new HashMap<>();
     private final Map<Situation, List<String>> bySituation = new HashMap<>();
@@ -42,6 +43,7 @@ public final class TraitCount {
 
     private @Nullable Map<String, Long> lastSoaked;
     private List<String> unsoaked = List.of();
+    private int harmed;
 
     public enum Part {
         /// A pilot that has the update or is about to get it.
@@ -79,7 +81,6 @@ public final class TraitCount {
         }
     }
 
-    /// In order of name.
     public Map<String, Trait> all() {
         return traits;
     }
@@ -91,6 +92,7 @@ public final class TraitCount {
             lastSoaked = soaked;
             unsoaked = traits.keySet().stream()
                     .filter(name -> !soaked.containsKey(name))
+                    .sorted()
                     .toList();
         }
         return unsoaked;
@@ -102,19 +104,24 @@ public final class TraitCount {
 
     /// Whether too many of the updated machines of one trait, or all of them, have had a stop error or a removal.
     boolean reachesThreshold() {
-        return traits.entrySet().stream()
-                .filter(trait -> trait.getValue().harmed > 0)
-                .anyMatch(trait -> {
-                    int updated =
-                            trait.getValue().updated + (updates.contains(trait.getKey()) ? movedOn.cardinality() : 0);
-                    return trait.getValue().harmed == updated
-                            || HarmLimits.reachesThreshold(trait.getValue().harmed, updated);
-                });
+        return harmed > 0
+                && traits.entrySet().stream()
+                        .filter(trait -> trait.getValue().harmed > 0)
+                        .anyMatch(trait -> {
+                            int updated = trait.getValue().updated
+                                    + (updates.contains(trait.getKey()) ? movedOn.cardinality() : 0);
+                            return trait.getValue().harmed == updated
+                                    || HarmLimits.reachesThreshold(trait.getValue().harmed, updated);
+                        });
     }
 
-    void put(UnitProgress unit) {
-        for (Member member : unit.members()) {
-            put(member.number(), entry(unit, member));
+    /// @param unchanged the machines whose entries are still right
+    void put(UnitProgress unit, IntPredicate unchanged) {
+        for (Member member : unit.facts().snapshot().unit().members()) {
+            if (!unchanged.test(member.number())
+                    && member.product().equals(unit.rollout().key().product())) {
+                put(member.number(), entry(unit, member));
+            }
         }
     }
 
@@ -148,6 +155,7 @@ public final class TraitCount {
     }
 
     private void count(int machine, Entry entry, int sign) {
+        harmed += entry.harmed ? sign : 0;
         for (String name : entry.traits) {
             Trait trait = traits.get(name);
             if (trait == null) {

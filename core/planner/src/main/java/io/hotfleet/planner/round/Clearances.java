@@ -26,29 +26,31 @@ record Clearances(
         boolean lacksPilots) {
     /// @param nextCure see [HarmRecorder#update]
     void update(long nextCure) {
-        for (Rollout rollout : List.copyOf(rollouts.all())) {
-            if (!counts.has(rollout)) {
-                continue;
-            }
+        List<Rollout> counted = new ArrayList<>(rollouts.all());
+        counted.removeIf(rollout -> !counts.has(rollout));
+        boolean maySuspect = new Suspicions(in, rollouts.all()).arePossible();
+        for (int i = 0; i < counted.size(); i++) {
+            Rollout rollout = counted.get(i);
             Clearance before = rollout.clearance();
-            Clearance now = of(rollout, nextCure);
+            Clearance now = of(rollout, month(rollout, counted), maySuspect, nextCure);
             if (now.equals(before)) {
                 continue;
             }
-            rollouts.write(rollout.with(now));
+            counted.set(i, rollout.with(now));
+            rollouts.write(counted.get(i));
             if (!now.soaked().equals(before.soaked())) {
-                counts.recountUnhealthy(reader, rollout.with(now));
+                counts.recountUnhealthy(reader, counted.get(i));
             }
             boolean beyondPilots = rollout.rings().open() > now.pilotRing() + 1
                     || !now.ahead().isEmpty()
                     || rollout.state().ended();
             if (!Objects.equals(now.ringWait(), before.ringWait())) {
-                in.state().restraints().wakeAll(in.minute());
+                new ProductUnits(in, counts, rollout).wakeAll();
             } else if (!now.awaited().equals(before.awaited())
                     || !now.ahead().equals(before.ahead())
                     || !Objects.equals(now.suspicion(), before.suspicion())) {
                 if (beyondPilots) {
-                    in.state().restraints().wakeAll(in.minute());
+                    new ProductUnits(in, counts, rollout).wakeAll();
                 } else {
                     in.state().restraints().wake(in.minute());
                 }
@@ -56,12 +58,12 @@ record Clearances(
         }
     }
 
-    private Clearance of(Rollout rollout, long nextCure) {
+    private Clearance of(Rollout rollout, List<Rollout> month, boolean maySuspect, long nextCure) {
         boolean over = rollout.state().ended() || rollout.state().undoes();
-        List<Suspicions.Cause> causes = over ? List.of() : new Suspicions(in, rollouts.all()).against(rollout);
+        List<Suspicions.Cause> causes =
+                over || !maySuspect ? List.of() : new Suspicions(in, rollouts.all()).against(rollout);
         Clearance.Suspicion suspicion = Suspicions.summary(causes);
         Clearance before = rollout.clearance();
-        List<Rollout> month = month(rollout);
         List<Rollout> approved = approved(rollout, month);
         ProductWaits products = new ProductWaits(reader, counts);
         Clearance.RingWait ringWait = products.of(rollout, approved);
@@ -96,13 +98,12 @@ record Clearances(
                 ringWait);
     }
 
-    private List<Rollout> month(Rollout own) {
-        List<Rollout> month = new ArrayList<>(rollouts.all());
+    private List<Rollout> month(Rollout own, List<Rollout> counted) {
+        List<Rollout> month = new ArrayList<>(counted);
         month.removeIf(other -> !other.key().month().equals(own.key().month())
                 || (!other.key().equals(own.key())
                         && (own.key().kb() != null
                                 || other.key().kb() != null
-                                || !counts.has(other)
                                 || other.gate(in.policy()).status() == RolloutGates.Status.ABORTED)));
         return month;
     }

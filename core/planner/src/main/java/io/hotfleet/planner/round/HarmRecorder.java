@@ -12,6 +12,7 @@ import io.hotfleet.planner.progress.UnitReader;
 import io.hotfleet.planner.rollout.HarmLimits;
 import io.hotfleet.planner.rollout.HarmRecord;
 import io.hotfleet.planner.rollout.Rollout;
+import io.hotfleet.planner.rollout.RolloutProgress;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.wait.Evidence;
 import java.util.HashMap;
@@ -93,13 +94,15 @@ final class HarmRecorder {
     }
 
     private Optional<Message> beyondLimits(Rollout rollout) {
-        HarmLimits limits = new HarmLimits(reader.in().policy(), rollout, reader.minute());
         RolloutCount count = counts.of(rollout);
-        return count.progress().rings().stream()
-                .filter(ring ->
-                        ring.stopErrors() + ring.removals() > 0 && limits.effect(ring) != HarmLimits.Effect.NONE)
-                .findFirst()
-                .map(ring -> count.harm(reader, rollout, ring));
+        for (RolloutProgress.Ring ring : count.progress().rings()) {
+            if (ring.stopErrors() + ring.removals() > 0
+                    && new HarmLimits(reader.in().policy(), rollout, reader.minute()).effect(ring)
+                            != HarmLimits.Effect.NONE) {
+                return Optional.of(count.harm(reader, rollout, ring));
+            }
+        }
+        return Optional.empty();
     }
 
     private HarmRecord withCures(Rollout source, HarmRecord harm) {

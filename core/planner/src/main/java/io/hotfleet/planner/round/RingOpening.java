@@ -10,7 +10,6 @@ import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutProgress;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.topology.Topology;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /// Opens the next rings and batches of a rollout, and wakes their units.
@@ -34,18 +33,18 @@ record RingOpening(LiveContext in, UnitReader reader, RolloutCounts counts, bool
         BatchCount batches = counts.of(rollout).batches();
         Rollout now = rollout.with(rollout.rings().following(progress, in.policy(), in.minute()));
         while (mayOpenMore(now, progress, now.rings().soakEnds(in.policy()))) {
-            wake(now.rings().open(), 0, 1);
+            wake(now, now.rings().open(), 0, 1);
             RolloutProgress.Ring closed = batches.closed(now.rings());
             if (closed.done() < closed.machines() || closed.openUnits() > 0) {
                 // Its remaining batches open too. Their machines were excused, superseded, or owed other updates.
-                wake(now.rings().open() - 1, now.rings().batches(), Integer.MAX_VALUE);
+                wake(now, now.rings().open() - 1, now.rings().batches(), Integer.MAX_VALUE);
             }
             if (now.rings().open() == in.provingRing(now.key().product()) + 1) {
                 // Machines of later rings may wait for this update because their own was superseded.
                 for (int ring = now.rings().open() + 1;
                         ring < in.policy().rings().size();
                         ring++) {
-                    wake(ring, 0, 0);
+                    wake(now, ring, 0, 0);
                 }
             }
             now = now.with(now.rings().opening(in.minute()).following(progress, in.policy(), in.minute()));
@@ -54,7 +53,7 @@ record RingOpening(LiveContext in, UnitReader reader, RolloutCounts counts, bool
         now = now.with(batches.following(now.rings(), in.minute()));
         while (mayOpenMore(now, progress, now.rings().batchSoakEnds(in.policy()))
                 && reader.firstSoakAwaited(now).isEmpty()) {
-            wake(now.rings().open() - 1, now.rings().batches(), now.rings().batches() + 1);
+            wake(now, now.rings().open() - 1, now.rings().batches(), now.rings().batches() + 1);
             now = now.with(
                     batches.following(now.rings().withBatches(now.rings().batches() + 1, Minutes.NEVER), in.minute()));
         }
@@ -62,14 +61,12 @@ record RingOpening(LiveContext in, UnitReader reader, RolloutCounts counts, bool
     }
 
     /// Wakes some batches of a ring, and its troubled units, because a superseded machine does not wait for its batch.
-    private void wake(int ring, int fromBatch, int toBatch) {
+    private void wake(Rollout rollout, int ring, int fromBatch, int toBatch) {
         Topology topology = in.topology();
-        int[] units = IntStream.rangeClosed(1, topology.lastUnit())
-                .filter(unit -> topology.ring(unit) == ring
-                        && (counts.isTroubled(unit)
-                                || (topology.batch(unit) >= fromBatch && topology.batch(unit) < toBatch)))
-                .toArray();
-        in.state().restraints().wakeUnits(units, in.minute());
+        new ProductUnits(in, counts, rollout)
+                .wake(
+                        unit -> topology.ring(unit) == ring,
+                        unit -> topology.batch(unit) >= fromBatch && topology.batch(unit) < toBatch);
     }
 
     private boolean mayOpenMore(Rollout rollout, RolloutProgress progress, long soakEnds) {

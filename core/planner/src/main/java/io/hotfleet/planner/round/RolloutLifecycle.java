@@ -322,7 +322,7 @@ final class RolloutLifecycle {
             }
             if (begun.key().kb() != null) {
                 // Units that were decided before it began found the release closed.
-                holds.wakeAll(minute);
+                new ProductUnits(in, counts, begun).wakeAll();
             }
         }
         tables.keep(candidate.key().id(), progress);

@@ -72,6 +72,17 @@ record Suspicions(LiveView in, Collection<Rollout> all) {
                 causes.stream().mapToLong(Cause::affectedFrom).max().orElseThrow());
     }
 
+    /// False if nothing is stored against any update, as in most rounds.
+    boolean arePossible() {
+        return !all.stream().allMatch(this::isClean);
+    }
+
+    private boolean isClean(Rollout rollout) {
+        return rollout.harm() == null
+                && rollout.findings().items().isEmpty()
+                && in.plan().blocks().isEmpty();
+    }
+
     List<Cause> against(Rollout target) {
         List<Cause> causes = inherited(target.key().product(), target.appeared());
         HarmRecord own = target.harm();
@@ -122,10 +133,7 @@ record Suspicions(LiveView in, Collection<Rollout> all) {
     private List<Cause> inherited(String product, long appeared) {
         List<Cause> causes = new ArrayList<>();
         for (Rollout source : all) {
-            boolean isClean = source.harm() == null
-                    && source.findings().items().isEmpty()
-                    && in.plan().blocks().isEmpty();
-            if (isClean
+            if (isClean(source)
                     || source.appeared() >= appeared
                     || !source.key().product().equals(product)
                     || isOvertaken(all, source, appeared)) {

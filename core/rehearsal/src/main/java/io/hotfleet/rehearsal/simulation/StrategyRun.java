@@ -15,6 +15,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
@@ -51,7 +52,7 @@ final class StrategyRun {
         this.input = input;
         this.fleet = fleet;
         this.licensed = spec.progress().strategy().hotpatches();
-        this.history = new History(spec.name(), input.names());
+        this.history = new History(spec.names(), input.names());
         this.installs = new InstallLog(input, spec);
         this.weekends = new RestartWeekends(input);
         this.nodes = new CommandExecutor(input, history);
@@ -67,8 +68,8 @@ final class StrategyRun {
 
     /// Runs to the end.
     ///
-    /// @return the digest of its history
-    String run() {
+    /// @return the digest of its history under each of its names
+    Map<String, String> run() {
         long until = Period.minute(input.period().start());
         while (true) {
             long barrier = exchangeUntil(until);

@@ -22,12 +22,12 @@ public final class StrategyRunner {
     public RunResult run(SimulationInput input, RunSpec spec) {
         ManagedFleet fleet = controlPlane.register(input, spec);
         StrategyRun run = new StrategyRun(input, spec, fleet);
-        String digest = run.run();
+        Map<String, String> digests = run.run();
         return new RunResult(
                 run.dotNet().addedTo(fleet.summary()),
                 run.dotNet().figures(),
                 spec.progress().strategy().hotpatches() ? fleet.cost() : free(input.period()),
-                digest,
+                digests,
                 run.weekends(),
                 spec.detail() ? fleet.restarts() : null,
                 run.refusals(),

@@ -39,7 +39,8 @@ final class RecordedRun {
                 Timeline.of(fleet, period, catalogue::find, product -> catalogue.releases(product).stream());
         SimulationInput input = SimulationInput.of(
                 fleet, Assessor.assess(fleet, catalogue, period.start()), period, 1, timeline.events());
-        RunSpec spec = new RunSpec(strategy.name(), List.of(), "dated", detail, new RunProgress(strategy, period));
+        RunSpec spec =
+                new RunSpec(List.of(strategy.name()), List.of(), "dated", detail, new RunProgress(strategy, period));
         ManagedFleet real = new LocalFleet(input, spec, vendor);
         InvocationHandler recorder = (_, method, arguments) -> switch (method.getName()) {
             case "packageFault" -> packageFault;

@@ -63,7 +63,7 @@ class StrategyRunTest {
 
         RunResult detailed = play(Strategy.HOTPATCH, Fleets.of(3), true);
 
-        assertThat(detailed.digest()).isEqualTo(plain.digest());
+        assertThat(detailed.digests()).isEqualTo(plain.digests());
         assertThat(detailed.summary()).isEqualTo(plain.summary());
         assertThat(reports(Strategy.HOTPATCH))
                 .usingRecursiveFieldByFieldElementComparatorIgnoringFields("seq")
