@@ -71,7 +71,7 @@ final class FleetText {
     }
 
     static String eligibility(FleetOverview overview) {
-        return "%d eligible, %s%s%d blocked, %d unknown"
+        return "%d eligible, %s%s%d not eligible, %d unknown"
                 .formatted(
                         overview.status().eligible(),
                         overview.baselineDue() > 0 ? overview.baselineDue() + " baseline due, " : "",

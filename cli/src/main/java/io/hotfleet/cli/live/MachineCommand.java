@@ -230,7 +230,7 @@ public final class MachineCommand {
             Terminal.field("Cluster", row.cluster());
             Terminal.field("Ring", row.ring());
             Terminal.field("Product", row.product());
-            Terminal.field("Eligibility", Terminal.word(row.label()));
+            Terminal.field("Eligibility", "BLOCKED".equals(row.label()) ? "not eligible" : Terminal.word(row.label()));
             Terminal.field("Track", row.track());
             Terminal.field("Installed", FleetText.kb(row.kb()));
             Terminal.field("Failed", row.failedKb());

@@ -58,7 +58,7 @@ class FirstScreenTest {
     void aVersionThatCannotHotpatchGetsOnlyTheUpgrade() {
         assertThat(text("check", DAY))
                 .contains(
-                        "Blocked: 2. Unknown: 0. Windows version without hotpatches: 38.",
+                        "Not eligible: 2. Unknown: 0. Windows version without hotpatches: 38.",
                         "Enable VBS (novbs-1, novbs-2):")
                 .containsPattern("Upgrade to Windows Server 2025 +manual work +38 ")
                 .doesNotContain("Check the firmware", "Check whether VBS");

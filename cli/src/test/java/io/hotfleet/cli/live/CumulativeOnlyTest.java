@@ -20,7 +20,7 @@ class CumulativeOnlyTest {
                   {"remedy": "UPGRADE_TO_SERVER_2025", "machines": 38}, {"remedy": "ENABLE_VBS", "machines": 2}]}""", FleetOverview.class);
 
         assertThat(FleetText.eligibility(overview))
-                .isEqualTo("36 eligible, 3 baseline due, 38 cumulative only, 2 blocked, 1 unknown");
+                .isEqualTo("36 eligible, 3 baseline due, 38 cumulative only, 2 not eligible, 1 unknown");
     }
 
     @ParameterizedTest

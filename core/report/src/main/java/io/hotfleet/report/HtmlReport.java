@@ -71,7 +71,7 @@ public final class HtmlReport {
                 new Tile(tr("Eligible"), Words.count(eligibility.eligible()), ofAll),
                 new Tile(tr("Eligible after fixes"), Words.count(eligibility.afterFixes()), ofAll),
                 new Tile(
-                        tr("Blocked"),
+                        tr("Not eligible"),
                         Words.count(eligibility.blocked() - older),
                         older == 0 ? ofAll : tr("Windows version without hotpatches: %s.", Words.count(older))),
                 new Tile(tr("Unknown"), Words.count(eligibility.unknown()), ofAll));

@@ -31,7 +31,7 @@ final class SummarySheet {
         SummarySheet summary = new SummarySheet(CheckSections.headline(report), report.servers());
         summary.table(tr("Status"), tr("Servers"));
         summary.add(tr("eligible"), counts.eligible());
-        summary.add(tr("blocked"), counts.blocked());
+        summary.add(tr("not eligible"), counts.blocked());
         summary.add(tr("unknown"), counts.unknown());
         summary.add(tr("eligible after the work list"), counts.afterFixes());
         if (!report.workList().isEmpty()) {

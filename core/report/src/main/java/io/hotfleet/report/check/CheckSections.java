@@ -22,7 +22,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -139,7 +138,7 @@ public final class CheckSections {
     public static List<String> cells(MachineLine machine) {
         return cells(
                 machine,
-                tr(machine.status().toLowerCase(Locale.ROOT)),
+                FleetSections.status(machine.status()),
                 String.join(", ", machine.gates()),
                 machine.remedies());
     }

@@ -37,7 +37,7 @@ public final class FleetSections {
     public static Section gates(Eligibility eligibility, int servers, List<Report.WorkItem> work) {
         int older = WorkListSection.cumulativeOnly(work);
         Paragraph counts = new Paragraph(tr(
-                        "All gates passed: %s of %s. Blocked: %s. Unknown: %s.",
+                        "All gates passed: %s of %s. Not eligible: %s. Unknown: %s.",
                         Words.count(eligibility.eligible()),
                         Words.counted(servers, "server"),
                         Words.count(eligibility.blocked() - older),
@@ -103,7 +103,12 @@ public final class FleetSections {
     }
 
     public static String status(String status, List<String> remedies) {
-        return WorkListSection.needsUpgrade(remedies) ? tr("cumulative only") : tr(status.toLowerCase(Locale.ROOT));
+        return WorkListSection.needsUpgrade(remedies) ? tr("cumulative only") : status(status);
+    }
+
+    /// The word "blocked" is reserved for updates.
+    public static String status(String status) {
+        return status.equals("BLOCKED") ? tr("not eligible") : tr(status.toLowerCase(Locale.ROOT));
     }
 
     /// The other gates do not matter while the Windows version cannot hotpatch.

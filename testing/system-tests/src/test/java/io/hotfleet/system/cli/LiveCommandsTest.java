@@ -52,7 +52,7 @@ class LiveCommandsTest {
                 .allMatch(line -> line.matches("cu-\\d+ +- +blocked +BASELINE +off +KB5131080 +compliant .*"));
         assertThat(out("machine", "list", FLEET, "--status=eligible", "--csv").lines())
                 .hasSize(1 + 106);
-        assertThat(out("machine", "show", FLEET, "NOVBS-01")).contains("novbs-01", "blocked", "VBS_NOT_RUNNING");
+        assertThat(out("machine", "show", FLEET, "NOVBS-01")).contains("novbs-01", "not eligible", "VBS_NOT_RUNNING");
     }
 
     @Test

@@ -175,7 +175,7 @@ class SetupAndChoresTest {
         assertThat(run("machine", "show", "exempt", "erp"))
                 .contains("has no hotpatches")
                 .doesNotContain("VBS", "blocked");
-        assertThat(run("fleet", "show", "exempt")).contains("2 cumulative only, 0 blocked");
+        assertThat(run("fleet", "show", "exempt")).contains("2 cumulative only, 0 not eligible");
         run("hold", "add", "exempt", "year-end", "--from=2098-12-24", "--until=2099-01-06");
         page.navigate("/fleets/exempt/holds");
         assertThat(page.innerText("#freezes")).contains("year-end", "06.01.2099");
