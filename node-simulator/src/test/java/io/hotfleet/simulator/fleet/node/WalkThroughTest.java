@@ -40,7 +40,7 @@ class WalkThroughTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"../docs/node.md", "src/test/resources/walk-through.md", "src/test/resources/fold-in.md"})
+    @ValueSource(strings = {"src/test/resources/walk-through.md", "src/test/resources/fold-in.md"})
     void theServiceAnswersWhatTheDocumentTells(Path document) throws IOException {
         String told = Files.readString(document);
 

@@ -48,6 +48,14 @@ class ManualTest {
     }
 
     @Test
+    void noPageHasTheMarkersOfAMergeConflict() {
+        Pattern marker = Pattern.compile("(?m)^(<{7}|>{7}) ");
+
+        assertThat(Sources.files(".md"))
+                .noneMatch(page -> marker.matcher(Sources.text(page)).find());
+    }
+
+    @Test
     void everyPageAndScreenshotIsLinked() {
         Set<Path> indexed = targets(Stream.of(DOCS.resolve("README.md")));
 
