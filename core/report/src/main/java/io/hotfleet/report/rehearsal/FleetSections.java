@@ -37,7 +37,7 @@ public final class FleetSections {
     public static Section gates(Eligibility eligibility, int servers, List<Report.WorkItem> work) {
         int older = WorkListSection.cumulativeOnly(work);
         Paragraph counts = new Paragraph(tr(
-                        "All gates passed: %s of %s. Not eligible: %s. Unknown: %s.",
+                        "Eligible: %s of %s. Not eligible: %s. Unknown: %s.",
                         Words.count(eligibility.eligible()),
                         Words.counted(servers, "server"),
                         Words.count(eligibility.blocked() - older),
