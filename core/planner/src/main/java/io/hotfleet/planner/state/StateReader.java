@@ -1,5 +1,6 @@
 package io.hotfleet.planner.state;
 
+import io.hotfleet.domain.apply.FleetPause;
 import io.hotfleet.planner.restart.Restraints;
 import io.hotfleet.planner.rollout.Incident;
 import io.hotfleet.planner.rollout.Rollout;
@@ -43,6 +44,9 @@ public interface StateReader {
     interface RestraintReader {
         /// Everything that may be in the way of some units.
         Supplier<Restraints> restraints(Collection<Integer> units);
+
+        /// Empty unless the whole fleet is paused.
+        Optional<FleetPause> pause();
 
         /// What a round last found in the way of some units, by unit.
         Supplier<Map<Integer, Obstacle>> held(Collection<Integer> units);
