@@ -35,6 +35,10 @@ final class PunctualAgents {
 
     private final InMemoryLiveFleet fleet;
     private final Assumptions assumed;
+
+    /// Only simulated nodes follow a clock of their fleet's own. Their source offers every update, however old.
+    private final boolean hasSimulatedNodes;
+
     private final Consumer<NodeReport> results;
     private final List<Done> done = new ArrayList<>();
     private final NavigableMap<Long, List<Runnable>> ends = new TreeMap<>();
@@ -46,6 +50,7 @@ final class PunctualAgents {
         this.results = results;
         this.fleet = fleet;
         this.assumed = fleet.context().plan().definition().assumptions();
+        this.hasSimulatedNodes = fleet.context().plan().definition().clock() != null;
     }
 
     /// Continues the open commands and slots. What is overdue, or belongs to a machine that was lost, is not expected
@@ -125,7 +130,7 @@ final class PunctualAgents {
     /// Empty unless the machine uses Windows Update, and a later month has replaced the commanded
     /// update there. The baseline of the newest hotpatch is still offered.
     private List<String> offeredInstead(Command command, long minute) {
-        if (command.action() != Command.Action.INSTALL || command.isForOthers() || fleet.hasSimulatedNodes()) {
+        if (command.action() != Command.Action.INSTALL || command.isForOthers() || hasSimulatedNodes) {
             return List.of();
         }
         FleetModel model = fleet.model();

@@ -77,7 +77,6 @@ public final class InMemoryLiveFleet implements FleetTransaction {
     private FleetMemory memory;
     private Instant now;
     private int entitled;
-    private boolean simulatedNodes;
 
     /// @param definition its clock is ignored. With a first and a last month, the machines' facts are taken as given
     /// @param catalogue the published releases; those of the definition are added to them
@@ -181,15 +180,6 @@ public final class InMemoryLiveFleet implements FleetTransaction {
 
     public void setPolicy(Policy policy) {
         PolicyChange.apply(this, plan.definition(), policy);
-    }
-
-    /// Whether it is a copy of a fleet of simulated nodes, whose source offers every update, however old.
-    public boolean hasSimulatedNodes() {
-        return simulatedNodes;
-    }
-
-    void setSimulatedNodes(boolean simulated) {
-        simulatedNodes = simulated;
     }
 
     public void setCatalogue(Catalogue catalogue) {

@@ -80,8 +80,6 @@ public final class StateCopy {
 
     /// Takes the state of every unit and machine that is also in the model.
     public void read(LiveContext original) {
-        // Only simulated nodes can follow a clock with a pace of its own.
-        copy.setSimulatedNodes(original.live().clock().factor() != 1);
         state.savePosition(original.state().position());
         readRollouts(original);
         Set<Long> answered = new HashSet<>();

@@ -10,17 +10,15 @@ import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
-import io.hotfleet.domain.time.FleetClock;
 import io.hotfleet.domain.track.Standing;
 import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.action.Restore;
 import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.ahead.ChangeTrial;
 import io.hotfleet.planner.ahead.FleetChange;
+import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.registry.MachineRemoval;
 import io.hotfleet.planner.rollout.RolloutId;
-import io.hotfleet.planner.state.LiveContext;
-import io.hotfleet.planner.state.LiveFleet;
 import io.hotfleet.planner.topology.MachineSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -206,14 +204,15 @@ class ChangePreviewTest extends FleetStory {
         settle(Duration.ofDays(30));
         work();
         FleetChange undo = new FleetChange.Undo(new RolloutId(MARCH), null, false);
-        LiveContext real = fleet.context();
-        LiveFleet paced =
-                LiveFleet.of(1, FleetClock.of(now, now, 600), real.plan().definition());
-        LiveContext simulated = new LiveContext(real.name(), real.state(), real.model(), paced, now, real.minute());
-
         assertThat(preview(undo).moves()).noneMatch(move -> move.kbs().contains(HOTPATCH));
-        assertThat(ChangeTrial.of(fleet, simulated, undo).preview(() -> false).moves())
-                .anyMatch(move -> move.kbs().contains(HOTPATCH));
+
+        FleetDefinition real = fleet.model().plan().definition();
+        FleetDefinition.Pace realPace = new FleetDefinition.Pace(now, 1.0);
+        fleet.redefine(
+                new FleetDefinition(
+                        null, null, null, null, real.policy(), null, real.releases(), realPace, heartbeatSeconds, null),
+                fleet.model().plan().published());
+        assertThat(preview(undo).moves()).anyMatch(move -> move.kbs().contains(HOTPATCH));
     }
 
     @Test
