@@ -23,7 +23,7 @@ final class UndoText {
     static String consequence(UndoPreview preview) {
         // The command reads a missing list as an empty one.
         List<String> cves = Objects.requireNonNullElse(preview.lostCves(), List.of());
-        return "This blocks %s, and restarts %d %s to remove it"
+        return "This blocks %s, and restarts at most %d %s to remove it"
                         .formatted(preview.kb(), preview.restarts(), preview.restarts() == 1 ? "machine" : "machines")
                 + (preview.awaitingAgent() == 0
                         ? "."

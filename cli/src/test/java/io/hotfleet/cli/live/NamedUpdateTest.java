@@ -53,7 +53,7 @@ class NamedUpdateTest {
                         List.of(),
                         List.of("a", "b", "c"))))
                 .contains(
-                        "restarts 3 machines",
+                        "restarts at most 3 machines",
                         "2 more",
                         "at once if that is open: a, b, c.",
                         "CVE-2026-1001",

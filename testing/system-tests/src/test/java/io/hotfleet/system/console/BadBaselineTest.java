@@ -40,12 +40,13 @@ class BadBaselineTest {
         assertThat(run(3, "rollout", "status", FLEET, KB, "--watch", "--timeout=3m"))
                 .contains("rollout undo " + FLEET + " " + KB);
         run(0, "fleet", "pause", FLEET, "--reason=test");
-        assertThat(run(0, "rollout", "undo", FLEET, KB, "--dry-run")).contains("restarts 2 machines");
+        assertThat(run(0, "rollout", "undo", FLEET, KB, "--dry-run")).contains("restarts at most 2 machines");
 
         try (Page page = visitor.signedIn("operator", new NewContextOptions())) {
             page.navigate("/fleets/" + FLEET + "/rollouts/2026-10-windows-server-2025");
             follow(page, "Undo: " + KB);
-            assertThat(page.innerText("#restarts")).contains("2 machines restart", "security fixes of " + KB);
+            assertThat(page.innerText("#loses")).contains("security fixes of " + KB);
+            assertThat(page.innerText("#effect")).contains("2 machines", KB);
             assertThat(visitor.barriers(page, "undo-baseline")).isEmpty();
             press(page, "Undo: " + KB);
             follow(page, "Machines that keep the update");
