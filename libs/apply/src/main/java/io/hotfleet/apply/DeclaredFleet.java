@@ -161,6 +161,10 @@ public record DeclaredFleet(
                         .formatted(check.name(), check.role()));
             }
         }
+        if (fleet.assumptions().storageResync() != null && fleet.scenario() == null) {
+            warnings.add(
+                    "`assumptions.storageResync` applies only to rehearsals and scenarios, and is ignored. To make the next node of a cluster wait for a fixed time, set `clusterSoak` under `policy`.");
+        }
         policy.soakWarning().ifPresent(warning -> warnings.add(warning.message()));
         if (policy.needsApproval()) {
             warnings.add(

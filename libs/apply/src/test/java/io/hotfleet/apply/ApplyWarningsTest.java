@@ -95,6 +95,14 @@ class ApplyWarningsTest {
     }
 
     @Test
+    void aResyncTimeIsSaidToBeIgnored() {
+        DeclaredFleet declared = simulated(yaml("servers: [a]\nassumptions: {storageResync: 30m}"));
+
+        assertThat(declared.policyWarnings(declared.fleet().statedPolicy().ofNewFleet()))
+                .anyMatch(warning -> warning.startsWith("`assumptions.storageResync` applies only to rehearsals"));
+    }
+
+    @Test
     void aSoakThatIsTooShortForFindingsIsNamed() {
         assertThat(
                         policyWarnings(
