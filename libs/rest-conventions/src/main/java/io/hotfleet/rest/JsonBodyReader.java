@@ -17,6 +17,7 @@ import jakarta.ws.rs.ext.Provider;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -87,6 +88,15 @@ public class JsonBodyReader implements ServerMessageBodyReader<Object> {
         Class<?> type = record(generic);
         boolean isBatch = generic instanceof ParameterizedType;
         boolean isLines = Batch.NDJSON.equals(media.getType() + "/" + media.getSubtype());
+        if (type.isAnnotationPresent(OptionalBody.class)) {
+            PushbackInputStream peeked = new PushbackInputStream(body);
+            int first = peeked.read();
+            if (first < 0) {
+                return null;
+            }
+            peeked.unread(first);
+            body = peeked;
+        }
         try (JsonParser parser = StrictJson.parser(body)) {
             if (marked(generic)) {
                 Faults faults = new Faults();

@@ -7,6 +7,7 @@ import io.hotfleet.planner.action.Holds;
 import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetId;
+import io.hotfleet.rest.OptionalBody;
 import io.hotfleet.rest.Parameters;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.constraints.Pattern;
@@ -42,6 +43,7 @@ class PauseResource {
         this.caller = caller;
     }
 
+    @OptionalBody
     record PauseBody(
             @Size(max = Holds.REASON_CHARACTERS_MAX) @Pattern(regexp = "[^\\p{C}]*") @Nullable
             String reason) {}

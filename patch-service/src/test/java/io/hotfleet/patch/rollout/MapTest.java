@@ -92,7 +92,7 @@ class MapTest extends OwnCatalogueTest {
         assertThat(tonight.get("withoutRestart").asInt()).isEqualTo(2);
         assertThat(tonight.at("/earliest/0/name").asText()).isEqualTo("c");
 
-        Api.post(fleet.path("/pause"), "{}").ok();
+        Api.call("POST", fleet.path("/pause"), null).ok();
         assertThat(map().at("/tonight/restarting").asInt(-1)).isZero();
     }
 

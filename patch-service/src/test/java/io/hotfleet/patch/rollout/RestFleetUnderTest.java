@@ -201,7 +201,7 @@ final class RestFleetUnderTest implements FleetUnderTest {
 
     @Override
     public void setPaused(boolean paused) {
-        Api.post(driver.path(paused ? "/pause" : "/resume"), paused ? "{}" : "").ok();
+        Api.post(driver.path(paused ? "/pause" : "/resume"), "").ok();
     }
 
     @Override
