@@ -74,7 +74,8 @@ class NodeResource {
     @Operation(
             summary = "List nodes in the order of the fleet's groups",
             description =
-                    "Each request examines at most 1,000 nodes, so a filtered page may be short. Continue with `next`.")
+                    "Each request examines at most 1,000 nodes, so a filtered page may be short. Continue with `next`."
+                            + " `kb` is the update that `state` is about, so a node that has removed an update lists it as `rolled-back`.")
     public NodeService.Lines list(
             @PathParam("fleet") FleetId fleet,
             @BeanParam PageRequest page,
