@@ -2,6 +2,7 @@ package io.hotfleet.patch.plan;
 
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.fleet.UpdatePlan;
+import io.hotfleet.patch.compatibility.ReleasedPlans;
 import io.hotfleet.patch.fleet.Audiences;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.problem.ProblemLists;
@@ -52,9 +53,11 @@ class PlanResource {
                     "month", "must not be before %s, because a live fleet is planned from now".formatted(plan.month()));
         }
         // A policy that cannot work is the plan's first diagnostic.
-        return plan.forAnyClient(fleets.read(fleet, problems::current).stream()
-                .filter(problem -> problem.kind() != ProblemKind.POLICY)
-                .map(problem -> problem.view(audiences.ofCaller(fleet), FleetProblem.SHOWN_MAX))
-                .toList());
+        return ReleasedPlans.forAnyClient(
+                plan,
+                fleets.read(fleet, problems::current).stream()
+                        .filter(problem -> problem.kind() != ProblemKind.POLICY)
+                        .map(problem -> problem.view(audiences.ofCaller(fleet), FleetProblem.SHOWN_MAX))
+                        .toList());
     }
 }

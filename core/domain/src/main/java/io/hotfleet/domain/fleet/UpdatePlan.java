@@ -5,7 +5,6 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.diagnostic.Diagnostic;
-import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.message.Message;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -14,7 +13,6 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
@@ -30,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// @param warnings the diagnostics in English
 /// @param late absent if the policy has no deadline
 /// @param problems those that a live fleet has now; absent if there are none
-/// @param furtherDiagnostics see [#forAnyClient]
+/// @param furtherDiagnostics those that an older client cannot translate; see [#received]
 /// @param days for `month`, and for earlier months whose release is still to come
 @NullMarked
 public record UpdatePlan(
@@ -51,12 +49,6 @@ public record UpdatePlan(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FleetProblem> problems,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Diagnostic> furtherDiagnostics,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ProtectionDays> days) {
-    private static final Set<DiagnosticCode> NEWER_CODES = Set.of(
-            DiagnosticCode.SOAK_TOO_SHORT,
-            DiagnosticCode.RINGS_LOSE_RELEASES,
-            DiagnosticCode.FREEZE,
-            DiagnosticCode.FREEZE_SKIPS_RELEASE);
-
     public UpdatePlan {
         furtherDiagnostics = furtherDiagnostics == null ? List.of() : furtherDiagnostics;
         days = days == null ? List.of() : days;
@@ -186,15 +178,6 @@ public record UpdatePlan(
         return with(all, Diagnostic.messages(all), problems, List.of());
     }
 
-    /// The command of version 0.3 cannot translate a plan with a code that it does not know, so a service sends those
-    /// diagnostics in a field of their own. The warnings stay complete.
-    public UpdatePlan forAnyClient(List<FleetProblem> present) {
-        List<Diagnostic> newer = diagnostics.stream()
-                .filter(one -> NEWER_CODES.contains(one.code()))
-                .toList();
-        return with(diagnostics.stream().filter(one -> !newer.contains(one)).toList(), warnings, present, newer);
-    }
-
     /// A service's plan, with all diagnostics in one list. A code of a later version is null, and is left out.
     public UpdatePlan received() {
         return with(
@@ -206,7 +189,7 @@ public record UpdatePlan(
                 List.of());
     }
 
-    private UpdatePlan with(
+    public UpdatePlan with(
             List<Diagnostic> known, List<String> english, List<FleetProblem> present, List<Diagnostic> further) {
         return new UpdatePlan(
                 fleet, month, from, until, paused, rings, totals, machines, known, english, late, present, further,

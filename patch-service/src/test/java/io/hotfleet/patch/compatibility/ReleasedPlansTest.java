@@ -1,15 +1,16 @@
-package io.hotfleet.domain.fleet;
+package io.hotfleet.patch.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.fleet.UpdatePlan;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class UpdatePlanTest {
+class ReleasedPlansTest {
     private static final Diagnostic RELEASED =
             Diagnostic.of(DiagnosticCode.WINDOW_TOO_SHORT).about(List.of("web-01"));
     private static final Diagnostic NEWER =
@@ -31,7 +32,7 @@ class UpdatePlanTest {
 
     @Test
     void olderClientGetsOnlyTheCodesThatItKnowsButEveryWarning() {
-        UpdatePlan sent = PLAN.forAnyClient(List.of());
+        UpdatePlan sent = ReleasedPlans.forAnyClient(PLAN, List.of());
 
         assertThat(sent.diagnostics()).containsExactly(RELEASED);
         assertThat(sent.furtherDiagnostics()).containsExactly(NEWER);
@@ -40,6 +41,6 @@ class UpdatePlanTest {
 
     @Test
     void currentClientGetsTheWholePlanBack() {
-        assertThat(PLAN.forAnyClient(List.of()).received()).isEqualTo(PLAN);
+        assertThat(ReleasedPlans.forAnyClient(PLAN, List.of()).received()).isEqualTo(PLAN);
     }
 }

@@ -1,4 +1,4 @@
-package io.hotfleet.simulator.azure;
+package io.hotfleet.simulator.compatibility;
 
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.vendor.ImageList;
