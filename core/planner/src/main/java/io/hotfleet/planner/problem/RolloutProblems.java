@@ -156,7 +156,7 @@ record RolloutProblems(LiveView in, Rollout rollout, Supplier<RolloutActions> ac
 
     /// Units keep their reason until their next decision, which can be a minute after the fleet was resumed.
     private boolean isFleetPaused() {
-        return in.state().restraints().pause().isPresent();
+        return in.state().restraints().pauseHold().isPresent();
     }
 
     /// Without the advice that the API's text of a reason has.

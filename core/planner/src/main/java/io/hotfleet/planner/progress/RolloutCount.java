@@ -266,8 +266,8 @@ public final class RolloutCount {
         return reader.in()
                 .state()
                 .restraints()
-                .pause()
-                .map(pause -> FleetHold.of(pause).why())
+                .pauseHold()
+                .map(FleetHold::why)
                 .map(why -> new Verdict(new Waiting(WaitCode.FLEET_PAUSED, why, null), own.stop(), why))
                 .orElse(own);
     }

@@ -1,6 +1,6 @@
 package io.hotfleet.planner.state;
 
-import io.hotfleet.domain.apply.FleetPause;
+import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.restart.Restraints;
 import io.hotfleet.planner.rollout.Incident;
 import io.hotfleet.planner.rollout.Rollout;
@@ -45,8 +45,8 @@ public interface StateReader {
         /// Everything that may be in the way of some units.
         Supplier<Restraints> restraints(Collection<Integer> units);
 
-        /// Empty unless the whole fleet is paused.
-        Optional<FleetPause> pause();
+        /// The hold that pauses the whole fleet, if there is one.
+        Optional<FleetHold> pauseHold();
 
         /// What a round last found in the way of some units, by unit.
         Supplier<Map<Integer, Obstacle>> held(Collection<Integer> units);
