@@ -49,16 +49,28 @@ public class Fleets {
     private final PackagePublisher packages;
     private final FleetConfig config;
     private final Clock clock;
+    private final LiveContexts contexts;
     private final KnownFleets remembered;
     private final Map<Integer, Edition> plans = new LinkedHashMap<>(16, 0.75f, true);
 
-    Fleets(ObjectMapper json, Catalogues catalogues, PackagePublisher packages, FleetConfig config, Clock clock) {
+    Fleets(
+            ObjectMapper json,
+            Catalogues catalogues,
+            PackagePublisher packages,
+            FleetConfig config,
+            Clock clock,
+            LiveContexts contexts) {
+        this.contexts = contexts;
         this.config = config;
         this.clock = clock;
         this.remembered = new KnownFleets(config.knownMax());
         this.json = json;
         this.catalogues = catalogues;
         this.packages = packages;
+    }
+
+    LiveContexts contexts() {
+        return contexts;
     }
 
     /// A plan, and how many edits of the fleet are in it.

@@ -4,6 +4,7 @@ import io.hotfleet.patch.planner.store.HoldTables;
 import io.hotfleet.patch.planner.store.SlotTables;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.state.FleetTransaction;
+import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.LiveFleet;
 import io.hotfleet.planner.topology.FleetModel;
 import io.hotfleet.postgres.Transaction;
@@ -46,6 +47,11 @@ public record LiveTransaction(
     @Override
     public FleetModel model() {
         return known().model();
+    }
+
+    @Override
+    public LiveContext context() {
+        return fleets.contexts().of(this);
     }
 
     @Override

@@ -98,6 +98,11 @@ public final class PostgresLiveState implements LiveState {
     }
 
     @Override
+    public List<Integer> requested() {
+        return new RequestTables(sql, fleet).requested();
+    }
+
+    @Override
     public RestraintStore restraints() {
         return new HoldTables(sql, fleet);
     }

@@ -94,6 +94,23 @@ class EmergencyResourceTest extends LiveTest {
     }
 
     @Test
+    void aFreezeThatIsAddedLaterWithdrawsWhatPassedTheEarlierOne() {
+        post(DECEMBER + "/expedite?passFreeze=true").ok();
+        Api.put(fleet.path("/requests/now"), Map.of("action", "RESTART", "targets", List.of("a"), "passFreeze", true))
+                .ok();
+        rounds();
+        assertThat(fleet.open()).hasSize(2);
+
+        Api.put(fleet.path("/holds/stop"), Map.of("reason", "auditors", "from", "2026-12-30", "to", "2026-12-31"))
+                .ok();
+        rounds();
+
+        assertThat(fleet.open()).isEmpty();
+        assertThat(Api.get(fleet.path(DECEMBER)).at("/freeze/notice").toString())
+                .contains("the freeze stop");
+    }
+
+    @Test
     void anOfferAddsAReleaseOnlyAfterAConfirmation() {
         String confirm = "unknown-releases/" + UNKNOWN;
         assertThat(Api.call("POST", confirm + "?kind=OUT_OF_BAND", "").status()).isEqualTo(404);

@@ -10,6 +10,7 @@ import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +69,8 @@ public record FreezeCalendar(Policy policy, List<Period> periods) {
     /// @param hotpatches the argument of [#passing] for work without a restart
     /// @param restarts the same for restarts
     public Optional<Message> notice(long minute, long until, long hotpatches, long restarts) {
-        return passing(restarts).periods.stream()
+        Stream<Period> stopsAllNow = passing(hotpatches).periods.stream().filter(period -> period.start() <= minute);
+        return Stream.concat(stopsAllNow, passing(restarts).periods.stream())
                 .filter(period -> period.end() > minute && period.start() < until)
                 .findFirst()
                 .map(period -> (period.start() < hotpatches

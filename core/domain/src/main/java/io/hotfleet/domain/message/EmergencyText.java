@@ -12,8 +12,8 @@ public enum EmergencyText implements MessageCode {
             "A freeze applies: {0}. Hotpatches pass it. Machines that need a restart wait for its end, unless you also allow restarts",
             "Es gilt eine Sperrzeit: {0}. Hotpatches sind davon ausgenommen. Server, die einen Neustart brauchen, warten auf ihr Ende, sofern Sie nicht auch Neustarts erlauben"),
     RISK_PASSES_FREEZE(
-            "This work passes the freezes that are in force or begin within seven days",
-            "Diese Arbeiten sind von den Sperrzeiten ausgenommen, die jetzt gelten oder binnen sieben Tagen beginnen"),
+            "This work passes the freezes that are in force or begin within seven days, but none that is added later",
+            "Diese Arbeiten sind von den Sperrzeiten ausgenommen, die jetzt gelten oder binnen sieben Tagen beginnen, aber von keiner, die später hinzukommt"),
     FIX_ALL_PROTECTED(
             "{0} {0|machine lacks|machines lack} the fix, and the last is protected at {1}",
             "{0} {0|Server|Servern} fehlt die Korrektur, und der letzte ist am {1} geschützt"),

@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record MachineRequests(LiveContext in) {
     private static final int MACHINES_MAX = 10_000;
+    private static final int WORK_MINUTES_MAX = 1_440;
 
     /// What [#submit] would do. Stores nothing.
     public MachineRequest preview(String id, Scope scope, int minutes, Remark remark) {
@@ -136,6 +137,21 @@ public record MachineRequests(LiveContext in) {
             in.state().requests().cancelled(id, by);
         }
         return find(id);
+    }
+
+    /// The requests whose work may last beyond a minute no longer pass any freeze.
+    void endExceptions(long minute) {
+        change(in.state().requested(), (unit, node) -> {
+            Marks marks = node.marks();
+            for (RequestAction action : RequestAction.values()) {
+                if (marks.request(action) instanceof OpenRequest.Granted open
+                        && open.passesFreeze()
+                        && open.until() + WORK_MINUTES_MAX > minute) {
+                    marks = marks.with(new OpenRequest.Granted(action, open.id(), open.steps(), open.until()));
+                }
+            }
+            return marks;
+        });
     }
 
     public MachineRequest find(String id) {

@@ -384,6 +384,7 @@ public final class InMemoryLiveFleet implements FleetTransaction {
     }
 
     /// The fleet at this moment, for reading its state and for the engine's other entry points.
+    @Override
     public LiveContext context() {
         return LiveContext.at(name, state, model(), live, now);
     }

@@ -146,6 +146,15 @@ final class InMemoryLiveState implements LiveState {
     }
 
     @Override
+    public List<Integer> requested() {
+        return lockNodes(registry().topology().machines().map(Member::number).toList()).values().stream()
+                .filter(node -> node.marks().hasRequest())
+                .map(Node::machine)
+                .sorted()
+                .toList();
+    }
+
+    @Override
     public MemorySlots slots() {
         return slots;
     }

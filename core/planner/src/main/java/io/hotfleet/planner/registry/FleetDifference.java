@@ -11,6 +11,7 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.ring.RingAssignment;
 import io.hotfleet.domain.ring.RingMembers;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.action.NewFreezes;
 import io.hotfleet.planner.action.Wakeups;
 import io.hotfleet.planner.cluster.UntestedClusters;
 import io.hotfleet.planner.entitlement.Entitlements;
@@ -158,6 +159,8 @@ public final class FleetDifference {
         if (!changed) {
             return;
         }
+        FleetDefinition definition = afterwards.plan().definition();
+        NewFreezes.limitExceptions(in, afterwards.before().plan().definition().policy(), definition.policy());
         MemberStore store = in.members();
         membership.write(store);
         // Reports do not take the fleet's lock, so each node is locked and checked again.
@@ -172,7 +175,6 @@ public final class FleetDifference {
             }
         });
         store.correct(corrections);
-        FleetDefinition definition = afterwards.plan().definition();
         if (!definition.equals(afterwards.before().plan().definition())) {
             store.define(definition);
         }

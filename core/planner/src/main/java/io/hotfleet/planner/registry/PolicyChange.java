@@ -5,6 +5,7 @@ import io.hotfleet.domain.apply.Changes;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.ring.RingAssignment;
+import io.hotfleet.planner.action.NewFreezes;
 import io.hotfleet.planner.action.Wakeups;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.rollout.ActionRefused;
@@ -36,6 +37,7 @@ public final class PolicyChange {
         if (!policy.orders().isEmpty() || policy.rings().stream().anyMatch(ring -> ring.assigned() != null)) {
             requireNoConflict(in.model().topology().assignment(before, policy), "/order");
         }
+        NewFreezes.limitExceptions(in, before.policy(), policy);
         boolean rescheduled = !before.policy().allSchedules().equals(policy.allSchedules())
                 || !Objects.equals(before.policy().zone(), policy.zone());
         List<Unit> exposed = losingWindow(in, before, policy);

@@ -33,6 +33,10 @@ public record Expedite(int soakMinutes, long restartsUntil, long freezesBefore, 
         return !restart || minute < restartsUntil ? freezesBefore : 0;
     }
 
+    public Expedite passingBefore(long minute) {
+        return new Expedite(soakMinutes, restartsUntil, minute, sparedFrom);
+    }
+
     public Expedite sparing(int ring) {
         return new Expedite(soakMinutes, restartsUntil, freezesBefore, ring);
     }

@@ -18,6 +18,9 @@ public interface FleetTransaction {
     /// Call it before the first change of the members or the policy.
     FleetModel model();
 
+    /// Like [#model], call it before the first change.
+    LiveContext context();
+
     HoldStore holds();
 
     MemberStore members();

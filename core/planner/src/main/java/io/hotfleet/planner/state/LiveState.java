@@ -33,6 +33,9 @@ public interface LiveState extends UnitStore, StateReader {
 
     RequestStore requests();
 
+    /// The machines that have a request, in order of number.
+    List<Integer> requested();
+
     Withdrawals withdrawals();
 
     @Override

@@ -260,6 +260,58 @@ class FreezeTest extends FleetStory {
     }
 
     @Test
+    void aFreezeThatIsAddedLaterStopsAnExpediteUntilItIsRepeated() {
+        frozen();
+        servers("app", 2);
+        notEligible("app-2");
+        settle();
+        steer(FEBRUARY).expedite(0, 600, true);
+        settle();
+        assertThat(open()).hasSize(2);
+
+        addFreeze();
+        settle();
+
+        assertThat(open()).isEmpty();
+        assertThat(Problems.of(fleet.context())).extracting(Problem::key).containsExactly("BLOCKED//FREEZE");
+        steer(FEBRUARY).expedite(0, 600, true);
+        assertThat(work()).hasSize(2);
+    }
+
+    @Test
+    void aFreezeThatIsAddedLaterStopsAnUndoAndARequest() {
+        frozen();
+        servers("app", 1);
+        settle();
+        steer(FEBRUARY).expedite(0, 0, true);
+        work();
+        servers("new", 1);
+        steer(FEBRUARY).undo(null, true);
+        requests().submit("now", new Scope(RequestAction.RESTART, List.of("new-1"), null, true), 60, null, REMARK);
+        settle();
+        assertThat(open()).hasSize(2);
+
+        addFreeze();
+        settle();
+
+        assertThat(open()).isEmpty();
+    }
+
+    @Test
+    void aFreezeThatIsOnlyExtendedKeepsItsException() {
+        frozen();
+        servers("app", 1);
+        settle();
+        steer(FEBRUARY).expedite(0, 0, true);
+
+        fleet.setPolicy(policy().with(
+                        PolicySetting.FREEZES,
+                        List.of(new Freeze("audit", DAY.minusDays(3), DAY.plusDays(9), null, null))));
+
+        assertThat(work()).containsExactly("app-1 " + HOTPATCH);
+    }
+
+    @Test
     void anUndoPassesTheFreezeAndPutsTheEarlierHotpatchBack() {
         frozen();
         servers("app", 1);
@@ -298,6 +350,12 @@ class FreezeTest extends FleetStory {
                 .with(
                         PolicySetting.FREEZES,
                         List.of(new Freeze("audit", DAY.minusDays(3), DAY.plusDays(2), null, null))));
+    }
+
+    private void addFreeze() {
+        Freeze known = fleet.context().policy().freezes().getFirst();
+        fleet.setPolicy(policy().with(
+                        PolicySetting.FREEZES, List.of(known, new Freeze("stop", DAY.minusDays(1), DAY, null, null))));
     }
 
     private void freezeFor(int days) {

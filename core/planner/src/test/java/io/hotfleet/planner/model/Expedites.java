@@ -1,5 +1,6 @@
 package io.hotfleet.planner.model;
 
+import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.planner.action.Steering;
 import io.hotfleet.planner.machine.Command;
@@ -28,7 +29,7 @@ final class Expedites {
     private final Map<String, Integer> shortestSoak = new HashMap<>();
 
     // By the id of a rollout, or the KB of an undo: when the operator let it pass freezes.
-    private final Map<String, Long> exceptions = new HashMap<>();
+    private final Map<String, Schedules.Consent> exceptions = new HashMap<>();
     private final Set<String> everPassing = new HashSet<>();
 
     /// Since when the rounds have found each pilot down while it could install an expedited hotpatch.
@@ -52,7 +53,7 @@ final class Expedites {
             exceptions.remove(rollout);
             if (passes) {
                 world.log("pass freezes with", rollout);
-                exceptions.put(rollout, world.now);
+                exceptions.put(rollout, world.schedules.consent());
                 everPassing.add(rollout);
             }
             world.log("expedite", rollout, "with a soak of", soak, "and restarts for", restarts, "minutes");
@@ -81,14 +82,14 @@ final class Expedites {
                 .ifPresent(update -> {
                     if (steer(update.rollout, steering -> steering.undo(update.kb, true))) {
                         world.log("pass freezes with the undo of", update);
-                        exceptions.put(update.kb, world.now);
+                        exceptions.put(update.kb, world.schedules.consent());
                     }
                 });
     }
 
-    /// Whether an operator has let the command pass a freeze that begins in this minute.
-    boolean passes(Command command, long freezeStart) {
-        Predicate<String> excepted = key -> isExcepted(key, freezeStart);
+    /// Whether an operator has let the command pass the freeze.
+    boolean passes(Command command, Freeze freeze) {
+        Predicate<String> excepted = key -> isExcepted(key, freeze);
         Update has = world.machine(command.machine()).has;
         if (command.action() == Command.Action.FIX || command.isForOthers()) {
             return false;
@@ -139,7 +140,7 @@ final class Expedites {
                 && pilot.failed.isEmpty()
                 && pilot.skipped.isEmpty()
                 && world.blocked.isEmpty()
-                && !world.schedules.isFrozen(pilot, world.now, start -> isExcepted(update.rollout, start));
+                && !world.schedules.isFrozen(pilot, world.now, freeze -> isExcepted(update.rollout, freeze));
     }
 
     /// Another tool may install the cumulative update. A hotpatch that has passed a freeze was no trial of that.
@@ -167,8 +168,8 @@ final class Expedites {
                 && Expedite.firstSparedRing(rollout.rings().expedite()) <= machine.ring;
     }
 
-    private boolean isExcepted(String key, long freezeStart) {
-        return exceptions.containsKey(key) && freezeStart < exceptions.get(key) + 7L * World.DAY;
+    private boolean isExcepted(String key, Freeze freeze) {
+        return exceptions.containsKey(key) && exceptions.get(key).covers(freeze);
     }
 
     /// Whether the command may begin outside its window.

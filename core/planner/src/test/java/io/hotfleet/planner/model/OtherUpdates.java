@@ -229,7 +229,7 @@ final class OtherUpdates {
         if (command.action() != Command.Action.INSTALL || !command.restart() || command.isForOthers()) {
             return;
         }
-        if (world.schedules.runsIntoFreeze(command) && !world.requests.passesFreeze(command)) {
+        if (world.schedules.runsIntoFreeze(command, freeze -> world.requests.passesFreeze(command, freeze))) {
             check(command.others().isEmpty(), "a freeze that an expedite passes still holds other updates", machine);
         } else {
             lackedBy(machine)

@@ -2,6 +2,7 @@ package io.hotfleet.planner.model;
 
 import static io.hotfleet.planner.model.Violation.check;
 
+import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.planner.action.MachineRequests;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.RequestAction;
@@ -13,7 +14,9 @@ import io.hotfleet.planner.rollout.MachineRequest.RequestState;
 import io.hotfleet.planner.rollout.MachineRequest.Scope;
 import io.hotfleet.planner.rollout.Remark;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -28,6 +31,8 @@ final class Requests {
     private final World world;
     private final List<MachineRequest> made = new ArrayList<>();
     private final List<Wish> wishes = new ArrayList<>();
+
+    private final Map<String, Schedules.Consent> consents = new HashMap<>();
 
     private record Wish(MachineRequest request, Machine machine, List<RequestStep> steps) {
         boolean is(RequestAction action) {
@@ -59,6 +64,7 @@ final class Requests {
             return;
         }
         made.add(call(all -> all.submit(id, scope, minutes, preview.fingerprint(), REMARK)));
+        consents.put(id, world.schedules.consent());
         world.log("request", id, scope, "for", minutes, "minutes");
         for (Part part : preview.parts()) {
             Machine machine = named(part);
@@ -113,8 +119,11 @@ final class Requests {
         return covers(command, wish -> Stream.of(actions).anyMatch(wish::is));
     }
 
-    boolean passesFreeze(Command command) {
-        return covers(command, wish -> wish.request().scope().passFreeze());
+    boolean passesFreeze(Command command, Freeze freeze) {
+        return covers(
+                command,
+                wish -> wish.request().scope().passFreeze()
+                        && consents.get(wish.request().id()).covers(freeze));
     }
 
     private boolean covers(Command command, Predicate<Wish> which) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// The schedules and freezes of every fourth fleet. They have their own dice, so that other choices stay the same.
@@ -44,6 +44,13 @@ final class Schedules {
     private Dice windows = new Dice(0);
     private boolean active;
     private boolean ringsHaveWindows;
+
+    /// An operator's exception covers the freezes that they have seen, and that begin within a week.
+    record Consent(long minute, List<Freeze> seen) {
+        boolean covers(Freeze freeze) {
+            return seen.contains(freeze) && midnight(freeze.from()) < minute + 7L * World.DAY;
+        }
+    }
 
     Schedules(World world) {
         this.world = world;
@@ -173,6 +180,10 @@ final class Schedules {
         }
     }
 
+    Consent consent() {
+        return new Consent(world.now, world.policy.allFreezes());
+    }
+
     boolean wantsException(Dice dice) {
         return active && !dice.oneIn(3);
     }
@@ -182,15 +193,15 @@ final class Schedules {
         return isFrozen(
                 machine,
                 minute,
-                start -> command != null
-                        && (world.requests.passesFreeze(command) || world.expedites.passes(command, start)));
+                freeze -> command != null
+                        && (world.requests.passesFreeze(command, freeze) || world.expedites.passes(command, freeze)));
     }
 
-    /// @param passed whether the freeze that begins in a minute does not count
-    boolean isFrozen(Machine machine, long minute, LongPredicate passed) {
+    /// @param passed whether a freeze does not count
+    boolean isFrozen(Machine machine, long minute, Predicate<Freeze> passed) {
         LocalDate day = LocalDate.ofInstant(Minutes.instant(minute), ZONE);
         return world.policy.allFreezes().stream()
-                .filter(freeze -> !passed.test(midnight(freeze.from())))
+                .filter(freeze -> !passed.test(freeze))
                 .anyMatch(freeze -> !day.isBefore(freeze.from())
                         && !day.isAfter(freeze.to())
                         && (freeze.ring() == null
@@ -203,10 +214,10 @@ final class Schedules {
                 .toList();
     }
 
-    /// Whether it begins or ends in a freeze, whatever exceptions there are.
-    boolean runsIntoFreeze(Command command) {
+    /// Whether it begins or ends in a freeze that it has not passed.
+    boolean runsIntoFreeze(Command command, Predicate<Freeze> passed) {
         Machine machine = world.machine(command.machine());
-        return isFrozenFor(machine, command.at(), null) || isFrozenFor(machine, command.at() + minutes(command), null);
+        return isFrozen(machine, command.at(), passed) || isFrozen(machine, command.at() + minutes(command), passed);
     }
 
     /// By default a hotpatch takes 2 minutes, another update 25, and a restart 8.

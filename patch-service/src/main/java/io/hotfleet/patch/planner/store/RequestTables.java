@@ -54,6 +54,11 @@ public record RequestTables(Transaction transaction, int fleet) implements Reque
 
     public record Listed(long number, String id) {}
 
+    public List<Integer> requested() {
+        return transaction.list(
+                "select machine from node n" + REQUESTED + " order by machine", row -> row.getInteger(0), fleet);
+    }
+
     public List<Listed> newest(long below, int limit) {
         return transaction.list(NEWEST, row -> new Listed(row.getLong(0), row.getString(1)), fleet, below, limit);
     }
