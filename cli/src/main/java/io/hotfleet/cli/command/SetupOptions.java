@@ -150,7 +150,7 @@ final class SetupOptions {
         }
         if (hotpatching == null) {
             Messages.print(
-                    "unless your files say whether hotpatching is enabled in Azure, add --hotpatching yes or no; a server for which that is unknown gets no update in hotpatch months");
+                    "unless your files say whether hotpatching is enabled in Azure, run init again with --hotpatching yes or no; a server for which that is unknown gets no update in hotpatch months");
         }
         ZoneId local = ZoneId.of(ScheduleText.zone(zone));
         proposal.notes().forEach(note -> Messages.print(note.text(Locale.ENGLISH, local)));

@@ -9,6 +9,7 @@ import io.hotfleet.domain.catalog.Vulnerabilities;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Durations;
 import io.hotfleet.planner.action.FixSteering.FixDecision;
+import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.stack.Failure;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "A CVE in place of ROLLOUT, or a month with --all-products, covers every product, out-of-band releases, and the baselines that machines need first.",
-            "Rings, approval, quorum, holds and health still apply. Running it again replaces the earlier settings."
+            "Rings, approval, quorum, holds and the failure gate still apply. Running it again replaces the earlier settings."
         })
 final class ExpediteCommand extends RolloutCommand.Steer {
     @Option(
@@ -130,12 +131,22 @@ final class ExpediteCommand extends RolloutCommand.Steer {
             DryRun.lines(decision.notes());
             decision.rollouts()
                     .forEach(id -> Terminal.line("Rollout %s is %sexpedited".formatted(id, cancel ? "not " : "")));
+            if (!cancel && !decision.rollouts().isEmpty()) {
+                Terminal.line(restarting());
+                warnOfShortSoak();
+            }
             Terminal.line(
                     decision.machines() == 0
                             ? "No machine lacks %s.".formatted(fix)
                             : "Machines without %s: %,d. 'hotfleet plan --fleet %s' shows their times."
                                     .formatted(fix, decision.machines(), fleet.name()));
         });
+    }
+
+    private void warnOfShortSoak() {
+        new Urgency(soakMinutes(), restartMinutes(), passFreeze)
+                .unjudged()
+                .ifPresent(risk -> Terminal.line(risk + "."));
     }
 
     private ObjectNode change(String action) {
@@ -186,6 +197,9 @@ final class ExpediteCommand extends RolloutCommand.Steer {
         FreezeText.print(changed, passFreeze);
         Terminal.line(
                 "Rollout %s is %s".formatted(subject, cancel ? "not expedited" : "expedited: " + describe(changed)));
+        if (!cancel) {
+            warnOfShortSoak();
+        }
         if (changed.in(RolloutState.Name.PAUSED, RolloutState.Name.STOPPED, RolloutState.Name.HELD)) {
             Terminal.line(RolloutText.line(changed));
         }
@@ -197,12 +211,13 @@ final class ExpediteCommand extends RolloutCommand.Steer {
         RolloutView.Expedited expedited = rollout.expedited();
         return expedited == null
                 ? ""
-                : "soaks of at most %s; restarts %s"
+                : "soaks of at most %s; restarts %s%s"
                         .formatted(
                                 Durations.spelled((int) expedited.soakMinutes() * 60),
                                 expedited.restartsUntil() == null
                                         ? "only in maintenance windows"
-                                        : "at any time until " + Terminal.time(expedited.restartsUntil()));
+                                        : "at any time until " + Terminal.time(expedited.restartsUntil()),
+                                FreezeText.passed(rollout));
     }
 
     private int soakMinutes() {

@@ -1,6 +1,7 @@
 package io.hotfleet.cli.live;
 
 import io.hotfleet.api.RolloutView;
+import io.hotfleet.domain.message.EmergencyText;
 import io.hotfleet.planner.rollout.FreezeStatus;
 import io.hotfleet.stack.Failure;
 import org.jspecify.annotations.NullMarked;
@@ -20,8 +21,24 @@ final class FreezeText {
         if (freeze != null && freeze.notice() != null) {
             Terminal.line(freeze.notice().words() + (passes ? " with --allow-restarts." : " with --pass-freeze."));
         } else if (passes) {
-            Terminal.line("This passes the freezes that are in force or begin within seven days.");
+            Terminal.line(EmergencyText.RISK_PASSES_FREEZE.of() + ".");
         }
+    }
+
+    /// Completes the description of an expedite; empty without an exception.
+    static String passed(RolloutView rollout) {
+        FreezeStatus freeze = rollout.freeze();
+        return freeze == null || freeze.passesBefore() == null
+                ? ""
+                : "; passes the freezes that begin before " + Terminal.time(freeze.passesBefore());
+    }
+
+    /// The freeze that keeps its work back; empty if none does.
+    static String notice(RolloutView rollout) {
+        FreezeStatus freeze = rollout.freeze();
+        return freeze == null || freeze.notice() == null
+                ? ""
+                : freeze.notice().words().toString();
     }
 
     static Failure unsupported() {

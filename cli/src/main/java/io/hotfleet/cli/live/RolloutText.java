@@ -106,6 +106,7 @@ final class RolloutText {
         Terminal.field("Waiting", waiting(rollout));
         Terminal.field("Progress", progress(rollout));
         Terminal.field("Expedited", ExpediteCommand.describe(rollout));
+        Terminal.field("Freeze", FreezeText.notice(rollout));
         RolloutDeadline deadline = rollout.deadline();
         if (deadline != null) {
             Terminal.field(

@@ -71,6 +71,22 @@ class InitTest {
     }
 
     @Test
+    void theEarliestWindowDoesNotMakeAWholeRolePilotsAtThePromptPace() throws IOException {
+        String table = Files.writeString(folder.resolve("servers.csv"), """
+                        Name,OS,Role,Window
+                        web-1,Windows Server 2025,web,Sat 22:00-04:00
+                        web-2,Windows Server 2025,web,Sat 22:00-04:00
+                        wsus-1,Windows Server 2025,wsus,Sat 22:00-04:00
+                        erp-1,Windows Server 2025,erp,Sun 05:00-09:00
+                        """).toString();
+
+        Result written =
+                run("init", "-", "--zone=Europe/Berlin", "--hotpatching=yes", "--pace=prompt", "--from", table);
+
+        assertThat(written.out()).containsPattern("machines: \\[web-[12]]").contains("perRole: 1", "extraWindow");
+    }
+
+    @Test
     void liveOnlySettingsDoNotChangeARehearsal() throws IOException {
         String template = run("init", "-").out();
         String live = template.replaceAll("(?m)^  # (installer|approvalRequired|slotsMax):", "  $1:");

@@ -35,8 +35,10 @@ public final class FleetPaces {
     }
 
     public List<PaceOption> options() {
-        return Stream.of(Pace.values())
-                .map(pace -> comparison.option(pace, MonthPlan.fleet(prepared), RunAhead::planNew))
-                .toList();
+        return Stream.of(Pace.values()).map(this::option).toList();
+    }
+
+    public PaceOption option(Pace pace) {
+        return comparison.option(pace, MonthPlan.fleet(prepared), RunAhead::planNew);
     }
 }

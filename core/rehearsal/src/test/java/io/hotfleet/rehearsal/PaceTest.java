@@ -152,6 +152,16 @@ class PaceTest {
     }
 
     @Test
+    void namedPilotsThatAreAWholeRoleAreAWarning() {
+        PaceOption prompt = paces(WEEKLY.replace("share: 5%, perRole: 1", "machines: [\"app-*\", web-01]"))
+                .option(Pace.PROMPT);
+
+        assertThat(prompt.summary())
+                .extracting(Text::text)
+                .anyMatch(line -> line.startsWith("Those are all servers of app-server, so"));
+    }
+
+    @Test
     void theRingAfterThePilotsDoesNotBecomeAPilotRing() {
         Policy prompt = paces(WEEKLY.replace("- {name: broad", "- {name: early, share: 25%}\n    - {name: broad"))
                 .policy(Pace.PROMPT);

@@ -39,7 +39,8 @@ record ServiceProblems(DataDisk disk) implements ProblemSource {
                         .ifPresent(deadline -> found.add(late(deadline)
                                 .in(rollout.key().id())
                                 .offering(RolloutActions.of(context, rollout, rollouts)
-                                        .only(ActionKind.EXPEDITE))));
+                                        .only(ActionKind.EXPEDITE))
+                                .despiteExpedites(List.of(rollout), in.minute())));
             }
         }
         return found;

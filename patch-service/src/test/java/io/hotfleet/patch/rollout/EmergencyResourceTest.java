@@ -60,6 +60,11 @@ class EmergencyResourceTest extends LiveTest {
         post("/fixes/" + CVES.getLast() + "/expedite?passFreeze=true").ok();
         rounds();
         assertThat(fleet.open()).containsExactly("a " + HOTPATCH, "b " + HOTPATCH);
+        assertThat(problems("EXPLOITED"))
+                .singleElement()
+                .asString()
+                .contains("expedited already", "rollout acknowledge")
+                .doesNotContain("rollout expedite");
     }
 
     @Test

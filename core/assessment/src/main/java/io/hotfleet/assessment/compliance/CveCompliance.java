@@ -283,8 +283,7 @@ public final class CveCompliance {
     private List<String> kbs(String product) {
         String calendar = SharedHistory.calendarOf(product);
         return listed.stream()
-                .filter(update ->
-                        update.product().equals(product) || update.product().equals(calendar))
+                .filter(update -> SharedHistory.calendarOf(update.product()).equals(calendar))
                 .map(FixedCves::kb)
                 .filter(kb -> SharedHistory.hasHotpatches(product)
                         || catalogue

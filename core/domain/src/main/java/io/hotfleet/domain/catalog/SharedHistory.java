@@ -22,6 +22,11 @@ public final class SharedHistory {
         return product.equals(SERVED) ? SERVING : product;
     }
 
+    /// The other product of the two; any further one is its own sibling.
+    static String sibling(String product) {
+        return product.equals(SERVING) ? SERVED : calendarOf(product);
+    }
+
     /// What the served product uses of the other are no hotpatches.
     public static boolean hasHotpatches(String product) {
         return !product.equals(SERVED) && !Product.predatesHotpatching(product);

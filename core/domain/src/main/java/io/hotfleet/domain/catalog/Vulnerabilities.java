@@ -27,10 +27,10 @@ public final class Vulnerabilities {
         return List.copyOf(byUpdate.values());
     }
 
-    /// Empty if no imported document names the update.
+    /// Empty if no imported document names the update. Products that share their releases share their fixes.
     public Optional<List<String>> listed(String product, String kb) {
         return Optional.ofNullable(byUpdate.get(product + "/" + kb))
-                .or(() -> Optional.ofNullable(byUpdate.get(SharedHistory.calendarOf(product) + "/" + kb)))
+                .or(() -> Optional.ofNullable(byUpdate.get(SharedHistory.sibling(product) + "/" + kb)))
                 .map(FixedCves::cves);
     }
 

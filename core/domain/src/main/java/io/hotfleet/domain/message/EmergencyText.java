@@ -14,6 +14,9 @@ public enum EmergencyText implements MessageCode {
     RISK_PASSES_FREEZE(
             "This work passes the freezes that are in force or begin within seven days, but none that is added later",
             "Diese Arbeiten sind von den Sperrzeiten ausgenommen, die jetzt gelten oder binnen sieben Tagen beginnen, aber von keiner, die später hinzukommt"),
+    RISK_UNJUDGED(
+            "With a soak of less than {0} hours, the next ring can open before error events and metrics have been judged. Only failed installations and crashes of Windows stop the rollout in time",
+            "Bei einer Wartezeit unter {0} Stunden kann der nächste Ring beginnen, bevor Fehlerereignisse und Messwerte bewertet sind. Nur fehlgeschlagene Installationen und Abstürze von Windows stoppen den Rollout rechtzeitig"),
     FIX_ALL_PROTECTED(
             "{0} {0|machine lacks|machines lack} the fix, and the last is protected at {1}",
             "{0} {0|Server|Servern} fehlt die Korrektur, und der letzte ist am {1} geschützt"),
@@ -44,6 +47,12 @@ public enum EmergencyText implements MessageCode {
     DO_EXPEDITE_FIX(
             "Expedite the month, or acknowledge that its usual schedule is soon enough.",
             "Beschleunigen Sie den Monat, oder bestätigen Sie, dass der übliche Zeitplan genügt."),
+    DO_ALLOW_RESTARTS(
+            "It is expedited already. Machines that need a restart wait for their window, and for the end of any freeze. To restart them sooner, expedite it again with --pass-freeze --allow-restarts; options that you omit are revoked.",
+            "Die Beschleunigung gilt bereits. Server, die einen Neustart brauchen, warten auf ihr Wartungsfenster und auf das Ende jeder Sperrzeit. Sollen sie früher neu starten, beschleunigen Sie erneut mit --pass-freeze --allow-restarts; weggelassene Optionen werden widerrufen."),
+    DO_AWAIT_EXPEDITE(
+            "It is expedited already, with restarts. The plan shows what the remaining machines wait for.",
+            "Die Beschleunigung gilt bereits, auch für Neustarts. Der Plan zeigt, worauf die übrigen Server warten."),
     DO_CONFIRM_RELEASE(
             "An administrator of all fleets can confirm a prefilled entry. Until the catalogue has the update, no machine gets it.",
             "Ein Administrator aller Flotten kann einen vorbereiteten Eintrag bestätigen. Solange das Update im Katalog fehlt, erhält es kein Computer."),

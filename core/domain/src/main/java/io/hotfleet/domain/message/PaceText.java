@@ -33,6 +33,9 @@ public enum PaceText implements MessageCode {
     PACE_EXTRA_WINDOW(
             "These pilots of ring {0} are also updated and restarted in the window {1}: {2}.",
             "Diese Piloten aus Ring {0} werden auch im Wartungsfenster {1} aktualisiert und neu gestartet: {2}."),
+    PACE_WHOLE_ROLES(
+            "Those are all servers of {0}, so such a role can be down in that window. To prevent that, move one of each to a later ring.",
+            "Das sind alle Server von {0}; eine solche Rolle kann daher in diesem Wartungsfenster ausfallen. Um das zu verhindern, verschieben Sie je einen in einen späteren Ring."),
     PACE_GIVES_UP(
             "A fault that takes longer to show than the pilots run ahead reaches the other servers too.",
             "Ein Fehler, der sich erst nach dem Vorsprung der Piloten zeigt, erreicht auch die übrigen Server.");

@@ -1,6 +1,8 @@
 package io.hotfleet.planner.action;
 
 import io.hotfleet.domain.fleet.FleetProblem.Text;
+import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.message.EmergencyText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.rollout.FreezeStatus;
@@ -16,6 +18,13 @@ public record Urgency(int soakMinutes, int restartMinutes, boolean passFreeze) {
     public String options() {
         return "--soak " + soakMinutes + "m" + (restartMinutes == 0 ? "" : " --allow-restarts")
                 + (passFreeze ? " --pass-freeze" : "");
+    }
+
+    /// Empty if its soak leaves the time for a health verdict.
+    public Optional<Message> unjudged() {
+        return soakMinutes < Policy.VERDICT_SOAK.toMinutes()
+                ? Optional.of(EmergencyText.RISK_UNJUDGED.of(Policy.VERDICT_SOAK.toHours()))
+                : Optional.empty();
     }
 
     /// Names the freeze that would keep work back.

@@ -128,6 +128,7 @@ public sealed interface FleetChange {
     private static Stream<Message> risksOf(Urgency urgency) {
         List<Message> lost = new ArrayList<>();
         lost.add(ChangeText.RISK_SHORT_SOAKS.of(Duration.ofMinutes(urgency.soakMinutes())));
+        urgency.unjudged().ifPresent(lost::add);
         if (urgency.restartMinutes() > 0) {
             lost.add(ChangeText.RISK_RESTARTS_ANY_TIME.of(Duration.ofMinutes(urgency.restartMinutes())));
         }

@@ -20,7 +20,10 @@ import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.unit.Unit;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -94,8 +97,23 @@ public record PaceComparison(Policy policy, Topology topology, YearMonth month) 
             if (extra != null && !names.isEmpty()) {
                 lines.add(PaceText.PACE_EXTRA_WINDOW.of(
                         paced.ringName(ring), Window.of(extra).words(), ChangeWords.names(names, NAMES_MAX)));
+                List<String> whole = wholeRoles(topology, ring);
+                if (!whole.isEmpty()) {
+                    lines.add(PaceText.PACE_WHOLE_ROLES.of(ChangeWords.names(whole)));
+                }
             }
         }
         return lines;
+    }
+
+    /// The roles that only the machines which a ring names have. The pace keeps the members that a user has chosen.
+    private static List<String> wholeRoles(Topology topology, int ring) {
+        Set<String> named = new TreeSet<>();
+        Set<String> others = new HashSet<>();
+        topology.units().forEach(unit -> {
+            Set<String> roles = unit.ring() == ring && topology.isNamedByItsRing(unit.number()) ? named : others;
+            unit.members().forEach(member -> roles.addAll(member.roles()));
+        });
+        return named.stream().filter(role -> !others.contains(role)).toList();
     }
 }

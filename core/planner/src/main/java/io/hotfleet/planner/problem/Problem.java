@@ -5,10 +5,13 @@ import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.Audience;
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.message.CommonText;
+import io.hotfleet.domain.message.EmergencyText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.ProblemText;
 import io.hotfleet.domain.message.WindowsError;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.ring.Expedite;
+import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
 import java.time.Duration;
 import java.util.Comparator;
@@ -110,6 +113,25 @@ public record Problem(
         List<Action> left =
                 actions.stream().filter(action -> action.kind() != refused).toList();
         return new Problem(kind, rollout, id, cause, remedy, since, window, count, machines, incident, suspects, left);
+    }
+
+    /// Repeating an expedite replaces its options, so the plain command would revoke those that widen it.
+    ///
+    /// @param rollouts those that the problem would have an operator expedite
+    public Problem despiteExpedites(List<Rollout> rollouts, long minute) {
+        List<Expedite> expedites = rollouts.stream()
+                .map(rollout -> rollout.rings().expedite())
+                .filter(Objects::nonNull)
+                .toList();
+        boolean restarts = expedites.stream().anyMatch(expedite -> expedite.restartsUntil() > minute);
+        if (!restarts && expedites.stream().allMatch(expedite -> expedite.freezesBefore() == 0)) {
+            return this;
+        }
+        Message advice = (restarts ? EmergencyText.DO_AWAIT_EXPEDITE : EmergencyText.DO_ALLOW_RESTARTS).of();
+        return new Problem(
+                        kind, rollout, id, cause, advice, since, window, count, machines, incident, suspects, actions)
+                .without(ActionKind.EXPEDITE)
+                .without(ActionKind.EXPEDITE_FIX);
     }
 
     Problem partOf(@Nullable RolloutId source) {

@@ -49,6 +49,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -150,16 +151,21 @@ public record FleetSetup(
                 : null;
         Written written = tables == null || scheduled == null || zone == null || problem != null
                 ? null
-                : written(scheduled, tables, reading, context);
+                : best(scheduled::drafts, scheduled, tables, reading, context);
         List<PaceOption> options = List.of();
         if (written != null && tables != null && scheduled != null && pace != null) {
-            FleetPaces paces = new FleetPaces(written.fleet(), context.month(), context.vendor());
-            options = tables.machines().size() > PLANNED_MACHINES_MAX ? options : paces.options();
+            List<ScheduledRings.Draft> forPrompt = scheduled.promptDrafts();
+            boolean sameRings = forPrompt.isEmpty() || forPrompt.contains(written.draft());
+            Written base = sameRings ? written : best(() -> forPrompt, scheduled, tables, reading, context);
+            FleetPaces careful = new FleetPaces(written.fleet(), context.month(), context.vendor());
+            FleetPaces prompt = sameRings ? careful : new FleetPaces(base.fleet(), context.month(), context.vendor());
+            if (tables.machines().size() <= PLANNED_MACHINES_MAX) {
+                options = List.of(careful.option(Pace.CAREFUL), prompt.option(Pace.PROMPT));
+            }
             if (pace == Pace.PROMPT) {
-                ScheduledRings.Draft careful = written.draft();
-                ScheduledRings.Draft prompt =
-                        new ScheduledRings.Draft(paced(careful.policy(), paces.policy(pace)), careful.notes());
-                written = written(prompt, scheduled, tables, reading, context);
+                Policy policy = paced(base.draft().policy(), prompt.policy(pace));
+                written = written(
+                        new ScheduledRings.Draft(policy, base.draft().notes()), scheduled, tables, reading, context);
             }
         }
         Fleet result = written == null ? tables : written.fleet();
@@ -202,9 +208,14 @@ public record FleetSetup(
 
     /// Of the drafts in whose plan no ring or batch costs a server its window, takes the first that loses
     /// releases on the fewest machines.
-    private Written written(ScheduledRings scheduled, Fleet tables, TableReading reading, Context context) {
+    private Written best(
+            Supplier<List<ScheduledRings.Draft>> candidates,
+            ScheduledRings scheduled,
+            Fleet tables,
+            TableReading reading,
+            Context context) {
         requireAnswers(scheduled, tables);
-        List<ScheduledRings.Draft> drafts = scheduled.drafts();
+        List<ScheduledRings.Draft> drafts = candidates.get();
         Written best = null;
         for (ScheduledRings.Draft draft : drafts) {
             Written written = written(draft, scheduled, tables, reading, context);

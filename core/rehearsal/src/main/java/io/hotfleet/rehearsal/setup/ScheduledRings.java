@@ -30,7 +30,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Turns the servers of the tables into the groups of a [RingLayout], and its stages into the rings of a policy.
 ///
@@ -125,6 +124,15 @@ final class ScheduledRings {
         }
         return (isReordered() ? layout.ordered(groups(order(), true)) : derived())
                 .stream().map(this::ofPatchGroups).distinct().toList();
+    }
+
+    /// Pilots get a weeknight at the prompt pace, so sharing the earliest window must not make a whole role pilots.
+    /// Empty if the user has chosen the pilots, or if only those rings give some servers a window.
+    List<Draft> promptDrafts() {
+        boolean allHaveWindows = withoutWindow().isEmpty() || answers.window() != null;
+        return members.isEmpty() && answers.test().isEmpty() && allHaveWindows
+                ? byShare(slots(BROAD, machines, false))
+                : List.of();
     }
 
     private List<String> orderOf(List<Stage> stages) {
@@ -307,7 +315,7 @@ final class ScheduledRings {
         List<Machine> first = Objects.requireNonNull(pilots.get(true));
         List<Machine> rest = Objects.requireNonNull(pilots.get(false));
         if (!stated || rest.isEmpty()) {
-            return byShare(slots.size() == 1 ? text(slots.getFirst()) : answers.window());
+            return byShare(slots);
         }
         List<String> names =
                 named ? answers.test() : first.stream().map(Machine::name).toList();
@@ -326,7 +334,8 @@ final class ScheduledRings {
     }
 
     /// The rings of the file that `hotfleet init` writes, with and without batches.
-    private List<Draft> byShare(@Nullable String window) {
+    private List<Draft> byShare(List<Slot> slots) {
+        String window = slots.size() == 1 ? text(slots.getFirst()) : answers.window();
         Policy.Ring test =
                 new Policy.Ring(TEST, 0, RingLayout.SOAK_MINUTES, answers.test(), null, null, null, null, null);
         Policy.Ring pilot = new Policy.Ring(PILOT, 5, 2 * RingLayout.SOAK_MINUTES, null, null, null, 1, null, null);
