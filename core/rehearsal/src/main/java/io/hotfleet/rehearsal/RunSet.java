@@ -20,11 +20,14 @@ import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.UnaryOperator;
 
 /// The runs of one rehearsal: every strategy, and once more with a baseline in every open month where that may
 /// differ.
 public final class RunSet {
     static final String ALL_BASELINES = "-ALL";
+
+    private record Run(Strategy strategy, String suffix) {}
 
     private final RehearsalPlan plan;
     private final List<RunSpec> specs = new ArrayList<>();
@@ -34,33 +37,39 @@ public final class RunSet {
 
     /// Every run is a fleet of its own, as the services' progress lists them.
     public RunSet(RehearsalPlan plan) {
-        this(plan, true);
+        this(plan, UnaryOperator.identity());
     }
 
-    private RunSet(RehearsalPlan plan, boolean runsFixes) {
+    /// @param same the first run that goes the same way as a run
+    private RunSet(RehearsalPlan plan, UnaryOperator<Run> same) {
         this.plan = plan;
+        Map<Run, List<String>> distinct = new LinkedHashMap<>();
         for (String suffix : plan.outlook().isUncertain() ? List.of("", ALL_BASELINES) : List.of("")) {
             for (Strategy strategy : Strategy.values()) {
-                String name = strategy.name() + suffix;
-                names.add(name);
-                if (!runsFixes && strategy == Strategy.HOTPATCH) {
-                    specs.add(spec(strategy, suffix, List.of(name, Strategy.HOTPATCH_AFTER_FIXES + suffix)));
-                } else if (runsFixes || strategy == Strategy.CUMULATIVE) {
-                    specs.add(spec(strategy, suffix, List.of(name)));
-                }
+                names.add(strategy.name() + suffix);
+                distinct.computeIfAbsent(same.apply(new Run(strategy, suffix)), absent -> new ArrayList<>())
+                        .add(names.getLast());
             }
         }
+        distinct.forEach((run, sameRuns) -> specs.add(spec(run.strategy(), run.suffix(), sameRuns)));
     }
 
-    /// If no machine has anything to fix, one run stands for both strategies that hotpatch. Installations in the
-    /// files prevent that, because each run warns in its own name of those that it refuses.
+    /// Simulates nothing twice. Fixes change nothing if no machine has any, and neither does an
+    /// unplanned baseline for a fleet that restarts every month.
     static RunSet distinct(RehearsalPlan plan) {
+        if (plan.input().events().stream().anyMatch(FleetEvent.Install.class::isInstance)) {
+            // Each run warns in its own name of the installations that it refuses.
+            return new RunSet(plan);
+        }
         boolean hasFixes = plan.input().fleet().machines().stream()
                 .map(Machine::facts)
                 .distinct()
                 .anyMatch(facts -> Eligibility.decide(facts).fixable());
-        return new RunSet(
-                plan, hasFixes || plan.input().events().stream().anyMatch(FleetEvent.Install.class::isInstance));
+        return new RunSet(plan, run -> switch (run.strategy()) {
+            case HOTPATCH -> run;
+            case HOTPATCH_AFTER_FIXES -> hasFixes ? run : new Run(Strategy.HOTPATCH, run.suffix());
+            case CUMULATIVE -> new Run(Strategy.CUMULATIVE, "");
+        });
     }
 
     public RehearsalPlan plan() {

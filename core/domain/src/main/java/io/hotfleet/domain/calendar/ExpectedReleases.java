@@ -49,8 +49,9 @@ public final class ExpectedReleases {
             if (slot.kind() == Kind.CUMULATIVE) {
                 rows.add(row(product, slot, Kind.CUMULATIVE, kb + "-CU", baseline));
             } else if (slot.kind() != Kind.HOTPATCH || becomesBaseline.test(slot)) {
-                baseline = kb;
-                rows.add(row(product, slot, Kind.BASELINE, kb, baseline));
+                // An unplanned baseline is the cumulative update that the month has anyway.
+                baseline = slot.kind() == Kind.HOTPATCH ? kb + "-CU" : kb;
+                rows.add(row(product, slot, Kind.BASELINE, baseline, baseline));
             } else {
                 rows.add(row(product, slot, Kind.HOTPATCH, kb, baseline));
                 rows.add(row(product, slot, Kind.CUMULATIVE, kb + "-CU", baseline));

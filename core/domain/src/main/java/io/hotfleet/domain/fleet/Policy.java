@@ -431,8 +431,9 @@ public record Policy(
     /// The number of the first ring with `pilot: false`, or of the broad ring if that comes earlier. From there on,
     /// one machine's trouble says little about an update.
     public int productionRing() {
+        int broad = broadRing();
         int ring = 0;
-        while (ring < broadRing() && !rings.get(ring).refusesPilots()) {
+        while (ring < broad && !rings.get(ring).refusesPilots()) {
             ring++;
         }
         return ring;

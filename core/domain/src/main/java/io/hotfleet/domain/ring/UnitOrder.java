@@ -12,10 +12,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A policy's order, resolved to positions in a list of units. Naming a node means its cluster.
 public final class UnitOrder {
     private final List<RingUnit> units;
+    private final int[] mentioned;
     private final List<Step> steps = new ArrayList<>();
     private final List<String> cycles = new ArrayList<>();
     private final List<Diagnostic> unmatched = new ArrayList<>();
@@ -25,6 +27,12 @@ public final class UnitOrder {
 
     UnitOrder(List<RingUnit> units, List<Policy.Order> orders) {
         this.units = units;
+        NamePatterns all = NamePatterns.of(orders.stream()
+                .flatMap(order -> Stream.concat(order.first().stream(), order.then().stream()))
+                .toList());
+        this.mentioned = IntStream.range(0, orders.isEmpty() ? 0 : units.size())
+                .filter(unit -> !units.get(unit).matching(all).isEmpty())
+                .toArray();
         orders.forEach(this::resolve);
     }
 
@@ -60,7 +68,7 @@ public final class UnitOrder {
         NamePatterns patterns = NamePatterns.of(entries);
         Set<String> unused = new LinkedHashSet<>(entries);
         BitSet found = new BitSet();
-        for (int unit = 0; unit < units.size(); unit++) {
+        for (int unit : mentioned) {
             for (String entry : units.get(unit).matching(patterns)) {
                 found.set(unit);
                 unused.remove(entry);

@@ -3,19 +3,18 @@ package io.hotfleet.planner.cluster;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.WaitText;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -40,7 +39,9 @@ public final class Dependencies {
     private final Map<Integer, List<Integer>> clustersOfHost;
     private final Map<Integer, Integer> serverOfCluster;
     private final List<Group> groups;
-    private final SortedMap<Integer, List<Tie>> tiesOfUnit;
+    private final Map<Integer, List<Tie>> tiesOfUnit;
+    private final BitSet relatedMachines = new BitSet();
+    private final BitSet relatedUnits = new BitSet();
 
     /// A registered machine, by its number and that of its unit.
     public record Place(int machine, int unit) {}
@@ -83,7 +84,9 @@ public final class Dependencies {
 
     private Dependencies(Builder built) {
         ties = built.ties;
-        tiesOfUnit = built.tiesOfUnit;
+        tiesOfUnit = new LinkedHashMap<>(built.tiesOfUnit);
+        ties.keySet().forEach(relatedMachines::set);
+        tiesOfUnit.keySet().forEach(relatedUnits::set);
         hostOfCluster = built.hostOfCluster;
         clustersOfHost = built.clustersOfHost;
         serverOfCluster = built.serverOfCluster;
@@ -95,11 +98,11 @@ public final class Dependencies {
     }
 
     public boolean hasMachine(int machine) {
-        return !ties.isEmpty() && ties.containsKey(machine);
+        return machine >= 0 && relatedMachines.get(machine);
     }
 
     public boolean hasUnit(int unit) {
-        return !ties.isEmpty() && tiesOfUnit.containsKey(unit);
+        return unit >= 0 && relatedUnits.get(unit);
     }
 
     /// The units that have a related machine, in ascending order.
@@ -123,7 +126,9 @@ public final class Dependencies {
     /// The units that are updated before this machine: one list for each entry of the order, which all its machines
     /// share.
     public List<List<Integer>> firsts(int machine) {
-        return ties(machine, Side.FIRST).map(Tie::units).toList();
+        return !hasMachine(machine)
+                ? List.of()
+                : ties(machine, Side.FIRST).map(Tie::units).toList();
     }
 
     /// For each of the machine's groups, the units of its members by machine.
@@ -157,18 +162,29 @@ public final class Dependencies {
 
     /// The units that can be reached from these through any number of links, in ascending order. A unit without
     /// related machines contributes nothing, not even itself.
-    public SortedSet<Integer> connected(Collection<Integer> units) {
-        SortedSet<Integer> reached = new TreeSet<>();
+    public List<Integer> connected(Collection<Integer> units) {
+        BitSet reached = new BitSet();
+        List<Integer> found = new ArrayList<>();
         Set<Tie> followed = Collections.newSetFromMap(new IdentityHashMap<>());
-        Deque<Integer> open = new ArrayDeque<>(isEmpty() ? List.of() : units);
-        while (!open.isEmpty()) {
-            int unit = open.remove();
-            List<Tie> own = tiesOfUnit.get(unit);
-            if (own != null && reached.add(unit)) {
-                own.stream().filter(followed::add).forEach(tie -> open.addAll(tie.units()));
+        reach(units, reached, found);
+        for (int i = 0; i < found.size(); i++) {
+            for (Tie tie : tiesOfUnit.getOrDefault(found.get(i), List.of())) {
+                if (followed.add(tie)) {
+                    reach(tie.units(), reached, found);
+                }
             }
         }
-        return reached;
+        found.sort(null);
+        return found;
+    }
+
+    private void reach(Collection<Integer> units, BitSet reached, List<Integer> found) {
+        for (Integer unit : units) {
+            if (hasUnit(unit) && !reached.get(unit)) {
+                reached.set(unit);
+                found.add(unit);
+            }
+        }
     }
 
     /// The machine that hosts the witness of the cluster with this unit number; 0 if no registered machine does.

@@ -200,6 +200,9 @@ public record Health(FleetPlan plan, RingGate gates, Restraints restraints) {
                         unit.unit().members().stream().map(one -> Map.entry(unit, one)),
                         related.of(unit.unit(), member))
                 .toList()) {
+            if (!peer.getKey().hasMarks()) {
+                continue;
+            }
             Member other = peer.getValue();
             for (Offer theirs : counterparts(own, other.product())) {
                 RolloutGates.Entry rollout = gates.of(theirs).orElseThrow();

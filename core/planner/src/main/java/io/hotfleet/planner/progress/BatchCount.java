@@ -5,12 +5,9 @@ import io.hotfleet.planner.rollout.RingState;
 import io.hotfleet.planner.rollout.RolloutProgress.Ring;
 import io.hotfleet.planner.unit.UnitState;
 import io.hotfleet.planner.wait.WaitCode;
+import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.TreeMap;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class BatchCount {
 
-    private final Map<Integer, NavigableMap<Integer, Batch>> byRing = new HashMap<>();
+    private final List<List<Batch>> byRing = new ArrayList<>();
     private final BitSet awaited = new BitSet();
     private final BitSet inOrder = new BitSet();
 
@@ -47,8 +44,7 @@ public final class BatchCount {
         if (now == before && delays == awaited.get(unit)) {
             return;
         }
-        Batch batch = batches(now.ring())
-                .computeIfAbsent(progress.reader().in().topology().batch(unit), absent -> new Batch());
+        Batch batch = batch(now.ring(), progress.reader().in().topology().batch(unit));
         batch.sum = (before == null ? batch.sum : batch.sum.plus(before, -1)).plus(now, 1);
         batch.awaitedUnits += (delays ? 1 : 0) - (awaited.get(unit) ? 1 : 0);
         awaited.set(unit, delays);
@@ -62,7 +58,7 @@ public final class BatchCount {
     }
 
     void remove(int unit, int number, Ring tally) {
-        Batch batch = Objects.requireNonNull(batches(tally.ring()).get(number));
+        Batch batch = batch(tally.ring(), number);
         batch.sum = batch.sum.plus(tally, -1);
         batch.awaitedUnits -= awaited.get(unit) ? 1 : 0;
         awaited.clear(unit);
@@ -70,7 +66,7 @@ public final class BatchCount {
 
     /// Whether the ring has a unit that lacks the update, and that nothing of its own keeps from it.
     public boolean awaitsUnits(int ring) {
-        return batches(ring).values().stream().anyMatch(batch -> batch.awaitedUnits > 0);
+        return batches(ring).stream().anyMatch(batch -> batch.awaitedUnits > 0);
     }
 
     /// Whether the unit only waits for those before it in the order.
@@ -80,24 +76,40 @@ public final class BatchCount {
 
     /// The sum of the batches of the last open ring that are still closed.
     public Ring closed(RingState rings) {
+        List<Batch> batches = batches(rings.open() - 1);
         Ring sum = Ring.empty(0);
-        for (Batch batch : batches(rings.open() - 1).tailMap(rings.batches()).values()) {
-            sum = sum.plus(batch.sum, 1);
+        for (int i = rings.batches(); i < batches.size(); i++) {
+            sum = sum.plus(batches.get(i).sum, 1);
         }
         return sum;
     }
 
     /// Begins or cancels the soak of the open batches as the counts demand.
     public RingState following(RingState rings, long minute) {
-        NavigableMap<Integer, Batch> batches = batches(rings.open() - 1);
-        Ring last = batches.getOrDefault(rings.batches() - 1, new Batch()).sum;
-        boolean complete = closed(rings).openUnits() > 0
-                && (last.done() > 0 || last.pending() == 0)
-                && batches.headMap(rings.batches()).values().stream().allMatch(batch -> batch.awaitedUnits == 0);
+        List<Batch> batches = batches(rings.open() - 1);
+        boolean complete = rings.batches() < batches.size();
+        for (int i = 0; complete && i < rings.batches(); i++) {
+            complete = batches.get(i).awaitedUnits == 0;
+        }
+        if (complete) {
+            Ring last = rings.batches() > 0 ? batches.get(rings.batches() - 1).sum : Ring.empty(0);
+            complete = closed(rings).openUnits() > 0 && (last.done() > 0 || last.pending() == 0);
+        }
         return rings.withBatches(rings.batches(), complete ? Math.min(rings.batchSoakFrom(), minute) : Minutes.NEVER);
     }
 
-    private NavigableMap<Integer, Batch> batches(int ring) {
-        return byRing.computeIfAbsent(ring, absent -> new TreeMap<>());
+    private Batch batch(int ring, int number) {
+        List<Batch> batches = batches(ring);
+        while (batches.size() <= number) {
+            batches.add(new Batch());
+        }
+        return batches.get(number);
+    }
+
+    private List<Batch> batches(int ring) {
+        while (byRing.size() <= ring) {
+            byRing.add(new ArrayList<>());
+        }
+        return byRing.get(ring);
     }
 }

@@ -213,7 +213,7 @@ public final class RolloutCount {
 
     /// Why failed installations stop the rollout; empty if they do not.
     public Optional<Message> breach(Policy policy, Rollout rollout) {
-        int unconfirmed = havePilotsSoaked(policy, rollout)
+        int unconfirmed = !firstFailures.isEmpty() && havePilotsSoaked(policy, rollout)
                 ? firstFailures.values().stream().mapToInt(Integer::intValue).sum()
                 : 0;
         return progress()

@@ -44,16 +44,12 @@ public final class RolloutCounts {
             long apart,
             Blocks blocks) {}
 
-    /// Units of which something may be other than when they were counted.
-    public void changed(Collection<Integer> units) {
-        units.forEach(changed::set);
-    }
-
+    /// A unit of which something may be other than when it was counted.
     public void changed(int unit) {
         changed.set(unit);
     }
 
-    /// A copy of the units that have changed since the last count. After a round, those that it has looked at.
+    /// A copy of the units that have changed since the last count. After a round, those that it may have changed.
     public BitSet uncounted() {
         return (BitSet) changed.clone();
     }
@@ -185,25 +181,20 @@ public final class RolloutCounts {
         }
         alike.prepare(reader, rollouts);
         IntPredicate unchanged = alike::isUnchanged;
-        RolloutProgress.Ring[][] known = new RolloutProgress.Ring[read.size()][];
-        for (int unit = 0; unit < known.length; unit++) {
-            known[unit] = alike.of(reader, read.get(unit), rollouts.size());
-            UnitState state = read.get(unit).snapshot().state();
-            troubled.set(state.unit(), known[unit] == null || state.open() != null);
-        }
-        for (int i = 0; i < rollouts.size(); i++) {
-            Rollout rollout = rollouts.get(i);
-            Offer offer = rollout.offer(reader.plan()).orElse(null);
-            RolloutCount count = of(rollout);
-            for (int unit = 0; unit < known.length; unit++) {
-                if (!read.get(unit).snapshot().unit().hasProduct(rollout.key().product())) {
-                    continue;
-                }
-                UnitProgress progress = new UnitProgress(reader, read.get(unit), rollout, offer);
-                if (known[unit] == null) {
-                    count.put(progress, null, unchanged);
-                } else {
-                    known[unit][i] = count.put(progress, known[unit][i], unchanged);
+        RolloutCount[] own = rollouts.stream().map(this::of).toArray(RolloutCount[]::new);
+        for (UnitReader.Facts unit : read) {
+            RolloutProgress.Ring[] known = alike.of(reader, unit, own.length);
+            UnitState state = unit.snapshot().state();
+            troubled.set(state.unit(), known == null || state.open() != null);
+            for (int i = 0; i < own.length; i++) {
+                Rollout rollout = rollouts.get(i);
+                if (unit.snapshot().unit().hasProduct(rollout.key().product())) {
+                    Offer offer = rollout.offer(reader.plan()).orElse(null);
+                    RolloutProgress.Ring tally = own[i].put(
+                            new UnitProgress(reader, unit, rollout, offer), known == null ? null : known[i], unchanged);
+                    if (known != null) {
+                        known[i] = tally;
+                    }
                 }
             }
         }

@@ -55,11 +55,11 @@ public record FleetRound(LiveContext in, FleetMemory memory) {
         boolean upToDate = round.learn();
         RoundRollouts rollouts = new RoundRollouts(in, memory, stored.get());
         Map<String, RingState> adopted = EarlierRollouts.adopt(in, rollouts);
-        memory.counts().changed(round.units());
+        round.noteChanges();
         new RolloutLifecycle(in, memory, rollouts, upToDate).advance(adopted);
         RoundResult decided =
                 decides ? round.decide(rollouts.gates(), memory.sweep(in.topology(), in.real())) : RoundResult.NOTHING;
-        memory.counts().changed(round.units());
+        round.noteChanges();
         return new Turn(rollouts.events(), decided, memory);
     }
 }

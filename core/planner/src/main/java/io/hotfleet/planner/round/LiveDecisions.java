@@ -75,6 +75,7 @@ final class LiveDecisions {
     private final Set<Integer> answering = new HashSet<>();
     private final Set<Integer> busy = new HashSet<>();
     private final WindowCache windows = new WindowCache();
+    private final Set<Integer> unmoved = new HashSet<>();
     private boolean more;
 
     /// An updated machine that is down has lost the restart that explained it. Nothing begins until that is counted.
@@ -124,10 +125,13 @@ final class LiveDecisions {
             }
         }
         List<Unit> connected = loadConnected();
+        List<UnitSnapshot> bystanders = connected.stream().map(units::of).toList();
         List<Unit> sleeping = new ArrayList<>(swept);
         sleeping.removeIf(units::has);
         units.load(sleeping);
-        sleeping.addAll(loadConnected());
+        if (!sleeping.isEmpty()) {
+            sleeping.addAll(loadConnected());
+        }
         updateWitnesses();
         liveness.check(units.numbers());
         wake(connected);
@@ -153,9 +157,27 @@ final class LiveDecisions {
             }
         }
         wakeLostRestarts();
+        noteUnmoved(bystanders);
         write();
         forgetWithdrawn(swept);
         return new RoundResult(commands, withdrawn, missed(asleep), more);
+    }
+
+    /// The units that came along only with a related one, and that the round has left as they were.
+    Set<Integer> unmoved() {
+        return unmoved;
+    }
+
+    private void noteUnmoved(List<UnitSnapshot> before) {
+        for (UnitSnapshot unit : before) {
+            if (unit.state().due() > minute && unit.equals(units.of(unit.unit()))) {
+                unmoved.add(unit.unit().number());
+            }
+        }
+        if (!unmoved.isEmpty()) {
+            Map<Integer, Obstacle> held = in.state().restraints().held(unmoved).get();
+            unmoved.removeIf(unit -> holds.containsKey(unit) && !Objects.equals(holds.get(unit), held.get(unit)));
+        }
     }
 
     /// A machine that is down with an overdue restart does not keep those before it in the order from restarting. If
@@ -182,10 +204,13 @@ final class LiveDecisions {
         if (in.topology().dependencies().isEmpty()) {
             return List.of();
         }
-        List<Unit> connected = in.topology().dependencies().connected(units.numbers()).stream()
-                .filter(number -> !units.numbers().contains(number))
-                .map(in.topology()::unit)
-                .toList();
+        List<Unit> connected = new ArrayList<>();
+        for (int number : in.topology().dependencies().connected(units.numbers())) {
+            Unit unit = in.topology().unit(number);
+            if (!units.has(unit)) {
+                connected.add(unit);
+            }
+        }
         units.load(connected);
         return connected;
     }

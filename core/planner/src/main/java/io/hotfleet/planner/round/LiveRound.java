@@ -53,9 +53,13 @@ final class LiveRound {
         this.decisions = new LiveDecisions(in, notBefore, units, liveness, memory.trials());
     }
 
-    /// Numbers of the units that the turn has looked at so far.
-    Set<Integer> units() {
-        return units.numbers();
+    /// Has the units counted again that the turn may have changed so far.
+    void noteChanges() {
+        for (int unit : units.numbers()) {
+            if (!decisions.unmoved().contains(unit)) {
+                memory.counts().changed(unit);
+            }
+        }
     }
 
     /// Units learn of what their nodes have reported since the last round, and of machines that went or came without a

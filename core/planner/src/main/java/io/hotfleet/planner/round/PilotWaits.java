@@ -60,7 +60,10 @@ record PilotWaits(
         for (String trait : traits) {
             for (Rollout source : sources(rollout, trait, month)) {
                 long since = healthySince(source, trait);
-                if (hasSoaked(source, trait)) {
+                if (since == Minutes.NEVER) {
+                    continue;
+                }
+                if (hasSoaked(source, trait, since)) {
                     newlySoaked.merge(trait, since, Math::min);
                 } else if (since + reader.pilotSoak(source) > reader.minute()) {
                     review = Math.min(review, since + reader.pilotSoak(source));
@@ -104,8 +107,8 @@ record PilotWaits(
         return rollout.clearance().soaked().getOrDefault(name, trait == null ? Minutes.NEVER : trait.healthySince());
     }
 
-    private boolean hasSoaked(Rollout rollout, String trait) {
-        long ends = healthySince(rollout, trait) + reader.pilotSoak(rollout);
+    private boolean hasSoaked(Rollout rollout, String trait, long since) {
+        long ends = since + reader.pilotSoak(rollout);
         return rollout.clearance().soaked().containsKey(trait)
                 || (upToDate
                         && ends <= reader.minute()
@@ -116,7 +119,7 @@ record PilotWaits(
     private Optional<Clearance.Awaited> awaited(Rollout rollout, String trait, Set<Integer> ahead) {
         List<Rollout> sources = unfrozenSources(rollout, trait, approved);
         if (has(sources, trait, Part.PILOT)) {
-            int standIns = count(sources, trait, Part.STAND_IN);
+            int standIns = has(sources, trait, Part.STAND_IN) ? count(sources, trait, Part.STAND_IN) : 0;
             boolean replaceAbsent = standIns > 0 && standIns <= count(sources, trait, Part.ABSENT);
             return Optional.of(replaceAbsent ? Clearance.Awaited.STAND_IN : Clearance.Awaited.PILOT);
         }
@@ -151,7 +154,8 @@ record PilotWaits(
     private boolean awaitsOtherProducts(Rollout rollout, String trait) {
         return reader.isUpdate(rollout, trait)
                 && pilotedUpdates(rollout).findAny().isEmpty()
-                && approved.stream().anyMatch(other -> pilotedUpdates(other).anyMatch(kb -> !hasSoaked(other, kb)));
+                && approved.stream().anyMatch(other -> pilotedUpdates(other)
+                        .anyMatch(kb -> !hasSoaked(other, kb, healthySince(other, kb))));
     }
 
     /// Whether the trait is an update whose product has a pilot for the month's other one. Both have the same fixes, so
