@@ -52,7 +52,7 @@ class OutlookTest {
                 .extracting(Release::kb, Release::kind, Release::planned)
                 .containsExactly(
                         tuple("FORECAST-windows-server-2025-2025-04", Release.Kind.BASELINE, true),
-                        tuple("FORECAST-windows-server-2025-2025-05", Release.Kind.BASELINE, false));
+                        tuple("FORECAST-windows-server-2025-2025-05-CU", Release.Kind.BASELINE, false));
     }
 
     @Test
