@@ -49,7 +49,7 @@ public final class RolloutCounts {
         changed.set(unit);
     }
 
-    /// A copy of the units that have changed since the last count. After a round, those that it may have changed.
+    /// A copy of the units that have changed since the last count. After a round, those that it has looked at.
     public BitSet uncounted() {
         return (BitSet) changed.clone();
     }

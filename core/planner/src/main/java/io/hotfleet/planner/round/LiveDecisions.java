@@ -75,7 +75,6 @@ final class LiveDecisions {
     private final Set<Integer> answering = new HashSet<>();
     private final Set<Integer> busy = new HashSet<>();
     private final WindowCache windows = new WindowCache();
-    private final Set<Integer> unmoved = new HashSet<>();
     private boolean more;
 
     /// An updated machine that is down has lost the restart that explained it. Nothing begins until that is counted.
@@ -125,7 +124,6 @@ final class LiveDecisions {
             }
         }
         List<Unit> connected = loadConnected();
-        List<UnitSnapshot> bystanders = connected.stream().map(units::of).toList();
         List<Unit> sleeping = new ArrayList<>(swept);
         sleeping.removeIf(units::has);
         units.load(sleeping);
@@ -157,27 +155,9 @@ final class LiveDecisions {
             }
         }
         wakeLostRestarts();
-        noteUnmoved(bystanders);
         write();
         forgetWithdrawn(swept);
         return new RoundResult(commands, withdrawn, missed(asleep), more);
-    }
-
-    /// The units that came along only with a related one, and that the round has left as they were.
-    Set<Integer> unmoved() {
-        return unmoved;
-    }
-
-    private void noteUnmoved(List<UnitSnapshot> before) {
-        for (UnitSnapshot unit : before) {
-            if (unit.state().due() > minute && unit.equals(units.of(unit.unit()))) {
-                unmoved.add(unit.unit().number());
-            }
-        }
-        if (!unmoved.isEmpty()) {
-            Map<Integer, Obstacle> held = in.state().restraints().held(unmoved).get();
-            unmoved.removeIf(unit -> holds.containsKey(unit) && !Objects.equals(holds.get(unit), held.get(unit)));
-        }
     }
 
     /// A machine that is down with an overdue restart does not keep those before it in the order from restarting. If

@@ -53,13 +53,9 @@ final class LiveRound {
         this.decisions = new LiveDecisions(in, notBefore, units, liveness, memory.trials());
     }
 
-    /// Has the units counted again that the turn may have changed so far.
+    /// Has the units counted again that the turn has looked at so far.
     void noteChanges() {
-        for (int unit : units.numbers()) {
-            if (!decisions.unmoved().contains(unit)) {
-                memory.counts().changed(unit);
-            }
-        }
+        units.numbers().forEach(memory.counts()::changed);
     }
 
     /// Units learn of what their nodes have reported since the last round, and of machines that went or came without a
