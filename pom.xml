@@ -836,7 +836,7 @@
       <properties>
         <skipTests>true</skipTests>
         <system-tests.groups>!(${system-tests.default} | long | slow | packages | systemd | wine | keycloak | directory | cluster | scenarios | native-sources)</system-tests.groups>
-        <!-- Four test classes share the processors. -->
+        <!-- Five test classes share the processors. -->
         <test.timeout>20m</test.timeout>
         <surefire.timeout>7200</surefire.timeout>
         <infrastructure.groups>(${service.tags}) &amp; !long</infrastructure.groups>

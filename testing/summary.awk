@@ -1,5 +1,6 @@
 # Reads the results that testing/tiers.sh collects. Prints the slowest parts, the skipped tests with their reasons, the
 # failures, the environment variable NOTES, and the totals. Exits with 1 if anything failed or no test was found.
+# Writes the seconds of every test class to the file that the environment variable DURATIONS names.
 
 function attribute(name,    start) {
   start = index($0, " " name "=\"")
@@ -101,6 +102,11 @@ END {
   if (failed == 0 && logged_failure != "") {
     failures[++failed] = logged_failure
   }
+  slowest_first = "LC_ALL=C sort -rn >\"$DURATIONS\""
+  for (class in class_seconds) {
+    printf "%7.1f  %s\n", class_seconds[class], class | slowest_first
+  }
+  close(slowest_first)
   print_slowest("Slowest modules, with their builds:", module_seconds)
   print_slowest("Slowest test classes:", class_seconds)
   if (distinct > 0) {

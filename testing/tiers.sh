@@ -152,7 +152,8 @@ run_tier() { # arguments of the command
   if [ "$tier" != lint ] && ! [[ " $* " =~ \ -D(quick|skipTests|maven.test.skip)(=true)?\  ]]; then
     collect_results >"$results"
     [ -n "${HOTFLEET_TEST_STAGE:-}" ] || omitted="Not part of this tier: $(other_tiers "$tier") (docs/testing.md)"
-    NOTES=${omitted:-} awk -f "$checkout/testing/summary.awk" "$results" || [ "$status" != 0 ] || status=1
+    DURATIONS=$logs/durations.txt NOTES=${omitted:-} awk -f "$checkout/testing/summary.awk" "$results" ||
+      [ "$status" != 0 ] || status=1
   fi
   [ "$status" = 0 ] || fail "the build or a test failed; see $test_log" "$status"
 }

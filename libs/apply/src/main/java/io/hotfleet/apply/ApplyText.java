@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The result of `apply` as text. Risks and changes never move behind the [Fold].
-final class ApplyText {
+public final class ApplyText {
 
     private static final int NAMES_SHOWN_MAX = 3;
 
@@ -42,11 +42,11 @@ final class ApplyText {
     private final @Nullable ZoneId zone;
 
     /// @param zone the reader's; without one, times keep the format that programs may parse
-    ApplyText(@Nullable ZoneId zone) {
+    public ApplyText(@Nullable ZoneId zone) {
         this.zone = zone;
     }
 
-    String render(ApplyResult result) {
+    public String render(ApplyResult result) {
         List<String> lines = new ArrayList<>();
         List<String> alerts = result.diagnostics().stream()
                 .filter(Diagnostic::comesFirst)

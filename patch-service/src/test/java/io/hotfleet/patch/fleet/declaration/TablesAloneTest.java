@@ -6,31 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hotfleet.access.Caller;
-import io.hotfleet.apply.ApplyRequest;
-import io.hotfleet.apply.Declaration;
-import io.hotfleet.apply.FleetApplier;
-import io.hotfleet.apply.Registry;
 import io.hotfleet.domain.apply.ApplyResult;
 import io.hotfleet.domain.apply.Change;
-import io.hotfleet.domain.apply.DeclarationResult;
-import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.Window;
-import io.hotfleet.inventory.Source;
-import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.patch.testing.Api;
 import io.hotfleet.rest.FleetId;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import jakarta.inject.Inject;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -237,53 +223,6 @@ class TablesAloneTest {
     }
 
     private ApplyResult apply(boolean prune, String... texts) {
-        List<Source> files = new ArrayList<>();
-        for (String text : texts) {
-            String name = "file" + files.size()
-                    + (text.startsWith("[") ? ".json" : text.startsWith("name") ? ".csv" : ".yaml");
-            files.add(new Source(name, () -> new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))));
-        }
-        ApplyRequest request = new ApplyRequest(files, id.value(), false, prune, false, null, null);
-        return FleetApplier.of(
-                        request,
-                        Caller.service("test"),
-                        VendorFiles.shipped(),
-                        Instant.parse("2026-12-01T00:00:00Z"),
-                        new OverRest())
-                .apply(new OverRest(), FleetApplier.Nodes.NONE);
-    }
-
-    private final class OverRest implements Registry {
-        @Override
-        public Optional<Registry.Registered> find(FleetId fleet) {
-            return Optional.of(path)
-                    .filter(_ -> Api.call("GET", path, null).status() == 200)
-                    .map(_ -> new Registry.Registered(
-                            true,
-                            false,
-                            new Registry.Definition(
-                                    1,
-                                    null,
-                                    List.of(),
-                                    json.convertValue(Api.get(path).at("/definition/policy"), Policy.class))));
-        }
-
-        @Override
-        public DeclarationResult preview(FleetId fleet, Declaration declaration, boolean prune) {
-            return send("POST", "/declaration/preview?prune=" + prune, declaration);
-        }
-
-        @Override
-        public DeclarationResult apply(FleetId fleet, Declaration declaration, boolean prune) {
-            return send("PUT", "/declaration?prune=" + prune, declaration);
-        }
-
-        /// Without facts, licensing-service is not called.
-        private DeclarationResult send(String method, String below, Declaration declaration) {
-            JsonNode body = json.valueToTree(declaration);
-            body.findParents("facts").forEach(machines -> ((ObjectNode) machines).remove("facts"));
-            return json.convertValue(
-                    Api.call(method, path + below, body.toString()).ok(), DeclarationResult.class);
-        }
+        return new FilesOverRest(id, json).run(false, prune, texts);
     }
 }

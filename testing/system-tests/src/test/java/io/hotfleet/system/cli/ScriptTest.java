@@ -2,6 +2,7 @@ package io.hotfleet.system.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The script in a checkout of its own, with programs that end as they are told to.
 @Tag("service")
+@BesideSharedStack
 class ScriptTest {
 
     private static final Instant WRITTEN = Instant.parse("2020-01-01T00:00:00Z");

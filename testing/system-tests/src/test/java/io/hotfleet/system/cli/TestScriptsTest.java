@@ -3,6 +3,7 @@ package io.hotfleet.system.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// The verdicts of `./hotfleet test` and `.ci/run`. Maven is a script that exits with 0, as the real one does when it
 /// is told to ignore failed tests. The reports and log lines are those of Surefire 3.5.
 @Tag("service")
+@BesideSharedStack
 class TestScriptsTest {
     private static final String PASSED = "  <testcase name=\"good\" classname=\"io.hotfleet.ATest\" time=\"0.1\"/>\n";
     private static final String FAILED = """
@@ -70,6 +72,7 @@ class TestScriptsTest {
                         1 passed, 0 failed, 0 skipped
                         """);
         assertThat(checkout.resolve("target/test-logs/default.log")).content().contains("Copying");
+        assertThat(checkout.resolve("target/test-logs/durations.txt")).hasContent("   75.2  ATest");
     }
 
     @Test
@@ -123,7 +126,7 @@ class TestScriptsTest {
         commitSlowTests();
 
         assertThat(slowTests("echo 2 >agent/Agent.ps1; HOTFLEET_TEST_BASE=HEAD"))
-                .contains("-Dtest=AgentTest ");
+                .contains("-Dtest=AgentTest ", "-Dhotfleet.start-by=");
         assertThat(slowTests("echo 2 >tests/MapTest.java; HOTFLEET_TEST_BASE=HEAD"))
                 .contains("-Dtest=AgentTest,MapTest ");
     }
@@ -137,25 +140,29 @@ class TestScriptsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "HOTFLEET_TEST_BASE=0000000000000000000000000000000000000000"})
-    void safetyTestsRunWithoutABaseCommit(String setting) throws IOException {
+    void runWithoutABaseCommitSaysThatItRunsNoSlowTest(String setting) throws IOException {
         commitSlowTests();
 
-        assertThat(slowTests(setting)).contains("-Dtest=QuorumTest ", "-Dhotfleet.start-by=");
+        Ended ended = run(setting + " .ci/run touched");
+
+        assertThat(ended.status()).isZero();
+        assertThat(ended.output()).contains("touched: no base commit is known");
     }
 
     @Test
     void lateRunNamesTheSlowTestsThatItLeavesOut() throws IOException {
         commitSlowTests();
 
-        Ended ended = run("HOTFLEET_TEST_LAST_START=0 .ci/run touched");
+        Ended ended =
+                run("echo 2 >agent/Agent.ps1; HOTFLEET_TEST_BASE=HEAD HOTFLEET_TEST_LAST_START=0 .ci/run touched");
 
         assertThat(ended.status()).isZero();
-        assertThat(ended.output()).contains("touched: QuorumTest: not started after minute 0");
+        assertThat(ended.output()).contains("touched: AgentTest: not started after minute 0");
     }
 
     private void commitSlowTests() throws IOException {
         mavenReports(PASSED, "");
-        write("testing/slow-tests.txt", "# classes\n\nQuorumTest safety engine\nAgentTest agent\nMapTest console\n");
+        write("testing/slow-tests.txt", "# classes\n\nQuorumTest engine\nAgentTest agent\nMapTest console\n");
         write("agent/Agent.ps1", "1");
         write("tests/MapTest.java", "1");
         write("maven-calls", "");

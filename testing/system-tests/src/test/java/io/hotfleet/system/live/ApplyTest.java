@@ -30,14 +30,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `hotfleet apply`, as a user runs it on the local stack.
+/// `hotfleet apply`, as a user runs it on the local stack. Each case needs several services; what
+/// patch-service decides alone is in its `RepeatedApplyTest`.
 @BesideSharedStack
-@Tag("slow")
 class ApplyTest {
 
     @RegisterExtension
@@ -165,43 +164,6 @@ class ApplyTest {
         assertThat(overlap(fleet, "fs", "sql-1")).isFalse();
         assertThat(overlap(fleet, "fs", "sql-2")).isFalse();
         assertThat(overlap(fleet, "dc-1", "dc-2")).isFalse();
-    }
-
-    @Test
-    void applyingAgainChangesWitnessHostsAndGroupsButProtectsMachinesThatStay() throws IOException {
-        LiveFleet fleet = new LiveFleet(STACK, "regrouped");
-        String file = file("regrouped", RELATED);
-        succeed("apply", file);
-        assertThat(apply(file).path("changed").asBoolean(true)).isFalse();
-
-        file("regrouped", RELATED.replace(", witnessHost: fs, storageSpacesDirect: true", ""));
-        assertThat(apply(file).path("changed").asBoolean(true)).isFalse();
-        assertThat(succeed("apply", "--dry-run", "--prune", file)).contains("witnessHost fs");
-
-        file(
-                "regrouped",
-                RELATED.replace("witnessHost: fs, ", "")
-                        .replace("[fs, ", "[")
-                        .replace(", dc-2,", ",")
-                        .replace("[dc-1, dc-2]", "[dc-1, web-1]")
-                        .replace("Direct: true", "Direct: false, dynamicQuorum: false"));
-        assertThat(succeed("apply", "--dry-run", file))
-                .contains(
-                        "storageSpacesDirect true -> false",
-                        "dynamicQuorum true -> false",
-                        "machines dc-1,dc-2 -> dc-1,dc-2,web-1")
-                .doesNotContain("witnessHost fs");
-        succeed("apply", file);
-        assertThat(fleet.get(PATCH, "/clusters/sql").path("witnessHost").asText())
-                .isEqualTo("fs");
-        assertThat(fleet.get(PATCH, "/clusters/sql").path("dynamicQuorum").asBoolean(true))
-                .isFalse();
-        assertThat(fleet.get(PATCH, "/groups").at("/items/0/machines")).hasSize(3);
-
-        file("regrouped", RELATED.replaceFirst("neverTogether.*", "").replace("Host: fs", "Host: web-1"));
-        assertThat(changes(apply(file))).contains("GROUP EXTRA  1", "CLUSTER CHANGE witnessHost 1");
-        assertThat(changes(apply("--prune", file))).contains("GROUP REMOVE  1");
-        assertThat(fleet.get(PATCH, "/groups").path("items")).isEmpty();
     }
 
     @Test
@@ -397,42 +359,6 @@ class ApplyTest {
         // four nodes without a witness
         assertThat(fleet.get(PATCH, "/clusters/sql").path("votes").asInt()).isEqualTo(3);
         assertThat(apply(edited).path("changed").asBoolean(true)).isFalse();
-    }
-
-    @Test
-    void aFileSetsTheLiveOnlySettingsAndTheyOutliveTheirLines() throws IOException {
-        LiveFleet fleet = new LiveFleet(STACK, "external");
-        String policy = "policy: {installer: external, approvalRequired: true, slotsMax: 2, ifRestartNeeded: hold}\n";
-        assertThat(succeed("apply", file("external", REAL + policy)))
-                .contains("installer hotfleet -> external", "approvalRequired false -> true", "slotsMax 10000 -> 2");
-
-        assertThat(succeed("apply", file("external", REAL)))
-                .contains(
-                        "ifRestartNeeded hold -> fall-back", "approvalRequired stays true", "each rollout waits until");
-        assertThat(fleet.get(PATCH, "/policy").path("installer").asText()).isEqualTo("external");
-    }
-
-    @Test
-    void machinesAreRemovedOnlyWithPruneAndNeverMoved() throws IOException {
-        LiveFleet fleet = new LiveFleet(STACK, "shrinks");
-        succeed("apply", file("shrinks", REAL.replace("nodes: 3", "nodes: 4")));
-        String moved = file(
-                "shrinks",
-                REAL.replace("nodes: 3", "nodes: [sql-1, sql-2, sql-3, web-2]").replace(", web-2]\n", "]\n"));
-        assertThat(refusal("apply", "--prune", moved)).contains("The cluster of web-2 is none");
-        String smaller = file("shrinks", REAL.replace("nodes: 3", "nodes: 2").replace(", web-2", ""));
-
-        assertThat(changes(apply(smaller))).contains("MACHINE EXTRA  3");
-        assertThat(fleet.get(PATCH, "").path("machines").asInt()).isEqualTo(6);
-
-        assertThat(changes(apply("--prune", smaller))).contains("MACHINE REMOVE  3");
-        for (String service : List.of(PATCH, LICENSING)) {
-            assertThat(fleet.get(service, "/machines").findValuesAsText("machine"))
-                    .containsExactly("sql-1", "sql-2", "web-1");
-        }
-        assertThat(fleet.get(PATCH, "/clusters/sql").path("nodes"))
-                .extracting(JsonNode::asText)
-                .containsExactly("sql-1", "sql-2");
     }
 
     @Test

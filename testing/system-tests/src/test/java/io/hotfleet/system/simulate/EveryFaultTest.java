@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.node.view.NodeView;
 import io.hotfleet.node.workflow.Fault;
-import io.hotfleet.system.stack.SharedStack;
+import io.hotfleet.system.stack.BesideSharedStack;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -18,7 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// One hotpatch month, in which each fault strikes a server that has its name. The other services must know of each.
-@ExtendWith(SharedStack.class)
+@ExtendWith(Simulation.class)
+@BesideSharedStack
 class EveryFaultTest {
     private static JsonNode verdict;
 

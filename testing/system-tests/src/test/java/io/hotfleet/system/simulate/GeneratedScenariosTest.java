@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.system.access.Api;
-import io.hotfleet.system.stack.SharedStack;
+import io.hotfleet.system.stack.BesideSharedStack;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// The verdict reads the nodes' logs, and patch-service their reports. Both must find the same losses of quorum and
 /// restarts, since no fault here hides a node from the service. `-Dhotfleet.all-seeds=true` runs 50 scenarios.
-@ExtendWith(SharedStack.class)
+@ExtendWith(Simulation.class)
+@BesideSharedStack
 class GeneratedScenariosTest {
     private static final Instant FIRST_WINDOW = Instant.parse("2026-10-17T20:00:00Z");
     private static final List<String> WITNESSES = List.of("none", "cloud", "disk", "file-share, witnessHost: files");

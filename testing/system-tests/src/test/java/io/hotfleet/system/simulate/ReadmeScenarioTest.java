@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.CommandBlock;
 import io.hotfleet.system.stack.Page;
@@ -15,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The README's scenario prints what the README shows, through the command and through curl.
-@ExtendWith(SharedStack.class)
+@ExtendWith(Simulation.class)
+@BesideSharedStack
 class ReadmeScenarioTest {
     private static final Duration LONGEST = Duration.ofMinutes(5);
 
@@ -35,7 +37,7 @@ class ReadmeScenarioTest {
     @Test
     void curlReturnsTheSameVerdict() throws IOException, InterruptedException {
         List<String> requests = CommandBlock.SCENARIO_OVER_REST.lines(2);
-        String token = SharedStack.token(SharedStack.CLI);
+        String token = SharedStack.token(Simulation.CLI);
 
         assertThat(bash(requests.getFirst(), token)).contains("\"run\"");
         String text = await().atMost(LONGEST)
@@ -46,7 +48,8 @@ class ReadmeScenarioTest {
     }
 
     private static String bash(String request, String token) throws IOException, InterruptedException {
-        String local = request.replace("http://127.0.0.1:8083", SharedStack.url("node-simulator"));
+        String local = request.replace(
+                "http://127.0.0.1:8083", Simulation.api("node-simulator").url());
         ProcessBuilder shell = new ProcessBuilder("bash", "-c", local)
                 .directory(Cli.ROOT.toFile())
                 .redirectErrorStream(true);

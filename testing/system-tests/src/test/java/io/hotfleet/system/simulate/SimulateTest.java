@@ -4,8 +4,8 @@ import static io.hotfleet.system.simulate.Simulation.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
-import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// `hotfleet simulate`, as a user runs it.
-@ExtendWith(SharedStack.class)
+@ExtendWith(Simulation.class)
+@BesideSharedStack
 class SimulateTest {
     private static final String DEFAULTS =
             "defaults: {kb: up-to-date, window: \"saturday 22:00-04:00 Europe/Berlin\"}\n";
@@ -143,12 +144,12 @@ class SimulateTest {
         String plain = DEFAULTS + "fleet: taken\nservers: [web]\n";
         String scenario = plain + "scenario: {from: 2026-11}\n";
         assertRefused(
-                SharedStack.CLI.run("apply", file(scenario).toString()),
+                Simulation.CLI.run("apply", file(scenario).toString()),
                 "scenario.yaml:4",
                 "never changes a live fleet");
 
         for (String simulate : List.of("--simulate=false", "--simulate")) {
-            assertThat(SharedStack.CLI
+            assertThat(Simulation.CLI
                             .run("apply", simulate, file(plain).toString())
                             .exitCode())
                     .isZero();
@@ -159,7 +160,7 @@ class SimulateTest {
         }
 
         assertThat(Simulation.run(file(scenario)).exitCode()).isZero();
-        assertRefused(SharedStack.CLI.run("apply", "--simulate", file(plain).toString()), "is a scenario");
+        assertRefused(Simulation.CLI.run("apply", "--simulate", file(plain).toString()), "is a scenario");
         assertRefused(
                 Simulation.run(file(scenario + "events: [{at: 2026-11-12, machine: web, fault: power-los}]")),
                 "scenario.yaml:5",

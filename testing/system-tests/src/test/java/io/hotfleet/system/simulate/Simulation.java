@@ -6,19 +6,36 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.system.access.Api;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.Json;
+import io.hotfleet.system.stack.OwnStack;
 import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// `hotfleet simulate` on the shared stack.
-final class Simulation {
-    private Simulation() {}
+/// `hotfleet simulate` on a stack that only this package uses, so that its runs do not delay the browser tests.
+final class Simulation implements BeforeAllCallback, AfterAllCallback {
+    static final Cli CLI = Cli.inTarget("scenarios home");
+
+    private static volatile String token;
+
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        SharedStack.upUntilTheEnd(CLI, context);
+        token = SharedStack.token(CLI);
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) {
+        SharedStack.removeFleets(Simulation::api);
+    }
 
     static Api api(String service) {
-        return new Api(SharedStack.url(service), SharedStack.token(SharedStack.CLI), null);
+        return new Api(new OwnStack(CLI).member(service).address(), token, null);
     }
 
     static Path write(Path folder, String yaml) {
@@ -30,7 +47,7 @@ final class Simulation {
     }
 
     static Cli.Result run(Path file, String... options) {
-        return SharedStack.CLI.run(Stream.concat(Stream.of("simulate", file.toString(), "--quiet"), Stream.of(options))
+        return CLI.run(Stream.concat(Stream.of("simulate", file.toString(), "--quiet"), Stream.of(options))
                 .toArray(String[]::new));
     }
 

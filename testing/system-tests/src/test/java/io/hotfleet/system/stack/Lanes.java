@@ -3,7 +3,7 @@ package io.hotfleet.system.stack;
 import java.util.Set;
 import org.junit.jupiter.api.parallel.ResourceLocksProvider;
 
-/// Divides the classes marked [BesideSharedStack] into three lanes by their package. The classes of a lane run one
+/// Divides the classes marked [BesideSharedStack] into four lanes by their package. The classes of a lane run one
 /// after another, so those of one package can share a stack. Tests often wait, which is why two processors serve
 /// these lanes and that of the [SharedStack].
 final class Lanes implements ResourceLocksProvider {
@@ -13,6 +13,7 @@ final class Lanes implements ResourceLocksProvider {
                 switch (test.getPackageName().replace("io.hotfleet.system.", "")) {
                     case "windows" -> "PowerShell";
                     case "access", "integration", "live", "nativeimage" -> "long-lived stacks and analysis";
+                    case "simulate" -> "scenarios";
                     default -> "starts and stops";
                 };
         return Set.of(new Lock(lane));

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.system.access.Api;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -26,12 +27,18 @@ public final class SharedStack implements BeforeAllCallback, AfterAllCallback {
         upUntilTheEnd(CLI, context);
     }
 
-    /// Removes the class's fleets, for each of which the leader would otherwise keep running rounds.
     @Override
     public void afterAll(ExtensionContext context) {
-        for (JsonNode fleet : api("patch-service").get("fleets").path("items")) {
+        removeFleets(SharedStack::api);
+    }
+
+    /// The leader would otherwise keep running rounds for each fleet of a class that has ended.
+    ///
+    /// @param apis by the name of the service
+    public static void removeFleets(Function<String, Api> apis) {
+        for (JsonNode fleet : apis.apply("patch-service").get("fleets").path("items")) {
             // A service that does not have the fleet responds with 404.
-            Stream.of("node-simulator", "patch-service", "licensing-service").forEach(service -> api(service)
+            Stream.of("node-simulator", "patch-service", "licensing-service").forEach(service -> apis.apply(service)
                     .ask("DELETE", "fleets/" + fleet.path("fleet").asText(), null));
         }
     }

@@ -31,7 +31,7 @@ class SlowTestsTest {
 
     @Test
     void everyListedPathExists() throws IOException {
-        assertThat(entries().stream().flatMap(words -> words.stream().skip(1)).filter(word -> !word.equals("safety")))
+        assertThat(entries().stream().flatMap(words -> words.stream().skip(1)))
                 .isNotEmpty()
                 .allSatisfy(path -> assertThat(Cli.ROOT.resolve(path)).exists());
     }

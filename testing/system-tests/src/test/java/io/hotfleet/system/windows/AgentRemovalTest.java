@@ -10,7 +10,6 @@ import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.OwnStack;
 import java.io.IOException;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// The agent removes a hotpatch for the real patch-service, and reports one that somebody else has removed.
 @ExtendWith(AgentStack.class)
 @BesideSharedStack
-@Tag("slow")
 class AgentRemovalTest {
     private static final String BY_HAND = """
             Get-WindowsPackage -Online | Where-Object { $_.PackageName -like '*HotpatchFix*' } |

@@ -6,7 +6,6 @@ import io.hotfleet.system.stack.BesideSharedStack;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,7 +15,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// What the agent does on each server version, and when Windows misbehaves. The services are `FakeService.ps1`.
 @BesideSharedStack
-@Tag("slow")
 class AgentTroubleTest {
     private static final String NODE = "Set-FakeVersion 2025; Initialize-FakeAgent INSTALL KB5050009 -InCluster\n";
     private static final String UPDATED = "drain install restart resume: RESTARTED";
@@ -186,7 +184,8 @@ class AgentTroubleTest {
     void theWaitForServicingCountsFromTheStartOfWindows() throws IOException {
         assertThat(shown(NODE + """
                 $Fake.secondRestart = 'logon'; Invoke-FakeRun; $Fake.nowMs += 2 * $HourMs; Invoke-FakeRun -Times 2; Show
-                Start-Fake; Invoke-FakeRun; Show""")).containsExactly("drain install restart (slot):", UPDATED);
+                Start-Fake; Invoke-FakeRun; Show"""))
+                .containsExactly("drain install restart (slot): PROGRESS WAS_DOWN was down", UPDATED);
     }
 
     @ParameterizedTest

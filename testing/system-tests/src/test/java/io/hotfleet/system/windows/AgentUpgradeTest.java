@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
 import java.io.IOException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -17,7 +16,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// The released agents with today's services. `StoredDataTest` upgrades them during the restart.
 @ExtendWith(AgentStack.class)
 @BesideSharedStack
-@Tag("slow")
 class AgentUpgradeTest {
     private static final String V0_2 = "cdbf530a";
     private static final String V0_3 = "eb68b087";

@@ -1,0 +1,147 @@
+package io.hotfleet.patch.fleet.declaration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hotfleet.apply.ApplyText;
+import io.hotfleet.domain.apply.ApplyResult;
+import io.hotfleet.patch.testing.Api;
+import io.hotfleet.rest.FleetId;
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// What applying an edited fleet file changes, keeps and refuses.
+@QuarkusTest
+class RepeatedApplyTest {
+    private static final String PLAIN = """
+            defaults: {kb: KB5126646, window: {day: saturday, start: "22:00", hours: 6, zone: UTC}}
+            clusters: [{name: sql, nodes: 3, witness: cloud}]
+            servers: [web-1, web-2]
+            """;
+    private static final String RELATED = """
+            defaults: {kb: KB5122871, window: {day: thursday, start: "20:00", hours: 8, zone: UTC}}
+            clusters: [{name: sql, nodes: 2, witness: file-share, witnessHost: fs, storageSpacesDirect: true}]
+            servers: [fs, dc-1, dc-2, web-1, web-2]
+            neverTogether: [{name: dcs, kind: domain-controllers, machines: [dc-1, dc-2]}]
+            """;
+
+    private final FleetId id = new FleetId("repeated-" + UUID.randomUUID());
+    private final String path = "fleets/" + id;
+
+    @Inject
+    ObjectMapper json;
+
+    @AfterEach
+    void deleteFleet() {
+        Api.call("DELETE", path, null);
+    }
+
+    @Test
+    void anOmittedWitnessHostStaysUnlessItIsPruned() {
+        apply(RELATED);
+        assertThat(apply(RELATED).changed()).isFalse();
+        String shorter = RELATED.replace(", witnessHost: fs, storageSpacesDirect: true", "");
+
+        assertThat(apply(shorter).changed()).isFalse();
+        assertThat(text(new FilesOverRest(id, json).run(true, true, shorter))).contains("witnessHost fs");
+    }
+
+    @Test
+    void machinesThatStayWithoutTheirLinesRemainWitnessHostsAndMembersOfGroups() {
+        apply(RELATED);
+        String edited = RELATED.replace("witnessHost: fs, ", "")
+                .replace("[fs, ", "[")
+                .replace(", dc-2,", ",")
+                .replace("[dc-1, dc-2]", "[dc-1, web-1]")
+                .replace("Direct: true", "Direct: false, dynamicQuorum: false");
+
+        assertThat(text(new FilesOverRest(id, json).run(true, false, edited)))
+                .contains(
+                        "storageSpacesDirect true -> false",
+                        "dynamicQuorum true -> false",
+                        "machines dc-1,dc-2 -> dc-1,dc-2,web-1")
+                .doesNotContain("witnessHost fs");
+        apply(edited);
+
+        JsonNode cluster = Api.get(path + "/clusters/sql");
+        assertThat(cluster.path("witnessHost").asText()).isEqualTo("fs");
+        assertThat(cluster.path("dynamicQuorum").asBoolean(true)).isFalse();
+        assertThat(Api.get(path + "/groups").at("/items/0/machines")).hasSize(3);
+    }
+
+    @Test
+    void aGroupIsRemovedOnlyWithPrune() {
+        apply(RELATED);
+        String edited = RELATED.replaceFirst("neverTogether.*", "").replace("Host: fs", "Host: web-1");
+
+        assertThat(changes(apply(edited))).contains("GROUP EXTRA 1", "CLUSTER CHANGE witnessHost 1");
+        assertThat(changes(prune(edited))).contains("GROUP REMOVE 1");
+        assertThat(Api.get(path + "/groups").path("items")).isEmpty();
+    }
+
+    @Test
+    void aFileSetsTheLiveOnlySettingsAndTheyOutliveTheirLines() {
+        String policy = "policy: {installer: external, approvalRequired: true, slotsMax: 2, ifRestartNeeded: hold}\n";
+        assertThat(text(apply(PLAIN + policy)))
+                .contains("installer hotfleet -> external", "approvalRequired false -> true", "slotsMax 10000 -> 2");
+
+        assertThat(text(apply(PLAIN)))
+                .contains(
+                        "ifRestartNeeded hold -> fall-back", "approvalRequired stays true", "each rollout waits until");
+        assertThat(Api.get(path + "/policy").path("installer").asText()).isEqualTo("external");
+    }
+
+    @Test
+    void aServerIsNeverMovedIntoACluster() {
+        apply(PLAIN);
+        String moved =
+                PLAIN.replace("nodes: 3", "nodes: [sql-1, sql-2, sql-3, web-2]").replace(", web-2]\n", "]\n");
+
+        assertThatThrownBy(() -> prune(moved)).hasMessageContaining("The cluster of web-2 is none");
+    }
+
+    @Test
+    void machinesAreRemovedOnlyWithPrune() {
+        apply(PLAIN.replace("nodes: 3", "nodes: 4"));
+        String smaller = PLAIN.replace("nodes: 3", "nodes: 2").replace(", web-2", "");
+
+        assertThat(changes(apply(smaller))).contains("MACHINE EXTRA 3");
+        assertThat(Api.get(path).path("machines").asInt()).isEqualTo(6);
+
+        assertThat(changes(prune(smaller))).contains("MACHINE REMOVE 3");
+        assertThat(Api.get(path + "/machines").findValuesAsText("machine")).containsExactly("sql-1", "sql-2", "web-1");
+        assertThat(Api.get(path + "/clusters/sql").path("nodes"))
+                .extracting(JsonNode::asText)
+                .containsExactly("sql-1", "sql-2");
+    }
+
+    private ApplyResult apply(String file) {
+        return new FilesOverRest(id, json).run(false, false, file);
+    }
+
+    private ApplyResult prune(String file) {
+        return new FilesOverRest(id, json).run(false, true, file);
+    }
+
+    private static String text(ApplyResult result) {
+        return new ApplyText(ZoneOffset.UTC).render(result).replaceAll("\\s+", " ");
+    }
+
+    private static List<String> changes(ApplyResult result) {
+        return result.changes().stream()
+                .map(change -> "%s %s %s%d"
+                        .formatted(
+                                change.subject(),
+                                change.action(),
+                                change.field() == null ? "" : change.field() + " ",
+                                change.count()))
+                .toList();
+    }
+}
