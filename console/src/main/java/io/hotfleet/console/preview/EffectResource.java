@@ -20,9 +20,9 @@ import java.util.Map;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
-/// The effect of an action on a fleet or a rollout. `effect.js` puts it on the action's page.
+/// The effect of an action on a fleet, a rollout or a machine. `effect.js` puts it on the action's page.
 @Path(
-        "/fleets/{fleet}/effect/{action:resume-fleet|resume-month|resume|restart|expedite-fix|expedite|cancel-expedite|undo}")
+        "/fleets/{fleet}/effect/{action:resume-fleet|resume-month|resume|restart|expedite-fix|expedite|cancel-expedite|undo|remove-machines}")
 @Produces(MediaType.TEXT_HTML)
 @RunOnVirtualThread
 class EffectResource {
@@ -45,7 +45,8 @@ class EffectResource {
             @RestQuery @DefaultValue("1h") String soak,
             @RestQuery boolean restarts,
             @RestQuery boolean passFreeze,
-            @RestQuery @Nullable String fix) {
+            @RestQuery @Nullable String fix,
+            @RestQuery @Nullable String machine) {
         Map<String, Object> change = new HashMap<>();
         change.put(
                 "action", action.replace("restart", "resume").replace('-', '_').toUpperCase(Locale.ROOT));
@@ -53,6 +54,7 @@ class EffectResource {
         change.compute("month", (_, _) -> month);
         change.compute("kb", (_, _) -> kb);
         change.compute("fix", (_, _) -> fix);
+        change.compute("machines", (_, _) -> machine == null ? null : List.of(machine));
         change.compute("passFreeze", (_, _) -> passFreeze ? true : null);
         change.put("soakMinutes", Address.minutes("/soak", soak));
         change.put("restartMinutes", restarts ? Expedite.RESTART_MINUTES : 0);

@@ -61,7 +61,9 @@ record RolloutProblems(LiveView in, Rollout rollout, Supplier<RolloutActions> ac
             found.add(Problem.of(
                             ProblemKind.APPROVAL,
                             "",
-                            ProblemText.CAUSE_APPROVAL.of(lacking),
+                            // Machines whose installed update is unknown do not count as lacking it.
+                            ProblemText.CAUSE_APPROVAL.of(
+                                    lacking > 0 ? lacking : own.progress().outstanding()),
                             ProblemText.DO_APPROVE.of())
                     .offering(own.action(ActionKind.APPROVE))
                     .offering(own.siblings().isEmpty() ? List.of() : List.of(own.action(ActionKind.APPROVE_MONTH)))

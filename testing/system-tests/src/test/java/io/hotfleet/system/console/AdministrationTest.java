@@ -106,6 +106,8 @@ class AdministrationTest {
         SampleFleet.enterCluster("finished");
         page.navigate("/fleets/finished/machines/sql-3");
         follow(page, "Remove from fleet");
+        page.locator("#effect").waitFor();
+        assertThat(page.innerText("[data-effect]")).contains("get no more updates: sql-3");
         assertThat(visitor.barriers(page, "take-out")).isEmpty();
         press(page, "Remove from fleet");
         page.navigate("/fleets/finished/rollouts");

@@ -37,7 +37,8 @@ class IncidentInBrowserTest {
         page = visitor.signedIn("operator", new NewContextOptions().setTimezoneId("Asia/Tokyo"));
         page.navigate(FLEET + "/rollouts");
         page.locator(".month tbody tr").nth(1).waitFor();
-        assertThat(page.innerText(".month")).as("a paused fleet").doesNotContain("running");
+        // The fleet is still paused.
+        page.locator(".month summary:has(.HELD):not(:has(.RUNNING))").waitFor();
         page.request().post(FLEET + "/resume");
         page.locator(".month summary:has(.STOPPED):has(.harm)").waitFor();
     }
@@ -66,6 +67,14 @@ class IncidentInBrowserTest {
             assertThat(phone.locator("#needs").boundingBox().height).isLessThan(PHONE_HEIGHT);
             assertThat(Visitor.englishOn(phone)).isEmpty();
         }
+    }
+
+    @Test
+    void theHealthPageAdvisesAnUndoBeforeAResume() {
+        page.navigate(FLEET + "/rollouts/2026-12-windows-server-2022/health");
+
+        assertThat(page.locator("main .actions .button").allInnerTexts())
+                .containsExactly("Undo: KB5133464…", "Resume…");
     }
 
     @Test
