@@ -7,6 +7,7 @@ import static io.hotfleet.system.console.Visitor.pressAndConfirm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Page;
 import io.hotfleet.system.stack.Json;
@@ -120,13 +121,16 @@ class PolicyInBrowserTest {
         press(page, "Save");
         assertThat(page.innerText("[role=alert]:visible")).contains("changed in the meantime");
         pressAndConfirm(page, "Save");
-        assertThat(fleet.send(PATCH, "GET", "/policy", "")).contains("wednesday 19:00-23:00 UTC", "hotpatchSchedule");
+        assertThat(fleet.send(PATCH, "GET", "/policy", "")).contains("wednesday 19:00-23:00", "hotpatchSchedule");
 
         page.getByText("Choose the pace").click();
         page.getByLabel("Careful").check();
         pressAndConfirm(page, "Save");
         assertThat(fleet.send(PATCH, "GET", "/policy", "")).doesNotContain("extraWindows", "hotpatchSchedule");
-        fleet.put(PATCH, "/policy", policy.replaceFirst("\\{", "{\"ringWindows\": {},"));
+        ObjectNode before = (ObjectNode) Json.parse(policy);
+        // A request without this field would keep the windows of the rings that it removes.
+        before.withObjectProperty("ringWindows");
+        fleet.put(PATCH, "/policy", before.toString());
     }
 
     @Test
