@@ -34,6 +34,7 @@ public record Operations(List<Operation> rows) {
             DELETE /api/v1/sessions/current everybody
             POST   /api/v1/sign-ins viewer
             POST   /api/v1/eligibility viewer
+            GET    /api/v1/entitlement-revisions viewer all-fleets
             GET    /api/v1/fleets viewer
             GET    /api/v1/fleets/{fleet} viewer
             PUT    /api/v1/fleets/{fleet} operator

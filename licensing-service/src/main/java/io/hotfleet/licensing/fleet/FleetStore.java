@@ -3,19 +3,22 @@ package io.hotfleet.licensing.fleet;
 import io.hotfleet.domain.time.FleetClock;
 import io.hotfleet.postgres.Sql;
 import io.hotfleet.rest.FleetId;
+import io.hotfleet.rest.PageRequest;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.sqlclient.Pool;
 import io.vertx.mutiny.sqlclient.Row;
 import io.vertx.mutiny.sqlclient.SqlClient;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /// A fleet and its time, read by SQL in the transaction of what is written or read with it: machines by the thousand.
 @ApplicationScoped
 public class FleetStore {
-    private static final String FIND =
-            "select id, at, until, real_ms, fleet_ms, factor, simulated from fleet where id = $1";
+    private static final String SELECT = "select id, at, until, real_ms, fleet_ms, factor, simulated from fleet";
+    private static final String FIND = SELECT + " where id = $1";
+    private static final String LIVE = SELECT + " where real_ms is not null and id > $1 order by id limit $2";
     private static final String CREATE_LIVE =
             "insert into fleet (id, real_ms, fleet_ms, factor) values ($1, 0, 0, 1) on conflict do nothing";
 
@@ -66,6 +69,11 @@ public class FleetStore {
     public Uni<Optional<Fleet>> find(SqlClient client, FleetId id) {
         return Sql.list(client, FleetStore::fleet, FIND, id.value())
                 .map(found -> found.stream().findFirst());
+    }
+
+    /// A page of the live fleets, and one more if there is another page.
+    public Uni<List<Fleet>> live(SqlClient client, PageRequest paging) {
+        return Sql.list(client, FleetStore::fleet, LIVE, paging.after(), paging.fetch());
     }
 
     /// Until the transaction ends, nobody else locks, edits or removes the fleet. Its machines can still be written.

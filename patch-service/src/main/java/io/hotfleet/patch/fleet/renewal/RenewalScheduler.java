@@ -25,7 +25,8 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 
 /// Starts each live fleet's renewal when it is due, as long as this instance leads. Each runs on a thread of its own,
-/// so a fleet that is large, or whose calls hang, delays no other.
+/// so a fleet that is large, or whose calls hang, delays no other. Fleets that were up to date at their last check
+/// are checked together, and get a renewal only if that finds a change.
 @Singleton
 final class RenewalScheduler {
     private static final Duration TICK = Duration.ofSeconds(1);
@@ -34,10 +35,14 @@ final class RenewalScheduler {
     private final Database database;
     private final Leadership leadership;
     private final FleetRenewal renewal;
+    private final UnchangedFleets unchanged;
     private final Clock clock;
     private final Duration interval;
     private final Semaphore room;
     private final Periodic ticks = new Periodic("entitlement-renewal", TICK);
+
+    private final Semaphore checking = new Semaphore(1);
+    private long checkedNanos = System.nanoTime();
 
     /// Both by the fleet's number.
     private final Set<Integer> running = ConcurrentHashMap.newKeySet();
@@ -48,12 +53,14 @@ final class RenewalScheduler {
             Database database,
             Leadership leadership,
             FleetRenewal renewal,
+            UnchangedFleets unchanged,
             Clock clock,
             RenewalConfig config,
             MeterRegistry metrics) {
         this.database = database;
         this.leadership = leadership;
         this.renewal = renewal;
+        this.unchanged = unchanged;
         this.clock = clock;
         this.interval = config.interval();
         this.room = new Semaphore(config.fleetsMax(), true);
@@ -92,12 +99,39 @@ final class RenewalScheduler {
         List<Renewal> all = all();
         latest.keySet().retainAll(all.stream().map(Renewal::fleet).collect(Collectors.toSet()));
         Instant real = clock.instant();
+        List<Renewal> settled = new ArrayList<>();
         for (Renewal fleet : all) {
             Attempt before = latest.get(fleet.fleet());
-            boolean due = before == null || before.allowsNext(fleet.isUrgent(real) ? Duration.ZERO : interval);
-            if (due && running.add(fleet.fleet())) {
-                Thread.ofVirtual().name("renewal-" + fleet.id()).start(() -> renew(term, fleet));
+            boolean wasCurrent = before != null && before.result() == RenewalState.CURRENT;
+            if (wasCurrent && fleet.state() == RenewalState.CURRENT && !fleet.isUrgent(real)) {
+                settled.add(fleet);
+            } else if (before == null || before.allowsNext(fleet.isUrgent(real) ? Duration.ZERO : interval)) {
+                start(term, fleet);
             }
+        }
+        if (!settled.isEmpty() && System.nanoTime() - checkedNanos >= interval.toNanos() && checking.tryAcquire()) {
+            checkedNanos = System.nanoTime();
+            Thread.ofVirtual().name("renewal-check").start(() -> check(term, settled));
+        }
+    }
+
+    private void check(long term, List<Renewal> settled) {
+        try {
+            for (Renewal fleet :
+                    settled.stream().filter(unchanged.find().negate()).toList()) {
+                Attempt before = latest.get(fleet.fleet());
+                if (before != null && before.allowsNext(Duration.ZERO)) {
+                    start(term, fleet);
+                }
+            }
+        } finally {
+            checking.release();
+        }
+    }
+
+    private void start(long term, Renewal fleet) {
+        if (running.add(fleet.fleet())) {
+            Thread.ofVirtual().name("renewal-" + fleet.id()).start(() -> renew(term, fleet));
         }
     }
 

@@ -184,7 +184,7 @@ class UnattendedFleetTest {
         return STACK.metric(
                 LICENSING,
                 "http_server_requests_seconds_count{method=\"GET\",outcome=\"SUCCESS\",status=\"200\","
-                        + "uri=\"/api/v1/fleets/{fleet}/entitlements/revision\"");
+                        + "uri=\"/api/v1/entitlement-revisions\"");
     }
 
     private double gauge(String name) {
