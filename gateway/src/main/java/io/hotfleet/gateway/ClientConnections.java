@@ -24,6 +24,12 @@ final class ClientConnections {
         return max;
     }
 
+    /// Whether clients should close their connections after a response, because 95% of the limit are open. Agents call
+    /// in turns, so at the limit itself each one would evict the connection that is needed next.
+    boolean isCrowded() {
+        return busy.size() + idleSinceNanos.size() > max - max / 20;
+    }
+
     void add(HttpConnection connection) {
         connection.exceptionHandler(_ -> connection.close()).closeHandler(_ -> {
             busy.remove(connection);

@@ -58,10 +58,14 @@ final class Forwarder implements Handler<HttpServerRequest> {
             refuse(request, 400, INVALID);
             return;
         }
-        if (ownsName(host)) {
-            request.response().headersEndHandler(_ -> request.response()
-                    .putHeader("Strict-Transport-Security", HTTPS_FOR_A_YEAR));
-        }
+        request.response().headersEndHandler(_ -> {
+            if (ownsName(host)) {
+                request.response().putHeader("Strict-Transport-Security", HTTPS_FOR_A_YEAR);
+            }
+            if (connections.isCrowded()) {
+                request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
+            }
+        });
         connections.requestStarted(request.connection());
         request.response().bodyEndHandler(_ -> connections.requestEnded(request.connection()));
         ProxyRequest proxied = ProxyRequest.reverseProxy(request).setAuthority(host);

@@ -7,7 +7,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
@@ -29,6 +31,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -64,6 +67,26 @@ class ForwarderTest {
     void stop() {
         http.shutdownNow();
         await(vertx.close());
+    }
+
+    @Test
+    void nearTheLimitClientsAreAskedToCloseTheirConnection() {
+        ClientConnections twenty = new ClientConnections(20);
+        Routes routes = Routes.parse(List.of("" + patch.actualPort()));
+        port = listen(vertx.createHttpServer(new HttpServerOptions().setHttp2ClearTextEnabled(false))
+                        .connectionHandler(twenty::add)
+                        .requestHandler(new Forwarder(vertx, routes, twenty)))
+                .actualPort();
+
+        var agents = Stream.generate(() -> vertx.createHttpClient()).limit(20).toList();
+        List<String> wishes = agents.stream()
+                .map(agent -> await(agent.request(HttpMethod.GET, port, "127.0.0.1", "/")
+                        .compose(HttpClientRequest::send)
+                        .map(response -> String.valueOf(response.getHeader("Connection")))))
+                .toList();
+        agents.forEach(agent -> await(agent.close()));
+
+        assertThat(wishes).containsOnlyOnce("close").endsWith("close");
     }
 
     @Test
