@@ -2,35 +2,53 @@ package io.hotfleet.stack.server;
 
 import io.hotfleet.stack.Service;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// The copy of `settings.properties` that the services read. The mailer's settings are in a second file, which only
-/// patch-service reads, because the other programs would warn that they do not know them.
+/// The copy of `settings.properties` that the services read. Settings that only one of them may see are in files of
+/// their own.
 @NullMarked
 public record ServiceSettings(Path file) {
+    private static final List<Part> PARTS = List.of(
+            // The other programs would warn that they do not know them.
+            new Part("mail-", Service.PATCH, Pattern.compile("quarkus\\.mailer\\.")),
+            // patch-service has settings below `hotfleet.licensing` too, and would refuse these as misspelt.
+            new Part("licensing-", Service.LICENSING, Pattern.compile("hotfleet\\.licensing\\.(token|onboarding)\\.")));
+
+    private record Part(String prefix, Service reader, Pattern names) {}
+
     public void write(Map<String, String> values) {
-        Map<Boolean, Map<String, String>> isForMail = values.entrySet().stream()
-                .collect(Collectors.partitioningBy(
-                        setting -> setting.getKey().contains("quarkus.mailer."),
-                        Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
-        new PropertiesFile(mail()).write(isForMail.getOrDefault(true, Map.of()));
-        new PropertiesFile(file).write(isForMail.getOrDefault(false, Map.of()));
+        Map<String, String> shared = new HashMap<>(values);
+        for (Part part : PARTS) {
+            Map<String, String> own = new HashMap<>(values);
+            own.keySet().removeIf(part.names().asPredicate().negate());
+            shared.keySet().removeAll(own.keySet());
+            new PropertiesFile(file(part)).write(own);
+        }
+        new PropertiesFile(file).write(shared);
     }
 
     public List<Path> files() {
-        return List.of(file, mail());
+        return files(PARTS.stream()).toList();
     }
 
     /// The value of [ServerEnvironment#FILE_VARIABLE].
     public String locations(Service service) {
-        return (service == Service.PATCH ? files() : List.of(file))
-                .stream().map(ServerEnvironment::location).collect(Collectors.joining(","));
+        return files(PARTS.stream().filter(part -> part.reader() == service))
+                .map(ServerEnvironment::location)
+                .collect(Collectors.joining(","));
     }
 
-    private Path mail() {
-        return file.resolveSibling("mail-" + file.getFileName());
+    private Stream<Path> files(Stream<Part> parts) {
+        return Stream.concat(Stream.of(file), parts.map(this::file));
+    }
+
+    private Path file(Part part) {
+        return file.resolveSibling(part.prefix() + file.getFileName());
     }
 }

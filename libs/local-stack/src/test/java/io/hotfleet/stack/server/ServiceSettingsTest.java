@@ -22,6 +22,16 @@ class ServiceSettingsTest {
         assertThat(names(settings, Service.CONSOLE)).containsExactly("quarkus.log.level");
     }
 
+    @Test
+    void patchServiceDoesNotReadLicensingSettingsThatItWouldRefuse(@TempDir Path folder) {
+        ServiceSettings settings = new ServiceSettings(folder.resolve("settings.properties"));
+
+        settings.write(Map.of("hotfleet.licensing.token.live-validity", "P2D", "hotfleet.licensing.keys-pause", "2s"));
+
+        assertThat(names(settings, Service.PATCH)).containsExactly("hotfleet.licensing.keys-pause");
+        assertThat(names(settings, Service.LICENSING)).contains("hotfleet.licensing.token.live-validity");
+    }
+
     private static List<String> names(ServiceSettings settings, Service service) {
         return Stream.of(settings.locations(service).split(","))
                 .map(location -> new PropertiesFile(Path.of(URI.create(location))))
