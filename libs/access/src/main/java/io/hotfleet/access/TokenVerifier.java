@@ -22,7 +22,9 @@ import org.jose4j.jwt.consumer.JwtConsumerBuilder;
 ///
 /// A signature costs some hundred microseconds, more than a report: a token that held is remembered until it ends.
 public final class TokenVerifier {
-    static final int REMEMBERED_MAX = 20_000;
+    /// A remembered token takes about an eighth of this, so 512 MiB are enough for 100,000 agents.
+    private static final int HEAP_BYTES_PER_TOKEN = 4_096;
+
     private static final int CLOCKS_DIFFER_SECONDS_MAX = 30;
 
     /// Public keys alone: with a secret that both ends know, who checks could also sign.
@@ -48,12 +50,21 @@ public final class TokenVerifier {
 
     private final Map<String, TokenIssuer> issuers;
     private final Map<String, JwtConsumer> checks;
+    private final long rememberedMax;
+
+    /// By the token's hash, which is much shorter.
     private final Map<String, Known> remembered = new ConcurrentHashMap<>();
+
     private long prunedSeconds;
 
     private record Known(Caller caller, long endSeconds) {}
 
     public TokenVerifier(List<TokenIssuer> issuers) {
+        this(issuers, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_TOKEN);
+    }
+
+    TokenVerifier(List<TokenIssuer> issuers, long rememberedMax) {
+        this.rememberedMax = rememberedMax;
         this.issuers = issuers.stream().collect(Collectors.toMap(TokenIssuer::name, Function.identity()));
         this.checks = issuers.stream().collect(Collectors.toMap(TokenIssuer::name, TokenVerifier::check));
     }
@@ -72,7 +83,7 @@ public final class TokenVerifier {
 
     /// Who has a token that held before, without any work.
     public Optional<Caller> known(String token) {
-        Known known = remembered.get(token);
+        Known known = remembered.get(Proof.hash(token));
         return known != null && NumericDate.now().getValue() < known.endSeconds
                 ? Optional.of(known.caller)
                 : Optional.empty();
@@ -113,17 +124,17 @@ public final class TokenVerifier {
     /// save nothing, because machines call in turns. Any other token takes the place of an arbitrary one.
     private synchronized void remember(String token, Known known) {
         long now = NumericDate.now().getValue();
-        if (remembered.size() >= REMEMBERED_MAX && now != prunedSeconds) {
+        if (remembered.size() >= rememberedMax && now != prunedSeconds) {
             prunedSeconds = now;
             remembered.values().removeIf(one -> one.endSeconds <= now);
         }
-        if (remembered.size() >= REMEMBERED_MAX) {
+        if (remembered.size() >= rememberedMax) {
             if (known.caller.boundTo().isPresent()) {
                 return;
             }
             remembered.remove(remembered.keySet().iterator().next());
         }
-        remembered.put(token, known);
+        remembered.put(Proof.hash(token), known);
     }
 
     private static String reason(InvalidJwtException e) {

@@ -49,6 +49,22 @@ class TokenVerifierTest {
     }
 
     @Test
+    void fullMemoryKeepsItsMachinesAndMakesRoomForPeople() {
+        TokenVerifier small = new TokenVerifier(List.of(TokenIssuer.own(key.publicKeys())), 2);
+        List<String> machines = List.of("a", "b", "c").stream()
+                .map(machine -> key.token(Caller.node("contoso", machine, "key-of-" + machine), HOUR))
+                .toList();
+
+        machines.forEach(small::verify);
+
+        assertThat(machines).map(token -> small.known(token).isPresent()).containsExactly(true, true, false);
+        String person = key.token(OPERATOR, HOUR);
+        small.verify(person);
+        assertThat(small.known(person)).contains(OPERATOR);
+        assertThat(machines).filteredOn(token -> small.known(token).isPresent()).hasSize(1);
+    }
+
+    @Test
     void whatProvesNothingIsRefusedWithTheReason() {
         refused(key.token(OPERATOR, HOUR.negated()), "The token has expired.");
         refused(key.token(OPERATOR, HOUR, "others"), "The token was issued for a different audience.");

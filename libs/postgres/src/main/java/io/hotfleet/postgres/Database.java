@@ -19,6 +19,11 @@ public class Database {
         set local plan_cache_mode = force_generic_plan\
         """;
 
+    /// How long work that others are waiting behind waits for a lock: enough for the short transactions of requests.
+    public static final Duration LOCK_PATIENCE = Duration.ofMillis(250);
+
+    private static final String AT_ONCE = BY_KEYS + "; set local lock_timeout = " + LOCK_PATIENCE.toMillis();
+
     private static final String BY_SCANS = "; set local enable_nestloop = off; set local enable_mergejoin = off";
 
     private static final String SNAPSHOT = " isolation level repeatable read, read only";
@@ -62,9 +67,9 @@ public class Database {
     }
 
     /// [#byKeys] for what must not wait until long transactions of others end: the writers of what comes in all the
-    /// time, one transaction after the other.
+    /// time, one transaction after the other. It fails if a row stays locked ([DatabaseFault#isLocked]).
     public <T> T atOnce(Function<Transaction, T> work) {
-        return atOnce.take(WAIT_MAX, () -> repeated(() -> connected(work, BY_KEYS, Transaction.STATEMENT_SECONDS_MAX)));
+        return atOnce.take(WAIT_MAX, () -> repeated(() -> connected(work, AT_ONCE, Transaction.STATEMENT_SECONDS_MAX)));
     }
 
     /// The same for sums over a whole fleet, and for its removal: everything is read once, nothing looked up row by

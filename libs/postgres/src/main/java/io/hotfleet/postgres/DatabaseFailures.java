@@ -29,7 +29,7 @@ final class DatabaseFailures implements FailureTranslator {
                 Log.errorf("The database's disk is full: %s", failure.getMessage());
                 yield Optional.of(new ProblemException(ProblemType.DISK_FULL, "The disk of the database is full."));
             }
-            case DEADLOCK ->
+            case DEADLOCK, LOCKED ->
                 Optional.of(new ProblemException(
                         ProblemType.DATABASE_UNAVAILABLE,
                         "The transaction conflicted with concurrent changes to the same data; try again."));

@@ -20,6 +20,8 @@ public enum DatabaseFault {
     FULL,
     /// Two transactions waited for each other, and this one gave way: it may be repeated at once.
     DEADLOCK,
+    /// Another transaction held a lock for longer than this one was willing to wait.
+    LOCKED,
     /// It cannot hold a value that came in, such as a text with a NUL.
     UNSTORABLE,
     /// Somebody else was first to take a key.
@@ -38,11 +40,16 @@ public enum DatabaseFault {
     private static final String CLASS_ROLLED_BACK = "40";
     private static final String CLASS_UNSTORABLE = "22";
     private static final String DISK_FULL = "53100";
+    private static final String LOCK_NOT_AVAILABLE = "55P03";
     private static final String UNIQUE_VIOLATION = "23505";
     private static final String FOREIGN_KEY_VIOLATION = "23503";
 
     public static boolean isDeadlock(Throwable e) {
         return of(e) == DEADLOCK;
+    }
+
+    public static boolean isLocked(Throwable e) {
+        return of(e) == LOCKED;
     }
 
     public static boolean isUnreachable(Throwable e) {
@@ -94,6 +101,7 @@ public enum DatabaseFault {
             return DEADLOCK;
         }
         return switch (state) {
+            case LOCK_NOT_AVAILABLE -> LOCKED;
             case UNIQUE_VIOLATION -> DUPLICATE;
             case FOREIGN_KEY_VIOLATION -> ORPHANED;
             default -> state.startsWith(CLASS_UNSTORABLE) ? UNSTORABLE : OTHER;

@@ -71,11 +71,20 @@ final class ReportBuffer {
 
     synchronized void add(Call call) {
         requireRoom(call.fleet(), call.size());
+        count(call).calls.add(call);
+    }
+
+    /// Returns calls that were taken to the front of their fleet's line, even if the buffer has filled up since.
+    synchronized void putBack(List<Call> calls) {
+        calls.reversed().forEach(call -> count(call).calls.addFirst(call));
+    }
+
+    private Line count(Call call) {
         Line line = lines.computeIfAbsent(call.fleet(), _ -> new Line());
-        line.calls.add(call);
         line.waiting += call.size();
         waiting += call.size();
         notifyAll();
+        return line;
     }
 
     /// Waits for reports and takes them, a call of each fleet in turn. Empty after the end.

@@ -26,8 +26,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
 
 /// Writes what live nodes report, many calls in one commit: while one transaction is under way, what comes in meanwhile
 /// is the next one. Each call is answered after the commit.
@@ -150,6 +152,10 @@ final class ReportWriter {
     /// Unless the database is unavailable, one of the calls may be to blame, and only that one shall fail. Writing a
     /// call again is harmless even if it was committed: its reports are stale then.
     private void failed(List<Call> calls, RuntimeException why) {
+        if (DatabaseFault.isLocked(why)) {
+            writeAroundLock(calls);
+            return;
+        }
         if (calls.size() == 1
                 || why instanceof ProblemException busy && busy.type() == ProblemType.OVERLOADED
                 || DatabaseFault.isUnreachable(why)) {
@@ -158,5 +164,15 @@ final class ReportWriter {
         }
         Log.debugf(why, "Writing %d report requests together failed; writing them one by one", calls.size());
         calls.forEach(call -> write(List.of(call)));
+    }
+
+    /// The calls of a fleet with locked rows queue again until their time is up, and other fleets go first.
+    private void writeAroundLock(List<Call> calls) {
+        Map<FleetId, List<Call>> byFleet = calls.stream().collect(Collectors.groupingBy(Call::fleet));
+        if (byFleet.size() > 1) {
+            byFleet.values().forEach(this::write);
+        } else {
+            buffer.putBack(calls);
+        }
     }
 }

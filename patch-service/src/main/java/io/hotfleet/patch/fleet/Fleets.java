@@ -24,15 +24,12 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 
-/// Finds fleets, locks them, and remembers of a few what no report changes.
+/// Finds fleets, locks them, and remembers of those in use what no report changes.
 @ApplicationScoped
 public class Fleets {
-    private static final int PLANS_MAX = 500;
     private static final Duration CATALOGUE_WAIT_MAX = Duration.ofSeconds(10);
     /// The leader learns from the count that the fleet needs a round.
     static final String LOCK = "update fleet set changes = changes + 1 where id = $1 returning " + FleetRow.COLUMNS;
@@ -51,7 +48,8 @@ public class Fleets {
     private final Clock clock;
     private final LiveContexts contexts;
     private final KnownFleets remembered;
-    private final Map<Integer, Edition> plans = new LinkedHashMap<>(16, 0.75f, true);
+    private final FleetTurns locking = new FleetTurns(1);
+    private final FleetTurns keeping = new FleetTurns(2);
 
     Fleets(
             ObjectMapper json,
@@ -75,6 +73,16 @@ public class Fleets {
 
     /// A plan, and how many edits of the fleet are in it.
     private record Edition(FleetPlan plan, int edits) {}
+
+    /// Runs a transaction that will [#lock] the fleet, after those of this instance that came first.
+    public <T> T inTurn(FleetId id, Supplier<T> transaction) {
+        return locking.take(id, transaction);
+    }
+
+    /// The same for one that will [#keep] it, and therefore waits while the fleet is being removed.
+    <T> T inTurnToKeep(FleetId id, Supplier<T> transaction) {
+        return keeping.take(id, transaction);
+    }
 
     /// Until the transaction ends, nobody else changes anything of the fleet.
     public FleetRow lock(Transaction transaction, FleetId id) {
@@ -164,11 +172,7 @@ public class Fleets {
         KnownFleet before = remembered(row.number());
         Edition edition = edition(transaction, row, before);
         if (before == null) {
-            remember(
-                    row.number(),
-                    new KnownFleet(
-                            edition.plan(), edition.edits(), Topology.NONE, Entitlements.NONE, PackageDigests.NONE),
-                    0);
+            rememberPlan(row.number(), null, edition);
         }
         return edition.plan();
     }
@@ -176,20 +180,12 @@ public class Fleets {
     /// A live fleet's plan for who knows its row's number and how often it was edited, and needs nothing else of it.
     /// Its blocks may be out of date.
     public FleetPlan plan(Transaction transaction, int fleet, int edits) {
-        Edition before;
-        synchronized (plans) {
-            before = plans.get(fleet);
-        }
+        KnownFleet before = remembered(fleet);
         if (before != null && before.edits() == edits && before.plan().published() == catalogue()) {
             return before.plan();
         }
         Edition now = told(transaction, fleet, null);
-        synchronized (plans) {
-            plans.put(fleet, now);
-            if (plans.size() > PLANS_MAX) {
-                plans.remove(plans.keySet().iterator().next());
-            }
-        }
+        rememberPlan(fleet, before, now);
         return now.plan();
     }
 
@@ -257,10 +253,17 @@ public class Fleets {
         remembered.put(fleet, known, machines, clock.millis());
     }
 
+    private void rememberPlan(int fleet, KnownFleet before, Edition edition) {
+        KnownFleet now = new KnownFleet(
+                edition.plan(),
+                edition.edits(),
+                before == null ? Topology.NONE : before.topology(),
+                before == null ? Entitlements.NONE : before.entitlements(),
+                PackageDigests.NONE);
+        remembered.replace(fleet, before, now, clock.millis());
+    }
+
     public void forget(int fleet) {
         remembered.forget(fleet);
-        synchronized (plans) {
-            plans.remove(fleet);
-        }
     }
 }

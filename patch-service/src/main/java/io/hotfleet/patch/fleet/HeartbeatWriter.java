@@ -2,6 +2,7 @@ package io.hotfleet.patch.fleet;
 
 import io.hotfleet.planner.state.LiveFleet;
 import io.hotfleet.postgres.Database;
+import io.hotfleet.postgres.DatabaseFault;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
@@ -133,9 +134,10 @@ public final class HeartbeatWriter {
         Map<Integer, List<Sign>> byFleet = new TreeMap<>();
         signs.forEach(one -> byFleet.computeIfAbsent(one.getKey().fleet(), _ -> new ArrayList<>())
                 .add(one.getValue()));
+        Map<Integer, Set<Integer>> gone = new HashMap<>();
         try {
-            Map<Integer, Set<Integer>> gone = new HashMap<>();
             database.atOnce(transaction -> {
+                gone.clear();
                 byFleet.forEach((fleet, own) -> gone.put(fleet, write(transaction, fleet, own)));
                 return gone;
             });
@@ -144,12 +146,25 @@ public final class HeartbeatWriter {
             signs.forEach(one -> waiting.remove(one.getKey(), one.getValue()));
             failing = false;
         } catch (RuntimeException e) {
+            if (DatabaseFault.isLocked(e)) {
+                // The first fleet that was not written has a locked row. Its signs wait, but those of the others do
+                // not.
+                byFleet.keySet().stream()
+                        .skip(gone.size())
+                        .findFirst()
+                        .ifPresent(locked -> writeWithout(locked, signs));
+                return false;
+            }
             if (!failing) {
                 Log.warn("Storing heartbeats failed and will be retried", e);
             }
             failing = true;
         }
         return !failing;
+    }
+
+    private void writeWithout(int fleet, List<Map.Entry<Key, Sign>> signs) {
+        write(signs.stream().filter(one -> one.getKey().fleet() != fleet).toList());
     }
 
     /// Returns the machines that are not there any more.

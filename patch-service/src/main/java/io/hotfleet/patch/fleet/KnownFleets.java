@@ -67,6 +67,14 @@ final class KnownFleets {
         }
     }
 
+    /// Does nothing if another thread has changed the entry since `before` was read.
+    synchronized void replace(int fleet, KnownFleet before, KnownFleet known, long nowMs) {
+        Held one = held.getOrDefault(fleet, new Held(null, 0, nowMs));
+        if (one.known() == before) {
+            put(fleet, known, one.machines(), nowMs);
+        }
+    }
+
     synchronized void forget(int fleet) {
         Held one = held.remove(fleet);
         machines -= one == null ? 0 : one.machines();

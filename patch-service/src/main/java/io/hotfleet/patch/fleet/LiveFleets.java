@@ -18,7 +18,7 @@ public record LiveFleets(Database database, Fleets fleets, Clock clock) {
 
     /// Under the fleet's lock: a round of the leader sees it done or not begun.
     public <T> T change(FleetId id, Function<LiveTransaction, T> work) {
-        return database.byKeys(transaction -> in(transaction, id, work));
+        return fleets.inTurn(id, () -> database.byKeys(transaction -> in(transaction, id, work)));
     }
 
     /// The same in a transaction that has begun.
@@ -28,10 +28,12 @@ public record LiveFleets(Database database, Fleets fleets, Clock clock) {
 
     /// The same for the leader, whose fence comes before the lock.
     public <T> T fenced(FleetId id, Consumer<Transaction> fence, Function<LiveTransaction, T> work) {
-        return database.byKeys(transaction -> {
-            fence.accept(transaction);
-            return work.apply(open(transaction, Fleets.LOCK, id));
-        });
+        return fleets.inTurn(
+                id,
+                () -> database.byKeys(transaction -> {
+                    fence.accept(transaction);
+                    return work.apply(open(transaction, Fleets.LOCK, id));
+                }));
     }
 
     /// The same for a round, which does not count as a change of the fleet.
@@ -58,7 +60,8 @@ public record LiveFleets(Database database, Fleets fleets, Clock clock) {
 
     /// Writes beside the leader's rounds, without waiting for them. Only the fleet's removal is kept out.
     public <T> T beside(FleetId id, Function<LiveTransaction, T> work) {
-        return database.byKeys(transaction -> work.apply(open(transaction, Fleets.KEEP, id)));
+        return fleets.inTurnToKeep(
+                id, () -> database.byKeys(transaction -> work.apply(open(transaction, Fleets.KEEP, id))));
     }
 
     /// As of one moment.

@@ -12,9 +12,12 @@ import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
@@ -25,7 +28,9 @@ final class FactCache {
     /// Of all fleets together; the fleet that was read last stays whatever its size.
     private static final int MACHINES_MAX = 250_000;
 
-    private static final int FLEETS_MAX = 500;
+    /// What an entry costs besides its machines.
+    private static final int MACHINES_PER_ENTRY = 10;
+
     private static final int PAGES_MAX = 2_000;
     private static final int NOT_FOUND = 404;
 
@@ -34,7 +39,7 @@ final class FactCache {
 
     private final LicensingApi licensing;
     private final Clock clock;
-    private final Map<FleetId, FleetFacts> cached = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<FleetId, FleetFacts> cached = new HashMap<>();
     private volatile Instant pausedUntil = Instant.MIN;
 
     FactCache(@RestClient LicensingApi licensing, Clock clock) {
@@ -102,17 +107,21 @@ final class FactCache {
                 cached.computeIfPresent(fleet, (_, facts) -> facts.revision().equals(revision) ? facts : null));
     }
 
+    /// Makes room at random. Fleets are read in turns, so the least recently used is the one that is needed next.
     private synchronized FleetFacts keep(FleetId fleet, FleetFacts facts) {
-        cached.put(fleet, facts);
-        while (cached.size() > FLEETS_MAX || (cached.size() > 1 && machines() > MACHINES_MAX)) {
-            cached.remove(cached.keySet().iterator().next());
+        cached.remove(fleet);
+        int machines =
+                size(facts) + cached.values().stream().mapToInt(FactCache::size).sum();
+        List<FleetId> others = new ArrayList<>(cached.keySet());
+        Collections.shuffle(others);
+        while (machines > MACHINES_MAX && !others.isEmpty()) {
+            machines -= size(Objects.requireNonNull(cached.remove(others.removeLast())));
         }
+        cached.put(fleet, facts);
         return facts;
     }
 
-    private int machines() {
-        return cached.values().stream()
-                .mapToInt(facts -> facts.byMachine().size())
-                .sum();
+    private static int size(FleetFacts facts) {
+        return MACHINES_PER_ENTRY + facts.byMachine().size();
     }
 }

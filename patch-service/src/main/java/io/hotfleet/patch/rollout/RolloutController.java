@@ -18,6 +18,8 @@ import io.hotfleet.planner.round.FleetRound;
 import io.hotfleet.planner.round.FleetRound.Turn;
 import io.hotfleet.planner.round.RoundResult;
 import io.hotfleet.planner.state.LiveContext;
+import io.hotfleet.postgres.Database;
+import io.hotfleet.postgres.DatabaseFault;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Periodic;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -25,7 +27,6 @@ import io.micrometer.core.instrument.Timer;
 import io.quarkus.logging.Log;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
-import io.vertx.pgclient.PgException;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -53,11 +54,6 @@ public final class RolloutController {
 
     /// Rounds without a pause, while a fleet has more to decide than fits into one.
     private static final int HURRIED_MAX = 100;
-
-    /// Long enough for the short transactions of requests.
-    private static final Duration LOCK_PATIENCE = Duration.ofMillis(250);
-
-    private static final String LOCK_NOT_AVAILABLE = "55P03";
 
     private final LiveFleets fleets;
     private final SyncService sync;
@@ -172,7 +168,7 @@ public final class RolloutController {
     /// After a change of leader the task fails, and the next tick steps back.
     private CompletableFuture<Void> submit(long term, RoundSchedule.Due due, int hurried) {
         return workers.submit(due.id(), () -> {
-            if (reconcile(term, due, LOCK_PATIENCE) && hurried < HURRIED_MAX) {
+            if (reconcile(term, due, Database.LOCK_PATIENCE) && hurried < HURRIED_MAX) {
                 submit(term, new RoundSchedule.Due(due.id(), false), hurried + 1);
             }
         });
@@ -234,8 +230,7 @@ public final class RolloutController {
     private void failed(FleetId id, RuntimeException why) {
         schedule.repeat(id);
         Instant real = clock.instant();
-        boolean isBrieflyLocked = why instanceof PgException pg
-                && LOCK_NOT_AVAILABLE.equals(pg.getSqlState())
+        boolean isBrieflyLocked = DatabaseFault.isLocked(why)
                 && lockedSince
                         .computeIfAbsent(id, _ -> real)
                         .plus(RoundWatch.LONG)

@@ -2,6 +2,9 @@ package io.hotfleet.patch.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hotfleet.patch.fleet.HeartbeatWriter;
+import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.testing.Api;
 import io.hotfleet.postgres.Database;
 import io.hotfleet.rest.FleetId;
@@ -9,6 +12,9 @@ import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// The leader's ticks, which give a fleet a round only if something has happened in it.
@@ -26,6 +32,12 @@ class IdleFleetTest extends LiveTest {
 
     @Inject
     Database database;
+
+    @Inject
+    LiveFleets fleets;
+
+    @Inject
+    HeartbeatWriter heartbeats;
 
     @Test
     void idleFleetGetsNoRoundUntilAMachineReports() {
@@ -95,6 +107,81 @@ class IdleFleetTest extends LiveTest {
         } finally {
             other.remove();
         }
+    }
+
+    @Test
+    void requestsForALockedFleetLeaveTransactionsForTheOthers() throws InterruptedException {
+        LiveFleetDriver other = webServer();
+        fleet = webServer();
+        AtomicInteger served = new AtomicInteger();
+        List<Thread> requests = Stream.generate(() -> Thread.ofVirtual()
+                        .unstarted(() -> fleets.run(new FleetId(fleet.id()), _ -> served.incrementAndGet())))
+                .limit(12)
+                .toList();
+        try {
+            database.inTransaction(sql -> {
+                sql.rows("select from fleet where id = $1 for no key update", fleet.id());
+                requests.forEach(Thread::start);
+                while (!requests.stream().allMatch(request -> request.getState() == Thread.State.TIMED_WAITING)) {
+                    Thread.onSpinWait();
+                }
+                ticks();
+                assertThat(other.open()).hasSize(1);
+                assertThat(served).hasValue(0);
+                return null;
+            });
+            for (Thread request : requests) {
+                request.join();
+            }
+
+            assertThat(served).hasValue(requests.size());
+        } finally {
+            other.remove();
+        }
+    }
+
+    @Test
+    void lockedMachinesDelayNoReportOrHeartbeatOfAnotherFleetAndLoseNone() {
+        fleet = webServer();
+        LiveFleetDriver other = webServer();
+        try {
+            ticks();
+            JsonNode command = fleet.commands().getFirst();
+            clock.move(Duration.ofSeconds(1));
+            CompletableFuture<Void> reported = database.inTransaction(sql -> {
+                for (String table : List.of("node", "heartbeat")) {
+                    sql.rows(
+                            "select from %s t join fleet using (fleet) where id = $1 for update of t".formatted(table),
+                            fleet.id());
+                }
+                CompletableFuture<Void> waiting = CompletableFuture.runAsync(() -> fleet.done(command));
+                while (sql.rows("select from pg_locks where not granted").size() == 0 && !waiting.isDone()) {
+                    Thread.onSpinWait();
+                }
+                fleet.beat("web");
+                other.beat("web");
+                heartbeats.write();
+                assertThat(lastSeen(other)).isEqualTo(clock.millis());
+                other.done(other.commands().getFirst());
+                assertThat(waiting).isNotDone();
+                return waiting;
+            });
+            reported.join();
+            ticks();
+
+            assertThat(state()).isEqualTo("FINISHED");
+            assertThat(lastSeen(fleet)).isEqualTo(clock.millis());
+        } finally {
+            other.remove();
+        }
+    }
+
+    private long lastSeen(LiveFleetDriver of) {
+        return database.inTransaction(sql -> sql.list(
+                        "select seen_ms from heartbeat join fleet using (fleet) where id = $1",
+                        row -> row.getLong(0),
+                        of.id())
+                .getFirst());
     }
 
     private static LiveFleetDriver webServer() {

@@ -145,7 +145,7 @@ class DeclarationService implements FleetDifference.Spelling {
     }
 
     DeclarationResult apply(FleetId id, DeclarationBody body, boolean prune, String caller) {
-        Comparison done = live.database().byKeys(transaction -> {
+        Comparison done = live.fleets().inTurn(id, () -> live.database().byKeys(transaction -> {
             boolean created = create(transaction, id, body);
             return live.in(transaction, id, in -> {
                 Comparison comparison = created
@@ -160,7 +160,7 @@ class DeclarationService implements FleetDifference.Spelling {
                 new AppliedValuesTable(in).write(comparison.review().written());
                 return comparison;
             });
-        });
+        }));
         membership.prune(id, done.difference());
         return done.result();
     }

@@ -63,22 +63,27 @@ public class EntitlementService {
     /// Stores a list that was handed in. It is refused if it names a machine that the fleet never had.
     Kept enter(FleetId id, Claims claims) {
         List<String> names = names(claims);
-        return database.byKeys(transaction -> {
-            FleetRow fleet = fleets.lock(transaction, id);
-            Map<String, RegisteredMachine> places = new MemberTables(transaction, fleet, fleets).machines(names);
-            List<String> missing =
-                    names.stream().filter(name -> !places.containsKey(name)).toList();
-            Set<String> departed = DepartedMachines.among(transaction, fleet.number(), missing);
-            Map<Integer, Listed> listed = listed(claims, places, departed::contains);
-            List<Entry> entries = listed.values().stream().map(Listed::entry).toList();
-            int changed = LiveFleetTables.find(transaction, fleet.number())
-                    .map(live -> storeLive(transaction, fleet, live, listed, _ -> entries))
-                    .orElseGet(() -> storeRehearsed(transaction, fleet, listed, entries));
-            if (changed > 0) {
-                transaction.write(FETCH_AGAIN, fleet.number());
-            }
-            return new Kept(names.size(), changed);
-        });
+        return fleets.inTurn(
+                id,
+                () -> database.byKeys(transaction -> {
+                    FleetRow fleet = fleets.lock(transaction, id);
+                    Map<String, RegisteredMachine> places =
+                            new MemberTables(transaction, fleet, fleets).machines(names);
+                    List<String> missing = names.stream()
+                            .filter(name -> !places.containsKey(name))
+                            .toList();
+                    Set<String> departed = DepartedMachines.among(transaction, fleet.number(), missing);
+                    Map<Integer, Listed> listed = listed(claims, places, departed::contains);
+                    List<Entry> entries =
+                            listed.values().stream().map(Listed::entry).toList();
+                    int changed = LiveFleetTables.find(transaction, fleet.number())
+                            .map(live -> storeLive(transaction, fleet, live, listed, _ -> entries))
+                            .orElseGet(() -> storeRehearsed(transaction, fleet, listed, entries));
+                    if (changed > 0) {
+                        transaction.write(FETCH_AGAIN, fleet.number());
+                    }
+                    return new Kept(names.size(), changed);
+                }));
     }
 
     /// Stores a list that was just fetched for a live fleet, whose lock the caller holds. Machines that only

@@ -113,25 +113,31 @@ public class FleetService {
     }
 
     public ImportResult clusters(FleetId id, List<ClusterBody> bodies) {
-        return database.inTransaction(transaction -> {
-            FleetRow fleet = fleets.lock(transaction, id);
-            return new MemberImport(new MemberTables(transaction, fleet, fleets)).clusters(bodies);
-        });
+        return fleets.inTurn(
+                id,
+                () -> database.inTransaction(transaction -> {
+                    FleetRow fleet = fleets.lock(transaction, id);
+                    return new MemberImport(new MemberTables(transaction, fleet, fleets)).clusters(bodies);
+                }));
     }
 
     public ImportResult machines(FleetId id, List<MachineBody> bodies) {
-        return database.byKeys(transaction -> {
-            FleetRow fleet = fleets.lock(transaction, id);
-            return new MemberImport(new MemberTables(transaction, fleet, fleets)).machines(bodies);
-        });
+        return fleets.inTurn(
+                id,
+                () -> database.byKeys(transaction -> {
+                    FleetRow fleet = fleets.lock(transaction, id);
+                    return new MemberImport(new MemberTables(transaction, fleet, fleets)).machines(bodies);
+                }));
     }
 
     public ImportResult fixes(FleetId id, List<FixBody> bodies) {
         List<String> names = bodies.stream().map(FixBody::machine).toList();
-        return database.byKeys(transaction -> {
-            FleetRow fleet = fleets.lock(transaction, id);
-            return fix(transaction, fleet, names);
-        });
+        return fleets.inTurn(
+                id,
+                () -> database.byKeys(transaction -> {
+                    FleetRow fleet = fleets.lock(transaction, id);
+                    return fix(transaction, fleet, names);
+                }));
     }
 
     private ImportResult fix(Transaction transaction, FleetRow fleet, List<String> names) {

@@ -44,37 +44,45 @@ public class GroupService {
 
     /// Adds groups, or replaces those of the same name.
     ImportResult put(FleetId id, List<GroupBody> bodies) {
-        return database.inTransaction(transaction -> {
-            FleetRow fleet = fleets.lock(transaction, id);
-            GroupTables tables = new GroupTables(transaction, fleet.number());
-            Map<String, MachineGroup> stored = new HashMap<>();
-            tables.all().forEach(group -> stored.put(group.name().toLowerCase(Locale.ROOT), group));
-            int before = stored.size();
-            List<MachineGroup> changed = new ArrayList<>();
-            for (GroupBody body : bodies) {
-                MachineGroup group = body.spec();
-                if (!group.equals(stored.put(group.name().toLowerCase(Locale.ROOT), group))) {
-                    changed.add(group);
-                }
-            }
-            if (stored.size() > GROUPS_MAX) {
-                throw ProblemException.invalid("", "a fleet can have at most %,d groups".formatted(GROUPS_MAX));
-            }
-            new MemberTables(transaction, fleet, fleets).change(List.of(), members -> changed.forEach(members::change));
-            int created = stored.size() - before;
-            return new ImportResult(bodies.size(), created, bodies.size() - changed.size(), changed.size() - created);
-        });
+        return fleets.inTurn(
+                id,
+                () -> database.inTransaction(transaction -> {
+                    FleetRow fleet = fleets.lock(transaction, id);
+                    GroupTables tables = new GroupTables(transaction, fleet.number());
+                    Map<String, MachineGroup> stored = new HashMap<>();
+                    tables.all().forEach(group -> stored.put(group.name().toLowerCase(Locale.ROOT), group));
+                    int before = stored.size();
+                    List<MachineGroup> changed = new ArrayList<>();
+                    for (GroupBody body : bodies) {
+                        MachineGroup group = body.spec();
+                        if (!group.equals(stored.put(group.name().toLowerCase(Locale.ROOT), group))) {
+                            changed.add(group);
+                        }
+                    }
+                    if (stored.size() > GROUPS_MAX) {
+                        throw ProblemException.invalid("", "a fleet can have at most %,d groups".formatted(GROUPS_MAX));
+                    }
+                    new MemberTables(transaction, fleet, fleets)
+                            .change(List.of(), members -> changed.forEach(members::change));
+                    int created = stored.size() - before;
+                    return new ImportResult(
+                            bodies.size(), created, bodies.size() - changed.size(), changed.size() - created);
+                }));
     }
 
     void remove(FleetId id, String name) {
-        database.inTransaction(transaction -> {
-            FleetRow fleet = fleets.lock(transaction, id);
-            if (!new GroupTables(transaction, fleet.number()).has(name)) {
-                throw new ProblemException(ProblemType.NOT_FOUND, "Fleet '%s' has no group '%s'.".formatted(id, name));
-            }
-            new MemberTables(transaction, fleet, fleets).change(List.of(), members -> members.removeGroup(name));
-            return name;
-        });
+        fleets.inTurn(
+                id,
+                () -> database.inTransaction(transaction -> {
+                    FleetRow fleet = fleets.lock(transaction, id);
+                    if (!new GroupTables(transaction, fleet.number()).has(name)) {
+                        throw new ProblemException(
+                                ProblemType.NOT_FOUND, "Fleet '%s' has no group '%s'.".formatted(id, name));
+                    }
+                    new MemberTables(transaction, fleet, fleets)
+                            .change(List.of(), members -> members.removeGroup(name));
+                    return name;
+                }));
     }
 
     Page<GroupView> list(FleetId id, PageRequest page) {

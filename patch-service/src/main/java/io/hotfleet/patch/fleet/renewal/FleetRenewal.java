@@ -213,16 +213,18 @@ public final class FleetRenewal {
     }
 
     private void locked(Consumer<Transaction> fence, Renewal renewal, BiConsumer<Transaction, FleetRow> work) {
-        inTransaction(transaction -> {
-            fence.accept(transaction);
-            FleetRow row = fleets.lock(transaction, renewal.id());
-            if (row.number() != renewal.fleet()) {
-                // deleted, and created again under the same name
-                throw new FleetNotFound(renewal.id());
-            }
-            work.accept(transaction, row);
-            return row;
-        });
+        fleets.inTurn(
+                renewal.id(),
+                () -> inTransaction(transaction -> {
+                    fence.accept(transaction);
+                    FleetRow row = fleets.lock(transaction, renewal.id());
+                    if (row.number() != renewal.fleet()) {
+                        // deleted, and created again under the same name
+                        throw new FleetNotFound(renewal.id());
+                    }
+                    work.accept(transaction, row);
+                    return row;
+                }));
     }
 
     private <T> T inTransaction(Function<Transaction, T> work) {
