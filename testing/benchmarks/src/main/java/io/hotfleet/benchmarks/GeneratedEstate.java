@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -70,8 +71,26 @@ public final class GeneratedEstate {
         }
     }
 
+    /// Gives each machine the update that is named for its product, instead of the newest one.
+    public GeneratedEstate having(UnaryOperator<String> kbOfProduct) {
+        file.findParents("product").forEach(entry -> ((ObjectNode) entry)
+                .put("kb", kbOfProduct.apply(entry.path("product").asText())));
+        return this;
+    }
+
     public List<String> machines() {
         return List.copyOf(names);
+    }
+
+    public String product(String machine) {
+        return file.findParents("product").stream()
+                .filter(entry -> entry.path("name").asText().equals(machine)
+                        || entry.path("nodes").valueStream().anyMatch(node -> node.asText()
+                                .equals(machine)))
+                .findFirst()
+                .orElseThrow()
+                .path("product")
+                .asText();
     }
 
     public String json() {

@@ -47,6 +47,8 @@ import picocli.CommandLine.Parameters;
                     + " relative to PostgreSQL alone. Verifies the stored rows and counters",
             "idle       agents without work that call through the gateway with proofs, and 200 idle fleets: processor time"
                     + " and transactions of the whole stack. --sizes are the numbers of agents. Verifies each response",
+            "live       a hotpatch month of an estate (10k machines) as a live fleet, with reports in batches: time, longest"
+                    + " round and heap. Verifies that every machine is updated and every report counted",
             "monthly    hotfleet report for 10k machines with a year of history. Verifies each machine's row",
             "slots      latency of a slot request, relative to one PostgreSQL commit. Verifies each response",
             "crashes    kills patch-service and its database at random while nodes report. Verifies that each acknowledged"
@@ -66,7 +68,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "WHAT",
             defaultValue = "commands",
             description =
-                    "commands (default), rehearsal, apply, simulate, inventory, import, kernel, jmh, start, failover, floods, health, idle, monthly, reports, slots, crashes or estate")
+                    "commands (default), rehearsal, apply, simulate, inventory, import, kernel, jmh, start, failover, floods, health, idle, live, monthly, reports, slots, crashes or estate")
     private String what;
 
     @Option(
@@ -94,7 +96,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--seed",
             defaultValue = "1",
             description =
-                    "the random seed for commands, estate, apply, kernel, health, idle and crashes (default: ${DEFAULT-VALUE})")
+                    "the random seed for commands, estate, apply, kernel, health, idle, live and crashes (default: ${DEFAULT-VALUE})")
     private long seed;
 
     @Option(
@@ -193,6 +195,9 @@ public final class BenchCommand implements Callable<Integer> {
             case "jmh" -> new BenchmarkProcess(Home.current()).jmh();
             case "health" -> new BenchmarkProcess(Home.current()).health(data, events, trials, seed);
             case "idle" -> idle(Sizes.AGENTS.read(sizes == null ? List.of("2k", "11k") : sizes));
+            case "live" ->
+                new BenchmarkProcess(Home.current())
+                        .liveMonth(seed, Sizes.ESTATE.read(sizes == null ? List.of("10k") : sizes));
             case "start" -> start();
             case "failover" -> new BenchmarkProcess(Home.current()).failover();
             case "reports" -> reports(new BenchmarkProcess(Home.current()));
@@ -205,7 +210,7 @@ public final class BenchCommand implements Callable<Integer> {
             default ->
                 throw Failure.badInput(
                         ("'%s' is not a benchmark; choose from: commands, rehearsal, apply, simulate, inventory, import, kernel, jmh,"
-                                        + " start, reports, crashes, failover, floods, slots, health, idle, monthly, months, estate")
+                                        + " start, reports, crashes, failover, floods, slots, health, idle, live, monthly, months, estate")
                                 .formatted(what));
         };
     }

@@ -126,6 +126,14 @@ final class BenchmarkProcess {
                         .toList());
     }
 
+    int liveMonth(long seed, List<Integer> sizes) {
+        return sizes.stream()
+                .mapToInt(size -> onOwnStack(
+                        "io.hotfleet.benchmarks.live.LiveMonthBench", List.of(Long.toString(seed), size.toString())))
+                .max()
+                .orElse(0);
+    }
+
     private int onOwnStack(String main, List<String> arguments) {
         return onOwnStack(home.checkout(), main, arguments);
     }

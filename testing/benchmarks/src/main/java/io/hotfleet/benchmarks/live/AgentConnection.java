@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class AgentConnection {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Pattern LENGTH = Pattern.compile("(?i)\r\ncontent-length: *(\\d+)");
+    private static final Pattern CLOSE = Pattern.compile("(?i)\r\nconnection: *close");
     private static final int RESPONSE_MS_MAX = 30_000;
 
     private final SSLContext tls;
@@ -61,7 +62,7 @@ final class AgentConnection {
         }
     }
 
-    private static JsonNode exchange(Socket open, AgentIdentity agent, URI url, String body)
+    private JsonNode exchange(Socket open, AgentIdentity agent, URI url, String body)
             throws IOException, GeneralSecurityException {
         String method = body.isEmpty() ? "GET" : "POST";
         String target = url.getRawPath() + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
@@ -78,6 +79,9 @@ final class AgentConnection {
         String text = length.find() ? new String(in.readNBytes(Integer.parseInt(length.group(1))), US_ASCII) : "";
         if (!head.startsWith("HTTP/1.1 2") || text.isEmpty()) {
             throw Failure.of("%s %s returned %s%s".formatted(method, target, head, text));
+        }
+        if (CLOSE.matcher(head).find()) {
+            close();
         }
         return JSON.readTree(text);
     }

@@ -1,6 +1,7 @@
 package io.hotfleet.benchmarks.live;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotfleet.benchmarks.GeneratedEstate;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Service;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -30,11 +32,16 @@ final class IdleAgents {
 
     private static final int THREADS = 8;
 
+    /// An agent renews its token a minute before it expires, and its process ends after an hour.
+    private static final int MINUTES_PER_TOKEN = 14;
+
+    private static final int MINUTES_PER_PROCESS = 60;
+
     final AgentConnection.Counts counts = new AgentConnection.Counts(new LongAdder(), new LongAdder());
     private final URI gateway;
     private final SSLContext tls;
     private final String fleet;
-    private final List<AgentIdentity> identities = new ArrayList<>();
+    private final List<AgentIdentity> identities = new CopyOnWriteArrayList<>();
     private List<AgentConnection> connections = List.of();
     private int turn;
 
@@ -48,16 +55,16 @@ final class IdleAgents {
     IdleAgents(URI gateway, SSLContext tls, String fleet) {
         this.gateway = gateway;
         this.tls = tls;
-        this.fleet = fleet;
+        this.fleet = "fleets/" + fleet;
     }
 
-    void enrol(List<String> machines, String onboardingToken) throws IOException, GeneralSecurityException {
+    void enrol(GeneratedEstate estate, String onboardingToken) throws IOException, GeneralSecurityException {
         URI url = gateway.resolve(Service.LICENSING.prefix() + "/api/v1/connect");
         AgentConnection connection = new AgentConnection(tls, counts);
-        for (String machine : machines) {
+        for (String machine : estate.machines()) {
             AgentIdentity agent = AgentIdentity.create(machine, onboardingToken);
-            String body = "{\"hardwareId\": \"%s\", \"machine\": \"%s\", \"facts\": {}}"
-                    .formatted(UUID.randomUUID(), machine);
+            String body = "{\"hardwareId\": \"%s\", \"machine\": \"%s\", \"facts\": {\"product\": \"%s\"}}"
+                    .formatted(UUID.randomUUID(), machine, estate.product(machine));
             identities.add(agent.enrolled(
                     connection.call(agent, url, body).at("/token/accessToken").asText()));
         }
@@ -80,11 +87,11 @@ final class IdleAgents {
         try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
             List<Callable<Boolean>> all = new ArrayList<>();
             for (int i = 0; i < minutes; i++) {
-                int agent = turn++ % connections.size();
+                int minute = turn++;
                 long due = start + Duration.ofSeconds(i).toNanos() / MINUTES_PER_SECOND;
                 all.add(() -> {
                     LockSupport.parkNanos(due - System.nanoTime());
-                    return staysIdle(identities.get(agent % identities.size()), connections.get(agent), version);
+                    return staysIdle(minute, version);
                 });
             }
             for (Future<Boolean> minute : threads.invokeAll(all)) {
@@ -97,22 +104,43 @@ final class IdleAgents {
         }
     }
 
-    private boolean staysIdle(AgentIdentity agent, AgentConnection connection, Version version)
-            throws IOException, GeneralSecurityException {
-        JsonNode heard =
-                call(agent, connection, version, "heartbeats", "[{\"machine\": \"%s\"}]".formatted(agent.machine()));
+    private boolean staysIdle(int minute, Version version) throws IOException, GeneralSecurityException {
+        AgentConnection connection = connections.get(minute % connections.size());
+        int machine = minute % identities.size();
+        if (minute % MINUTES_PER_PROCESS == 0) {
+            connection.close();
+        }
+        if (minute % MINUTES_PER_TOKEN == 0) {
+            AgentIdentity old = identities.get(machine);
+            JsonNode token = call(old, connection, version, Service.LICENSING, "node-tokens", "{}");
+            identities.set(machine, old.enrolled(token.path("accessToken").asText()));
+        }
+        AgentIdentity agent = identities.get(machine);
+        JsonNode heard = call(
+                agent,
+                connection,
+                version,
+                Service.PATCH,
+                fleet + "/heartbeats",
+                "[{\"machine\": \"%s\"}]".formatted(agent.machine()));
         boolean skipsPoll = version == Version.CURRENT && heard.path("idle").asBoolean();
         return heard.path("received").asInt() == 1
                 && (skipsPoll
-                        || call(agent, connection, version, "changes?after=0&machine=" + agent.machine(), "")
+                        || call(
+                                        agent,
+                                        connection,
+                                        version,
+                                        Service.PATCH,
+                                        fleet + "/changes?after=0&machine=" + agent.machine(),
+                                        "")
                                 .path("items")
                                 .isEmpty());
     }
 
-    private JsonNode call(AgentIdentity agent, AgentConnection connection, Version version, String path, String body)
+    private JsonNode call(
+            AgentIdentity agent, AgentConnection connection, Version version, Service service, String path, String body)
             throws IOException, GeneralSecurityException {
-        JsonNode response = connection.call(
-                agent, gateway.resolve(Service.PATCH.prefix() + "/api/v1/fleets/" + fleet + "/" + path), body);
+        JsonNode response = connection.call(agent, gateway.resolve(service.prefix() + "/api/v1/" + path), body);
         if (version == Version.UNTIL_0_4) {
             connection.close();
         }

@@ -9,6 +9,7 @@ import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Service;
 import io.hotfleet.stack.client.ServiceClient;
+import io.hotfleet.stack.postgres.PostgresServer;
 import io.hotfleet.stack.process.PortPlan;
 import io.hotfleet.stack.process.Ports;
 import io.hotfleet.stack.process.ProgressWait;
@@ -17,7 +18,6 @@ import io.hotfleet.stack.server.ServerSetting;
 import io.hotfleet.stack.server.ServerSettings;
 import io.hotfleet.stack.supervisor.RunningStack;
 import io.hotfleet.stack.supervisor.StackLease;
-import io.hotfleet.stack.supervisor.StackStatus;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -26,6 +26,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.NullMarked;
@@ -34,13 +35,15 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class IdleBench {
     private static final String FLEET = "agents";
-    private static final int MACHINES = 500;
+
+    /// A prime, so that each machine has its turn to renew its token.
+    private static final int MACHINES = 499;
+
     private static final int WARM_MINUTES = 3_000;
     private static final int MEASURED_MINUTES = 2_000;
     private static final int SMALL_FLEETS = 200;
     private static final int SMALL_FLEET_MACHINES = 50;
     private static final Duration SETTLING = Duration.ofSeconds(12);
-    private static final String BOUNDARY = "estate-boundary";
 
     /// A fleet in use has had commands before the service last started.
     private static final String ADVANCE_CURSOR =
@@ -49,18 +52,11 @@ public final class IdleBench {
     private final StackLease lease;
     private final PatchProcess patch;
     private final Postgres postgres;
-    private final List<Long> pids;
 
     private IdleBench(StackLease lease, PatchProcess patch) {
         this.lease = lease;
         this.patch = patch;
         this.postgres = new Postgres(patch.settings(), lease);
-        long database = postgres.pid();
-        this.pids = Stream.concat(
-                        lease.status().members().stream().map(StackStatus.Member::pid),
-                        Stream.of(patch.mark().pid()))
-                .filter(pid -> pid != database)
-                .toList();
     }
 
     /// @param arguments the seed, then the numbers of agents
@@ -87,11 +83,11 @@ public final class IdleBench {
     private void agents(IdleAgents agents, List<Integer> sizes, long seed)
             throws IOException, GeneralSecurityException, InterruptedException {
         GeneratedEstate estate = GeneratedEstate.of(MACHINES, seed);
-        apply(FLEET, estate);
+        AppliedEstate.start(patch, FLEET, estate);
         postgres.number(ADVANCE_CURSOR);
         agents.enrol(
-                estate.machines(),
-                post(Service.LICENSING, FLEET + "/onboarding-tokens", "{}")
+                estate,
+                post(Service.LICENSING, FLEET + "/onboarding-tokens", "{\"usesMax\": %d}".formatted(MACHINES))
                         .path("secret")
                         .asText());
         agents.replace(MACHINES);
@@ -99,16 +95,19 @@ public final class IdleBench {
         ProgressWait.pause(SETTLING);
         Used background = pause(SETTLING);
         System.out.println("An agent's idle minute, without the stack's background work");
-        System.out.println("agent       agents  processor ms  calls  handshakes  transactions");
-        row(agents, Version.UNTIL_0_4, MACHINES, background);
+        System.out.println(
+                "agent       agents  processor ms  gateway  patch-service  licensing  PostgreSQL  calls  handshakes  transactions");
         for (int size : sizes) {
             agents.replace(size);
             agents.spend(size, Version.CURRENT);
             row(agents, Version.CURRENT, size, background);
         }
+        // Last, so that the comparison does not gain from Java's warming up.
+        agents.replace(MACHINES);
+        row(agents, Version.UNTIL_0_4, MACHINES, background);
         agents.replace(0);
         for (Service service : List.of(Service.PATCH, Service.LICENSING)) {
-            ServiceClient client = client(service);
+            ServiceClient client = patch.client(service);
             client.send(client.request("api/v1/fleets/" + FLEET).DELETE().build());
         }
     }
@@ -116,23 +115,29 @@ public final class IdleBench {
     private void row(IdleAgents agents, Version version, int size, Used background) throws InterruptedException {
         agents.counts.calls().reset();
         agents.counts.handshakes().reset();
-        StackUsage before = StackUsage.of(pids, postgres);
+        StackUsage before = StackUsage.of(lease, patch, postgres);
         agents.spend(MEASURED_MINUTES, version);
-        Used used = StackUsage.of(pids, postgres).since(before);
+        Used used = StackUsage.of(lease, patch, postgres).since(before);
         double share = used.seconds() / background.seconds();
+        ToDoubleFunction<ToDoubleFunction<Used>> perMinute =
+                part -> (part.applyAsDouble(used) - share * part.applyAsDouble(background)) / MEASURED_MINUTES;
         System.out.printf(
-                "%-9s  %,7d  %12.2f  %5.2f  %10.2f  %12.2f%n",
+                "%-9s  %,7d  %12.2f  %7.2f  %13.2f  %9.2f  %10.2f  %5.2f  %10.2f  %12.2f%n",
                 version == Version.CURRENT ? "current" : "until 0.4",
                 size,
-                (used.processorMs() - share * background.processorMs()) / MEASURED_MINUTES,
+                perMinute.applyAsDouble(Used::totalMs),
+                perMinute.applyAsDouble(all -> all.processorMs("gateway")),
+                perMinute.applyAsDouble(all -> all.processorMs(Service.PATCH.module())),
+                perMinute.applyAsDouble(all -> all.processorMs(Service.LICENSING.module())),
+                perMinute.applyAsDouble(all -> all.processorMs(PostgresServer.NAME)),
                 agents.counts.calls().doubleValue() / MEASURED_MINUTES,
                 agents.counts.handshakes().doubleValue() / MEASURED_MINUTES,
-                Math.max(0, used.transactions() - share * background.transactions()) / MEASURED_MINUTES);
+                Math.max(0, perMinute.applyAsDouble(Used::transactions)));
     }
 
     private void fleets(long seed) {
         for (int fleet = 0; fleet < SMALL_FLEETS; fleet++) {
-            apply("customer-" + fleet, GeneratedEstate.of(SMALL_FLEET_MACHINES, seed + fleet));
+            AppliedEstate.start(patch, "customer-" + fleet, GeneratedEstate.of(SMALL_FLEET_MACHINES, seed + fleet));
         }
         ProgressWait.pause(SETTLING.multipliedBy(2));
         Used used = pause(Duration.ofMinutes(1));
@@ -144,38 +149,21 @@ public final class IdleBench {
                 SMALL_FLEET_MACHINES,
                 used.transactions() / minutes / SMALL_FLEETS,
                 used.rows() / minutes / SMALL_FLEETS,
-                used.processorMs() / minutes / SMALL_FLEETS,
+                used.totalMs() / minutes / SMALL_FLEETS,
                 patch.liveHeapMiB());
     }
 
     private Used pause(Duration time) {
-        StackUsage before = StackUsage.of(pids, postgres);
+        StackUsage before = StackUsage.of(lease, patch, postgres);
         ProgressWait.pause(time);
-        return StackUsage.of(pids, postgres).since(before);
-    }
-
-    private void apply(String fleet, GeneratedEstate estate) {
-        String part = "--" + BOUNDARY + "\r\nContent-Disposition: form-data; name=";
-        String form = part + "\"fleet\"\r\n\r\n" + fleet + "\r\n" + part + "\"files\"; filename=\"estate.json\"\r\n\r\n"
-                + estate.json() + "\r\n--" + BOUNDARY + "--\r\n";
-        ServiceClient simulator = lease.client(Service.SIMULATOR);
-        ServiceClient.json(simulator.send(simulator
-                .request("api/v1/apply")
-                .header("Content-Type", "multipart/form-data; boundary=" + BOUNDARY)
-                .POST(BodyPublishers.ofString(form))
-                .build()));
-        post(Service.PATCH, fleet + "/resume", "{}");
+        return StackUsage.of(lease, patch, postgres).since(before);
     }
 
     private JsonNode post(Service service, String path, String body) {
-        ServiceClient client = client(service);
+        ServiceClient client = patch.client(service);
         return ServiceClient.json(client.send(client.request("api/v1/fleets/" + path)
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString(body))
                 .build()));
-    }
-
-    private ServiceClient client(Service service) {
-        return service == Service.PATCH ? patch.client() : lease.client(service);
     }
 }

@@ -97,8 +97,8 @@ record LiveFleet(ServiceClient patch, String id, int machines, String kb) {
         throw Failure.of("fleet %s gets no commands".formatted(id));
     }
 
-    void post(String path, String body) {
-        get(
+    JsonNode post(String path, String body) {
+        return get(
                 patch,
                 patch.request("api/v1/fleets/" + id + "/" + path)
                         .header("Content-Type", "application/json")

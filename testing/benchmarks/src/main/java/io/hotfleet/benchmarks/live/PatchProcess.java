@@ -12,6 +12,7 @@ import io.hotfleet.stack.process.ServiceProgram;
 import io.hotfleet.stack.process.WaitLimits;
 import io.hotfleet.stack.supervisor.Loan;
 import io.hotfleet.stack.supervisor.StackLease;
+import io.hotfleet.stack.supervisor.StackStatus;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -27,6 +28,7 @@ import java.util.function.BooleanSupplier;
 final class PatchProcess implements AutoCloseable {
     private final Home home;
     private final Loan loan;
+    private final StackStatus status;
     private final URI url;
     private final String token;
     private final Map<String, String> environment = new HashMap<>(System.getenv());
@@ -39,7 +41,8 @@ final class PatchProcess implements AutoCloseable {
     /// @param settings in place of the stack's
     PatchProcess(Home home, StackLease lease, Map<String, String> settings) {
         this.home = home;
-        this.url = URI.create(lease.status().url(Service.PATCH));
+        this.status = lease.status();
+        this.url = URI.create(status.url(Service.PATCH));
         this.token = lease.token();
         this.loan = lease.lend(Service.PATCH);
         environment.putAll(loan.settings());
@@ -81,7 +84,12 @@ final class PatchProcess implements AutoCloseable {
     }
 
     ServiceClient client() {
-        return new ServiceClient(Service.PATCH.module(), url.toString(), token, new CompletableFuture<>());
+        return client(Service.PATCH);
+    }
+
+    /// For any service of the stack. The lease's own clients refuse to work while patch-service is lent.
+    ServiceClient client(Service service) {
+        return new ServiceClient(service.module(), status.url(service), token, new CompletableFuture<>());
     }
 
     /// What every call has to bring.

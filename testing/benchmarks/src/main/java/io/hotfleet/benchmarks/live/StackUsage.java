@@ -1,11 +1,13 @@
 package io.hotfleet.benchmarks.live;
 
+import io.hotfleet.stack.Service;
+import io.hotfleet.stack.postgres.PostgresServer;
+import io.hotfleet.stack.supervisor.StackLease;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
@@ -13,23 +15,37 @@ import org.jspecify.annotations.NullMarked;
 /// What all processes of a stack have used so far. Java's compiler threads are omitted: they dominate a short run, and
 /// fall idle in a long one.
 ///
-/// @param threadTicks hundredths of a second, by the id of the thread
+/// @param threadTicks hundredths of a second, by thread
 @NullMarked
-record StackUsage(long nanos, Map<String, Long> threadTicks, Duration database, long transactions, long rows) {
+record StackUsage(long nanos, Map<ThreadOf, Long> threadTicks, Duration database, long transactions, long rows) {
     /// Of `utime` in a thread's `stat`, counted from the field after its name.
     private static final int USER_TICKS = 11;
 
-    record Used(double seconds, double processorMs, long transactions, long rows) {}
+    record ThreadOf(String process, String id) {}
 
-    /// @param pids of the Java processes
-    static StackUsage of(List<Long> pids, Postgres postgres) {
-        Map<String, Long> ticks = new HashMap<>();
-        for (long pid : pids) {
+    /// @param processorMs by the name of the process
+    record Used(double seconds, Map<String, Double> processorMs, long transactions, long rows) {
+        double processorMs(String process) {
+            return processorMs.getOrDefault(process, 0.0);
+        }
+
+        double totalMs() {
+            return processorMs.values().stream().mapToDouble(ms -> ms).sum();
+        }
+    }
+
+    static StackUsage of(StackLease lease, PatchProcess patch, Postgres postgres) {
+        Map<String, Long> pids = new HashMap<>();
+        lease.status().members().forEach(member -> pids.put(member.name(), member.pid()));
+        pids.put(Service.PATCH.module(), patch.mark().pid());
+        pids.remove(PostgresServer.NAME);
+        Map<ThreadOf, Long> ticks = new HashMap<>();
+        pids.forEach((process, pid) -> {
             for (File thread :
                     Objects.requireNonNullElse(new File("/proc/" + pid + "/task").listFiles(), new File[0])) {
-                ticks.put(thread.getName(), ticks(thread));
+                ticks.put(new ThreadOf(process, thread.getName()), ticks(thread));
             }
-        }
+        });
         return new StackUsage(
                 System.nanoTime(),
                 ticks,
@@ -39,15 +55,13 @@ record StackUsage(long nanos, Map<String, Long> threadTicks, Duration database, 
     }
 
     Used since(StackUsage before) {
-        long ticks = threadTicks.entrySet().stream()
-                .mapToLong(
-                        thread -> Math.max(0, thread.getValue() - before.threadTicks.getOrDefault(thread.getKey(), 0L)))
-                .sum();
-        return new Used(
-                (nanos - before.nanos) / 1e9,
-                10.0 * ticks + database.minus(before.database).toMillis(),
-                transactions - before.transactions,
-                rows - before.rows);
+        Map<String, Double> ms = new HashMap<>();
+        threadTicks.forEach((thread, ticks) -> ms.merge(
+                thread.process(),
+                10.0 * Math.max(0, ticks - before.threadTicks.getOrDefault(thread, 0L)),
+                Double::sum));
+        ms.put(PostgresServer.NAME, (double) database.minus(before.database).toMillis());
+        return new Used((nanos - before.nanos) / 1e9, ms, transactions - before.transactions, rows - before.rows);
     }
 
     private static long ticks(File thread) {
