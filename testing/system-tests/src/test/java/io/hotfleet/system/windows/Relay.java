@@ -73,6 +73,11 @@ final class Relay implements AutoCloseable {
                 .toList();
     }
 
+    /// How many connections have been opened.
+    int connections() {
+        return callers.size();
+    }
+
     void forgetRequests() {
         requests.clear();
     }
