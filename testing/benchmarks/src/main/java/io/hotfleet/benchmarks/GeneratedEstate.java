@@ -78,6 +78,14 @@ public final class GeneratedEstate {
         return this;
     }
 
+    /// Makes the monthly window a weekly one, and the broad ring one batch. Otherwise a large estate does not finish an
+    /// update before the next one is released.
+    public GeneratedEstate hurried() {
+        file.withObject("/policy/rings/2").remove(List.of("batch", "batchSoak"));
+        file.withObjectProperty("schedules").put("monthly", "saturday 12:00 6h");
+        return this;
+    }
+
     public List<String> machines() {
         return List.copyOf(names);
     }

@@ -234,11 +234,11 @@ public final class BenchCommand implements Callable<Integer> {
                 : process.replicas(replicas, seconds);
     }
 
-    /// The other checkout gets only the first number of agents.
+    /// The other checkout gets only older agents, and as many fleets as 0.4.0 keeps up with.
     private int idle(List<Integer> agents) {
         BenchmarkProcess process = new BenchmarkProcess(Home.current());
-        int own = process.idle(Home.current().checkout(), seed, agents);
-        return beside == null ? own : Math.max(own, process.idle(beside, seed, agents.subList(0, 1)));
+        int own = process.idle(Home.current().checkout(), seed, 200, agents);
+        return beside == null ? own : Math.max(own, process.idle(beside, seed, 12, List.of()));
     }
 
     private int commands(List<Integer> machines) {

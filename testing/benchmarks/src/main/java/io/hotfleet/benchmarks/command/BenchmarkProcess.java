@@ -117,11 +117,11 @@ final class BenchmarkProcess {
     }
 
     /// Agents and fleets without work, on the packaged services of a checkout.
-    int idle(Path checkout, long seed, List<Integer> agents) {
+    int idle(Path checkout, long seed, int fleets, List<Integer> agents) {
         return onOwnStack(
                 checkout.toAbsolutePath(),
                 "io.hotfleet.benchmarks.live.IdleBench",
-                Stream.concat(Stream.of(seed), agents.stream())
+                Stream.concat(Stream.of(seed, fleets), agents.stream())
                         .map(Object::toString)
                         .toList());
     }

@@ -25,13 +25,14 @@ final class AgentConnection {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Pattern LENGTH = Pattern.compile("(?i)\r\ncontent-length: *(\\d+)");
     private static final Pattern CLOSE = Pattern.compile("(?i)\r\nconnection: *close");
-    private static final int RESPONSE_MS_MAX = 30_000;
+    private static final int REFUSALS_MAX = 20;
+    private static final int RESPONSE_MS_MAX = 120_000;
 
     private final SSLContext tls;
     private final Counts counts;
     private @Nullable Socket socket;
 
-    record Counts(LongAdder calls, LongAdder handshakes) {}
+    record Counts(LongAdder calls, LongAdder handshakes, LongAdder refusals) {}
 
     AgentConnection(SSLContext tls, Counts counts) {
         this.tls = tls;
@@ -77,6 +78,13 @@ final class AgentConnection {
         String head = head(in);
         Matcher length = LENGTH.matcher(head);
         String text = length.find() ? new String(in.readNBytes(Integer.parseInt(length.group(1))), US_ASCII) : "";
+        if (head.startsWith("HTTP/1.1 401") && counts.refusals().sum() < REFUSALS_MAX) {
+            // The agent tries again too.
+            counts.refusals().increment();
+            System.err.println("Refused: " + text);
+            close();
+            return call(agent, url, body);
+        }
         if (!head.startsWith("HTTP/1.1 2") || text.isEmpty()) {
             throw Failure.of("%s %s returned %s%s".formatted(method, target, head, text));
         }

@@ -37,7 +37,7 @@ final class IdleAgents {
 
     private static final int MINUTES_PER_PROCESS = 60;
 
-    final AgentConnection.Counts counts = new AgentConnection.Counts(new LongAdder(), new LongAdder());
+    final AgentConnection.Counts counts = new AgentConnection.Counts(new LongAdder(), new LongAdder(), new LongAdder());
     private final URI gateway;
     private final SSLContext tls;
     private final String fleet;

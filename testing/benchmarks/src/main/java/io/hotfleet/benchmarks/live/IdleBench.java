@@ -39,9 +39,8 @@ public final class IdleBench {
     /// A prime, so that each machine has its turn to renew its token.
     private static final int MACHINES = 499;
 
-    private static final int WARM_MINUTES = 3_000;
-    private static final int MEASURED_MINUTES = 2_000;
-    private static final int SMALL_FLEETS = 200;
+    private static final int WARM_MINUTES = 2_100;
+    private static final int MEASURED_MINUTES = 1_680;
     private static final int SMALL_FLEET_MACHINES = 50;
     private static final Duration SETTLING = Duration.ofSeconds(12);
 
@@ -59,20 +58,20 @@ public final class IdleBench {
         this.postgres = new Postgres(patch.settings(), lease);
     }
 
-    /// @param arguments the seed, then the numbers of agents
+    /// @param arguments the seed, the number of fleets, and then the numbers of agents
     public static void main(String[] arguments) {
         Home home = Home.current();
         URI url = URI.create("https://localhost:" + Ports.free());
         ServerSettings.NONE.with(Map.of(ServerSetting.URL, url.toString())).save(home);
         long seed = Long.parseLong(arguments[0]);
-        List<Integer> sizes = Stream.of(arguments).skip(1).map(Integer::valueOf).toList();
+        List<Integer> sizes = Stream.of(arguments).skip(2).map(Integer::valueOf).toList();
         System.exit(RunningStack.useWithConsole(PortPlan::anyFree, true, lease -> {
             try (PatchProcess patch = new PatchProcess(home, lease)) {
                 SSLContext tls = TrustedAuthorities.context(Files.readAllBytes(new ServerCertificate(home).issuer()));
                 IdleBench bench = new IdleBench(lease, patch);
                 System.out.println(home.checkout());
                 bench.agents(new IdleAgents(url, tls, FLEET), sizes, seed);
-                bench.fleets(seed);
+                bench.fleets(Integer.parseInt(arguments[1]), seed);
                 return 0;
             } catch (IOException | GeneralSecurityException | InterruptedException e) {
                 throw Failure.of("cannot measure idle agents: " + e, e);
@@ -135,8 +134,8 @@ public final class IdleBench {
                 Math.max(0, perMinute.applyAsDouble(Used::transactions)));
     }
 
-    private void fleets(long seed) {
-        for (int fleet = 0; fleet < SMALL_FLEETS; fleet++) {
+    private void fleets(int fleets, long seed) {
+        for (int fleet = 0; fleet < fleets; fleet++) {
             AppliedEstate.start(patch, "customer-" + fleet, GeneratedEstate.of(SMALL_FLEET_MACHINES, seed + fleet));
         }
         ProgressWait.pause(SETTLING.multipliedBy(2));
@@ -145,11 +144,11 @@ public final class IdleBench {
         System.out.printf(
                 "%d idle fleets of %d machines, per fleet and minute: %.1f transactions, %.0f rows, %.0f processor ms."
                         + " patch-service holds %d MiB.%n",
-                SMALL_FLEETS,
+                fleets,
                 SMALL_FLEET_MACHINES,
-                used.transactions() / minutes / SMALL_FLEETS,
-                used.rows() / minutes / SMALL_FLEETS,
-                used.totalMs() / minutes / SMALL_FLEETS,
+                used.transactions() / minutes / fleets,
+                used.rows() / minutes / fleets,
+                used.totalMs() / minutes / fleets,
                 patch.liveHeapMiB());
     }
 

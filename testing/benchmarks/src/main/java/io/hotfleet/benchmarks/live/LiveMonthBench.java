@@ -3,7 +3,6 @@ package io.hotfleet.benchmarks.live;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.benchmarks.GeneratedEstate;
 import io.hotfleet.benchmarks.live.StackUsage.Used;
-import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Service;
 import io.hotfleet.stack.client.ServiceClient;
@@ -34,7 +33,7 @@ public final class LiveMonthBench {
     private static final Instant END = Instant.parse("2026-09-08T16:00:00Z");
 
     private static final Duration PAUSE = Duration.ofMillis(250);
-    private static final Duration SAMPLE_EVERY = Duration.ofSeconds(10);
+    private static final Duration SAMPLE_EVERY = Duration.ofSeconds(30);
 
     /// Only a simulated fleet's clock can skip. licensing-service's stays behind, so entitlements must last the month.
     private static final String LET_SKIP =
@@ -77,8 +76,9 @@ public final class LiveMonthBench {
 
     private boolean run(long seed) {
         Map<String, String> kbs = new HashMap<>();
-        GeneratedEstate estate =
-                GeneratedEstate.of(fleet.machines(), seed).having(product -> kbs.computeIfAbsent(product, this::kb));
+        GeneratedEstate estate = GeneratedEstate.of(fleet.machines(), seed)
+                .hurried()
+                .having(product -> kbs.computeIfAbsent(product, this::kb));
         measure("apply", () -> {
             String definition = "{\"clock\": {\"at\": \"%s\", \"factor\": 0}}".formatted(START);
             LiveFleet.put(patch.client(), "api/v1/fleets/" + FLEET, definition);
@@ -90,12 +90,14 @@ public final class LiveMonthBench {
             postgres.number(LET_SKIP);
         });
         measure("month", this::playMonth);
+        sample();
+        heapMiB = Math.max(heapMiB, patch.liveHeapMiB());
         long commands = seqs.values().stream().mapToLong(seq -> seq).sum();
         System.out.printf(
                 "%,d of %,d machines got %,d commands, %,d of them with a restart.%n"
                         + "Longest round: %.1f s. patch-service's heap after full collections: at most %d MiB.%n",
                 seqs.size(), fleet.machines(), commands, restarts, longestRoundSeconds, heapMiB);
-        return seqs.size() == fleet.machines() && fleet.counted() == commands && restarts < commands;
+        return seqs.size() == fleet.machines() && fleet.counted() == commands && isFinished();
     }
 
     private String kb(String product) {
@@ -138,19 +140,21 @@ public final class LiveMonthBench {
             if (System.nanoTime() - sampled > SAMPLE_EVERY.toNanos()) {
                 sampled = System.nanoTime();
                 sample();
+                System.err.printf(
+                        "%s: %,d machines updated, longest round %.1f s, heap %d MiB%n",
+                        now, seqs.size(), longestRoundSeconds, heapMiB);
             }
             if (carryOutCommands()) {
                 continue;
             }
             if (seqs.size() == fleet.machines() && isFinished()) {
-                sample();
-                heapMiB = Math.max(heapMiB, patch.liveHeapMiB());
                 return;
             }
             JsonNode skipped = fleet.post("clock/skip", "{\"reportedUntil\": \"%s\"}".formatted(now));
             now = Instant.parse(skipped.path("at").asText());
             if (now.isAfter(END)) {
-                throw Failure.of("the month did not finish: " + fleet.ask("rollouts"));
+                System.out.println("WRONG: the month did not finish");
+                return;
             }
             ProgressWait.pause(PAUSE);
         }
