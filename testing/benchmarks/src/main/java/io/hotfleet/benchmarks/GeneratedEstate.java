@@ -1,5 +1,6 @@
 package io.hotfleet.benchmarks;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -30,6 +33,11 @@ public final class GeneratedEstate {
     private static final int APPLICATION_SERVERS_MAX = 30;
     private static final int CLUSTER_NODES_MAX = 4;
     private static final int OWN_ROLES = 18;
+
+    /// The limit of a fleet file.
+    private static final int ORDERS_MAX = 200;
+
+    private static final Pattern APPLICATION = Pattern.compile("app(\\d+)-.*");
 
     /// Each entry is a tenth of the applications.
     private static final List<String> PRODUCTS =
@@ -84,6 +92,26 @@ public final class GeneratedEstate {
         file.withObject("/policy/rings/2").remove(List.of("batch", "batchSoak"));
         file.withObjectProperty("schedules").put("monthly", "saturday 12:00 6h");
         return this;
+    }
+
+    /// Moves the servers and clusters of all further applications out of the file, and drops their order.
+    public JsonNode removeBeyond(int applications) {
+        ObjectNode removed = JSON.createObjectNode();
+        removed.set("schedules", file.get("schedules"));
+        removed.set("zone", file.get("zone"));
+        for (String list : List.of("servers", "clusters", "order")) {
+            ArrayNode kept = JSON.createArrayNode();
+            for (JsonNode entry : file.path(list)) {
+                Matcher name = APPLICATION.matcher(
+                        entry.path("name").asText(entry.at("/first/0").asText()));
+                boolean isBeyond = name.matches() && Integer.parseInt(name.group(1)) >= applications;
+                (isBeyond ? removed.withArrayProperty(list) : kept).add(entry);
+            }
+            if (file.has(list)) {
+                file.set(list, kept);
+            }
+        }
+        return removed;
     }
 
     public List<String> machines() {
@@ -151,14 +179,13 @@ public final class GeneratedEstate {
             ObjectNode cluster = add("clusters", database).put("witness", "cloud");
             describe(cluster, "sql-server", pick(PRODUCTS), schedule);
             take(database, random.nextInt(2, CLUSTER_NODES_MAX + 1)).forEach(cluster.putArray("nodes")::add);
-            switch (random.nextInt(5)) {
-                case 0 -> cluster.put("witness", "file-share").put("witnessHost", servers.getFirst());
-                case 1 -> {
-                    ObjectNode order = file.withArrayProperty("order").addObject();
-                    order.putArray("first").add(database);
-                    servers.forEach(order.putArray("then")::add);
-                }
-                default -> {}
+            int relation = random.nextInt(5);
+            if (relation == 0) {
+                cluster.put("witness", "file-share").put("witnessHost", servers.getFirst());
+            } else if (relation == 1 && file.path("order").size() < ORDERS_MAX) {
+                ObjectNode order = file.withArrayProperty("order").addObject();
+                order.putArray("first").add(database);
+                servers.forEach(order.putArray("then")::add);
             }
         }
     }

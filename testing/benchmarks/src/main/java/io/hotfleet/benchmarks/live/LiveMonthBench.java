@@ -79,7 +79,7 @@ public final class LiveMonthBench {
         GeneratedEstate estate = GeneratedEstate.of(fleet.machines(), seed)
                 .hurried()
                 .having(product -> kbs.computeIfAbsent(product, this::kb));
-        measure("apply", () -> {
+        measure("registration", () -> {
             String definition = "{\"clock\": {\"at\": \"%s\", \"factor\": 0}}".formatted(START);
             LiveFleet.put(patch.client(), "api/v1/fleets/" + FLEET, definition);
             LiveFleet.put(patch.client(Service.LICENSING), "api/v1/fleets/" + FLEET, definition);
