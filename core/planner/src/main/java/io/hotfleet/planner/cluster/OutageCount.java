@@ -122,7 +122,8 @@ public record OutageCount(
         OutageFigures now = figures.withDown(votes.downCount())
                 .at(minute, LossKind.QUORUM, quorumLost, () -> loss(LossKind.QUORUM, minute, 0))
                 .at(minute, LossKind.POOL, poolLost, () -> loss(LossKind.POOL, minute, resynchronising));
-        long data = quorumLost || poolLost ? poolData : counting;
+        // Without quorum nothing is written, so the nodes that are down stay current.
+        long data = poolLost ? poolData : quorumLost ? poolData | counting : counting;
         return new OutageCount(nodes, diskWitness, resyncMinutes, votes, database, data, now);
     }
 

@@ -3,6 +3,7 @@ package io.hotfleet.planner.model;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The outage figures agree with a plain count. `-Dseed=17` runs one seed, and `-Dseeds=1000` more of them.
 class OutageModelTest {
@@ -20,6 +21,12 @@ class OutageModelTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void outagesInAnyOrderGiveThePlainCount(long seed) {
+        new RandomOutages(seed).assertFleetFigures();
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {51, 105})
+    void nodeThatJoinsThePoolWithoutQuorumStaysCurrentWhenItFailsNext(long seed) {
         new RandomOutages(seed).assertFleetFigures();
     }
 }
