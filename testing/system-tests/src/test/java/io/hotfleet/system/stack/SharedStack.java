@@ -96,7 +96,8 @@ public final class SharedStack implements BeforeAllCallback, AfterAllCallback {
 
     private record Up(Cli cli) implements AutoCloseable {
         private Up {
-            up(cli, Map.of());
+            // Tests need not wait a minute for a message.
+            up(cli, Map.of("HOTFLEET_MESSAGES_GATHER", "1s"));
         }
 
         @Override
