@@ -38,6 +38,7 @@ class EmergencyTest {
     private static final String FLEET = "emergency";
     private static final String PATCH = "patch-service";
     private static final String KB = "KB9000777";
+    private static final String CVE = "CVE-2099-0777";
     private static final String FILE = """
             defaults: {product: windows-server-2025, kb: up-to-date, window: "saturday 22:00-04:00 UTC"}
             clusters: [{name: sql, nodes: 2, witness: cloud}]
@@ -56,6 +57,7 @@ class EmergencyTest {
     private final List<String> messages = new CopyOnWriteArrayList<>();
     private final SampleFleet fleet =
             new SampleFleet(HttpClient.newHttpClient(), SharedStack.token(SharedStack.CLI), FLEET);
+    private final Api api = new Api(SharedStack.url(PATCH), fleet.token(), null);
     private HttpServer channel;
 
     @BeforeEach
@@ -86,7 +88,9 @@ class EmergencyTest {
         channel.stop(0);
         fleet.http().close();
         AppliedFleet.delete(FLEET);
-        new Api(SharedStack.url(PATCH), fleet.token(), null).ask("DELETE", "releases/windows-server-2025/" + KB, null);
+        api.ask("DELETE", "fixed-cves/windows-server-2025/" + KB, null);
+        api.ask("DELETE", "exploited-cves/" + CVE, null);
+        api.ask("DELETE", "releases/windows-server-2025/" + KB, null);
     }
 
     @Test
@@ -104,6 +108,10 @@ class EmergencyTest {
         try (Page page = visitor.signedIn("admin", new NewContextOptions())) {
             page.navigate("/unknown-releases/" + KB);
             assertThat(visitor.barriers(page, "unknown-release")).isEmpty();
+            try (Page german = visitor.beside(page, new NewContextOptions().setLocale("de-DE"))) {
+                german.navigate("/unknown-releases/" + KB);
+                assertThat(german.innerText("#kinds")).contains("bereits sein reguläres Update");
+            }
             page.check("[value=OUT_OF_BAND_HOTPATCH]");
             press(page, "Add " + KB + " to the catalogue");
             eventually(() -> assertThat(get("/rollouts").findValuesAsText("kb")).contains(KB));
@@ -117,6 +125,7 @@ class EmergencyTest {
                     .waitFor();
             assertThat(visitor.barriers(page, "expedite-fix")).isEmpty();
             press(page, "Expedite");
+            acknowledgeAnExploitedCve(visitor, page);
         }
         Instant expedited = now();
         run("fleet", "resume", FLEET);
@@ -130,6 +139,20 @@ class EmergencyTest {
                 .filteredOn(problem -> problem.get("id").asText().equals("FREEZE"))
                 .flatExtracting(problem -> problem.get("machines").findValuesAsText("machine"))
                 .containsExactly("legacy-1", "legacy-2");
+    }
+
+    private void acknowledgeAnExploitedCve(Visitor visitor, Page page) {
+        api.change("PUT", "fixed-cves", """
+                [{"product": "windows-server-2025", "kb": "%s", "cves": ["%s"]}]""".formatted(KB, CVE));
+        api.change("PUT", "exploited-cves", """
+                [{"cve": "%s", "dateAdded": "2026-11-12"}]""".formatted(CVE));
+        eventually(() -> assertThat(get("/problems").findValuesAsText("kind")).contains("EXPLOITED"));
+
+        page.navigate("/fleets/" + FLEET + "/fixes/2026-11/acknowledge");
+        assertThat(visitor.barriers(page, "acknowledge")).isEmpty();
+        press(page, "Acknowledge");
+
+        eventually(() -> assertThat(get("/problems").findValuesAsText("kind")).doesNotContain("EXPLOITED"));
     }
 
     private List<Instant> installations(String machine) throws IOException, InterruptedException {
