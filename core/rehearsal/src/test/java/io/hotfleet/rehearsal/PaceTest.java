@@ -188,6 +188,18 @@ class PaceTest {
     }
 
     @Test
+    void aWaitThatTwoProductsShareIsNamedOnce() {
+        String file = """
+                defaults: {product: windows-server-2025, kb: up-to-date, window: "saturday 22:00-04:00 UTC"}
+                servers: ["new-[1-6]", {name: "old-[1-2]", product: windows-server-2022}]
+                policy:
+                  rings: [{name: pilot, machines: [new-1, old-1], soak: 1d}, {name: broad, share: 100%}]
+                """;
+
+        assertThat(verdict(file)).containsOnlyOnce("for the maintenance window of");
+    }
+
+    @Test
     void aRehearsalExplainsWhyHotpatchingGainsNoTime() throws InterruptedException {
         Report report = new LocalRehearsal(
                         Rehearsal.of(WEEKLY).from("2026-02").to("2026-02").prepare())

@@ -126,8 +126,8 @@ final class PlanPace {
                 .filter(count -> count > 0 && count <= timed.size())
                 .mapToObj(count -> longestGap(timed.subList(0, count), from))
                 .flatMap(Optional::stream)
-                .distinct()
                 .map(gap -> cause(gap, timed))
+                .distinct()
                 .toList();
         return causes.isEmpty() ? null : Text.of(Message.joined(CommonText.AND.of(), causes));
     }
