@@ -189,6 +189,11 @@ public final class RolloutCommand {
             JsonNode response =
                     send(fleet.patch(), JsonApi.with(fleet.path(path(rollout) + "/" + action()), "reason", reason));
             RolloutView changed = Responses.read(response, RolloutView.class);
+            for (String other : changed.released()) {
+                Messages.print(
+                        "this has also released rollout %2$s, which was suspect for the same reason; 'hotfleet rollout pause %s %s' stops it again"
+                                .formatted(fleet.name(), other));
+            }
             if (changed.waitingFor() != null) {
                 fleet.warnIfPaused();
             }
@@ -333,6 +338,8 @@ public final class RolloutCommand {
         @Mixin
         private RequestOptions request = new RequestOptions();
 
+        private boolean isLeftToOtherTool;
+
         @Override
         String verb() {
             return "undo";
@@ -424,7 +431,7 @@ public final class RolloutCommand {
             rollout.hotpatch().ifPresent(hotpatch -> {
                 Messages.print("an undo of rollout %s removes only %s".formatted(rollout.id(), hotpatch));
                 if (!request.isDryRun()) {
-                    UndoText.warnOfKept(fleet, rollout, hotpatch);
+                    isLeftToOtherTool = UndoText.warnOfKept(fleet, rollout, hotpatch);
                 }
                 RolloutAdvice advice = RolloutAdvice.read(fleet, rollout);
                 for (String kb : advice.suspects()) {
@@ -473,11 +480,14 @@ public final class RolloutCommand {
         /// Without a hotpatch, patch-service refuses and says why.
         @Override
         void confirm(RolloutView rollout, String subject) {
+            String kb = rollout.hotpatch().orElse("the hotpatch");
             Terminal.confirm(
                     yes,
-                    "This blocks %s of rollout %s, and restarts every machine that has it to remove it."
-                                    .formatted(rollout.hotpatch().orElse("the hotpatch"), subject)
-                            + RequestText.CUMULATIVE);
+                    isLeftToOtherTool
+                            ? UndoText.leftToOtherTool(kb)
+                            : "This blocks %s of rollout %s, and restarts every machine that has it to remove it."
+                                            .formatted(kb, subject)
+                                    + RequestText.CUMULATIVE);
         }
     }
 

@@ -21,6 +21,9 @@ final class UndoText {
     }
 
     static String consequence(UndoPreview preview) {
+        if (preview.leftToOtherTool()) {
+            return leftToOtherTool(preview.kb());
+        }
         // The command reads a missing list as an empty one.
         List<String> cves = Objects.requireNonNullElse(preview.lostCves(), List.of());
         return "This blocks %s, and restarts at most %d %s to remove it"
@@ -41,6 +44,11 @@ final class UndoText {
                         : " Known to be exploited: %s.".formatted(String.join(", ", preview.exploitedCves())));
     }
 
+    static String leftToOtherTool(String kb) {
+        return "This blocks %s, but removes nothing, because another tool installs this fleet's updates. Remove it with that tool or by hand."
+                .formatted(kb);
+    }
+
     private static String named(UndoPreview preview) {
         List<String> shown = preview.restarting().stream().limit(MACHINES_SHOWN).toList();
         int more = preview.restarts() - shown.size();
@@ -48,7 +56,9 @@ final class UndoText {
     }
 
     /// An undo must not fail because its preview does, as it does in an older service.
-    static void warnOfKept(FleetApi fleet, RolloutView rollout, String kb) {
+    ///
+    /// @return whether another tool has to remove the update
+    static boolean warnOfKept(FleetApi fleet, RolloutView rollout, String kb) {
         try {
             UndoPreview preview = fleet.get(path(rollout, kb), UndoPreview.class);
             preview.keptOn().stream()
@@ -57,8 +67,10 @@ final class UndoText {
             if (preview.kept() > MACHINES_SHOWN) {
                 Messages.print("%d machines keep the update; --dry-run says why".formatted(preview.kept()));
             }
+            return preview.leftToOtherTool();
         } catch (Failure unavailable) {
             Messages.print("it is unknown which machines keep the update: " + unavailable.getMessage());
+            return false;
         }
     }
 

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// @param heldByFindings whether they keep the update from further machines
 /// @param suspects the KBs with which machines are failing or unhealthy, or that have open findings
 /// @param actions what the caller can do now
+/// @param released in the response to an action, the other rollouts whose suspicion it has ended
 public record RolloutView(
         @Schema(ref = "FleetId") String fleet,
         @Schema(implementation = RolloutId.class) String id,
@@ -65,10 +66,12 @@ public record RolloutView(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Expedited expedited,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FreezeStatus freeze,
         List<String> suspects,
-        List<OfferedAction> actions) {
+        List<OfferedAction> actions,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> released) {
     public RolloutView {
         suspects = suspects == null ? List.of() : suspects;
         actions = actions == null ? List.of() : actions;
+        released = released == null ? List.of() : released;
         updates = updates == null ? List.of() : updates;
     }
 

@@ -3,6 +3,7 @@ package io.hotfleet.api;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.CveCoverage;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.planner.action.Steering;
 import io.hotfleet.planner.action.UndoEffect;
 import io.hotfleet.planner.rollout.Rollout;
@@ -35,6 +36,11 @@ public record UndoPreview(
 
     /// @param reason the message in English
     public record KeptUpdate(String machine, String reason, Message message) {}
+
+    /// Whether machines have the update, and Hotfleet cannot remove it because another tool installs.
+    public boolean leftToOtherTool() {
+        return keptOn.stream().anyMatch(one -> one.message().is(WaitText.LEFT_TO_OTHER_TOOL));
+    }
 
     public static UndoPreview of(Steering steering, String kb) {
         UndoEffect effect = steering.previewUndo(kb);

@@ -11,6 +11,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import java.util.List;
+import java.util.Set;
 import org.eclipse.microprofile.rest.client.annotation.ClientHeaderParam;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 
@@ -34,6 +35,14 @@ public interface LiveFeed {
     @POST
     @Path("fleets/{fleet}/reports")
     Taken report(@PathParam("fleet") FleetId fleet, List<UpdateReport> reports);
+
+    /// patch-service 0.4.0 and earlier refuse this request.
+    @GET
+    @Path("fleets/{fleet}/halted-commands")
+    Halted halted(@PathParam("fleet") FleetId fleet);
+
+    /// @param commands the ids of those that a block, hold or freeze stops before their next step
+    record Halted(Set<Long> commands) {}
 
     /// @param next to ask from later; more is there now if the page is full
     record CommandPage(List<UpdateCommand> items, String next) {}

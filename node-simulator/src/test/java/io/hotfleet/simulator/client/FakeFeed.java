@@ -40,6 +40,7 @@ public class FakeFeed implements LiveFeed {
     private final List<UpdateReport> received = new ArrayList<>();
     private final List<UpdateReport> applied = new ArrayList<>();
     private final Set<String> states = new HashSet<>();
+    private final Set<Long> halted = new HashSet<>();
     private long id;
     private boolean rejectsCauses;
 
@@ -123,6 +124,16 @@ public class FakeFeed implements LiveFeed {
     @Override
     public synchronized CommandPage open(FleetId fleet, String after) {
         return new CommandPage(List.copyOf(open.values()), null);
+    }
+
+    /// As after a block, hold or freeze.
+    public synchronized void halt(String machine) {
+        halted.add(open.get(machine).id());
+    }
+
+    @Override
+    public synchronized Halted halted(FleetId fleet) {
+        return new Halted(Set.copyOf(halted));
     }
 
     @Override

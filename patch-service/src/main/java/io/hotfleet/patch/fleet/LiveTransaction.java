@@ -21,6 +21,7 @@ public record LiveTransaction(
         return row.number();
     }
 
+    @Override
     public LiveFleet live() {
         return versioned.fleet();
     }

@@ -23,6 +23,7 @@ import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.progress.RolloutActions;
 import io.hotfleet.planner.progress.RolloutCount;
 import io.hotfleet.planner.progress.RolloutCounts;
+import io.hotfleet.planner.progress.Suspicions;
 import io.hotfleet.planner.progress.UnitProgress;
 import io.hotfleet.planner.progress.UnitReader;
 import io.hotfleet.planner.rollout.ActionRefused;
@@ -135,6 +136,10 @@ class RolloutService {
     }
 
     private List<RolloutView> views(Reading in, List<Rollout> listed) {
+        return views(in, listed, List.of());
+    }
+
+    private List<RolloutView> views(Reading in, List<Rollout> listed, List<String> released) {
         FleetPlan plan = fleets.plan(in.transaction(), in.row());
         return count(in, listed).stream()
                 .map(counted -> RolloutViews.of(
@@ -144,7 +149,8 @@ class RolloutService {
                                 in.transaction(),
                                 in.row().number(),
                                 counted.rollout().key().id()),
-                        in.minute()))
+                        in.minute(),
+                        released))
                 .toList();
     }
 
@@ -214,7 +220,8 @@ class RolloutService {
                             .noneMatch(one ->
                                     one.key().equals(now.key()) && one.state().equals(now.state())),
                     now,
-                    views(after, List.of(now)).getFirst());
+                    views(after, List.of(now), new Suspicions(context, earlier).releasedBy(now))
+                            .getFirst());
         });
         if (moved.changedState()) {
             publisher.publish(List.of(RolloutEvent.changed(fleet.value(), moved.now())));

@@ -36,13 +36,14 @@ public final class RolloutViews {
             RolloutId id = rollout.key().id();
             Remark remark = DecisionTables.latest(in.sql(), in.fleet(), id);
             tables.kept(id)
-                    .ifPresent(kept ->
-                            views.add(of(audience, new RolloutActions(rollout, kept, plan, all), remark, in.minute())));
+                    .ifPresent(kept -> views.add(of(
+                            audience, new RolloutActions(rollout, kept, plan, all), remark, in.minute(), List.of())));
         }
         return views;
     }
 
-    static RolloutView of(Audience audience, RolloutActions counted, Remark remark, long minute) {
+    static RolloutView of(
+            Audience audience, RolloutActions counted, Remark remark, long minute, List<String> released) {
         Rollout rollout = counted.rollout();
         RolloutProgress progress = counted.progress();
         FleetPlan plan = counted.plan();
@@ -93,7 +94,8 @@ public final class RolloutViews {
                                 expedite.restartsUntil() > minute ? Minutes.instant(expedite.restartsUntil()) : null),
                 FreezeStatus.of(rollout, plan, minute).orElse(null),
                 counted.suspects(),
-                audience.offered(counted.available()));
+                audience.offered(counted.available()),
+                released);
     }
 
     /// Empty if its releases are no longer offered.

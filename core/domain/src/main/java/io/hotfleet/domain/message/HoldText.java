@@ -38,6 +38,9 @@ public enum HoldText implements MessageCode {
             "der Heartbeat von Alertmanager bleibt aus, daher können Alarme fehlen; prüfen Sie Prometheus und Alertmanager"),
     ALERTMANAGER_BACK("Alertmanager's heartbeat has returned", "Alertmanager sendet wieder einen Heartbeat"),
     GRACE_TIME("{0}; the grace time ends at {1}", "{0}; die Karenzzeit endet am {1}"),
+    RETIRED_WHILE_RESTARTING(
+            "{0} was retired while it could be restarting; this hold ends at {1}, and you can lift it once {0} is back or has left for good",
+            "{0} wurde während eines möglichen Neustarts ausgemustert; diese Sperre endet am {1}, und Sie können sie aufheben, sobald {0} wieder läuft oder endgültig entfernt ist"),
     RUN_NOT_CANCELLED(
             "Update Manager run {0} was refused but is not cancelled yet; cancel it in the Azure portal",
             "der Lauf {0} von Update Manager wurde abgelehnt, ist aber noch nicht abgebrochen; brechen Sie ihn im Azure-Portal ab"),

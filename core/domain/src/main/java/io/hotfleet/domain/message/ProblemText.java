@@ -200,6 +200,10 @@ public enum ProblemText implements MessageCode {
     CAUSE_RETURNED(
             "{0} has returned after its undo. It is not removed again by itself, because each removal costs a restart.",
             "{0} ist nach der Rücknahme zurückgekehrt. Es wird nicht von selbst erneut entfernt, weil jede Entfernung einen Neustart kostet."),
+    CAUSE_NOT_REMOVED(
+            "{0} is undone, but still installed. Hotfleet removes nothing while another tool installs the updates.",
+            "{0} ist zurückgenommen, aber noch installiert. Hotfleet entfernt nichts, solange ein anderes Tool die Updates installiert."),
+    CAUSE_BLOCK_IGNORED("{0} was installed although it is blocked.", "{0} wurde installiert, obwohl es blockiert ist."),
     INSTALLED_BY("installed by {0}", "installiert von {0}"),
     CAUSE_NOT_OFFERED(
             "{0} is due, but the update source does not offer it.",
@@ -224,6 +228,12 @@ public enum ProblemText implements MessageCode {
     DO_DECIDE_SUSPECT(
             "If this rollout's update may have the same fault, leave it held until a fix appears.",
             "Wenn das Update dieses Rollouts denselben Fehler haben kann, lassen Sie ihn zurückgehalten, bis eine Korrektur erscheint."),
+    NO_PILOTS_LEFT(
+            "The fleet has no pilot for this product, and none is appointed while the update is suspect.",
+            "Die Flotte hat keinen Piloten für dieses Produkt, und solange das Update verdächtig ist, wird keiner bestimmt."),
+    RESUME_ALSO_RELEASES(
+            "A resume also releases {0}. If you do not trust one of those updates, pause its rollout or block it first.",
+            "Das Fortsetzen gibt auch {0} frei. Wenn Sie einem dieser Updates nicht vertrauen, halten Sie zuerst seinen Rollout an, oder blockieren Sie es."),
     DO_DECIDE_HOTPATCH(
             "The month's cumulative update is undone, so only the hotpatch remains. It has the same fixes, and may have the same fault.",
             "Das kumulative Update des Monats ist zurückgenommen, daher bleibt nur der Hotpatch. Er enthält dieselben Korrekturen und kann denselben Fehler haben."),
@@ -263,6 +273,15 @@ public enum ProblemText implements MessageCode {
     DO_STOP_INSTALLER(
             "Turn off automatic updates and other installers on these machines. If another tool is meant to update the fleet, set 'installer: external'.",
             "Schalten Sie automatische Updates und andere Installationsprogramme auf diesen Computern ab. Soll ein anderes Werkzeug die Flotte aktualisieren, setzen Sie „installer: external“."),
+    DO_REMOVE_WITH_OTHER_TOOL(
+            "Withdraw the update in the tool that installs it, and remove it with that tool or by hand. Take each machine's slot before you restart it.",
+            "Ziehen Sie das Update in dem Tool zurück, das es installiert, und entfernen Sie es mit diesem Tool oder manuell. Fordern Sie vor jedem Neustart den Slot des Computers an."),
+    DO_BLOCK_IN_OTHER_TOOL(
+            "Withdraw the update in the tool that installs it, and make that tool request a slot first. Then remove the update from these machines, or unblock it.",
+            "Ziehen Sie das Update in dem Tool zurück, das es installiert, und lassen Sie dieses Tool zuerst einen Slot anfordern. Entfernen Sie das Update dann von diesen Computern, oder heben Sie die Blockierung auf."),
+    DO_CHANGE_FREEZE(
+            "The tool that installs the updates gets no slot during the freeze. If the work cannot wait, shorten or remove the freeze.",
+            "Das Tool, das die Updates installiert, erhält während der Sperrzeit keinen Slot. Wenn die Arbeit nicht warten kann, verkürzen oder entfernen Sie die Sperrzeit."),
     DO_UNDO_AGAIN(
             "Stop whatever installs it, and then remove it again.",
             "Stoppen Sie das Programm, das es installiert, und entfernen Sie es dann erneut."),

@@ -70,11 +70,14 @@ public enum RolloutReason implements MessageCode {
             "no machine of ring {0} could install the update; repair one, or accept them",
             "kein Computer aus Ring {0} konnte das Update installieren; reparieren Sie einen, oder akzeptieren Sie die Computer"),
     SUSPECTED_UPDATE(
-            "the update stays with its pilots, because it may have the fault of {0}: {1}",
-            "das Update bleibt bei seinen Piloten, weil es den Fehler von {0} haben kann: {1}"),
+            "the update is held back, because it may have the fault of {0}: {1}",
+            "das Update wird zurückgehalten, weil es den Fehler von {0} haben kann: {1}"),
     SUSPECTED_UNTIL_RESUMED(
-            "the update stays with its pilots, because it may have the fault of {0}, and no harmed machine can show that it is fixed: {1}",
-            "das Update bleibt bei seinen Piloten, weil es den Fehler von {0} haben kann und kein geschädigter Computer zeigen kann, dass er behoben ist: {1}"),
+            "the update is held back, because it may have the fault of {0}, and no harmed machine can show that it is fixed: {1}",
+            "das Update wird zurückgehalten, weil es den Fehler von {0} haben kann und kein geschädigter Computer zeigen kann, dass er behoben ist: {1}"),
+    ALSO_RELEASED(
+            "the same evidence in {0}, which this resume releases too",
+            "dieselben Hinweise in {0}; das Fortsetzen gibt auch diese Updates frei"),
     EARLIER_RING_AWAITED(
             "ring {0} waits until ring {1} has installed and soaked {2}",
             "Ring {0} wartet, bis Ring {1} {2} installiert und die Beobachtungszeit bestanden hat"),

@@ -96,6 +96,9 @@ public enum WaitText implements MessageCode {
     EXTERNAL_INSTALLATION(
             "waiting for another tool to install the update on {0}",
             "ein anderes Tool muss das Update auf {0} installieren"),
+    LEFT_TO_OTHER_TOOL(
+            "Hotfleet removes nothing while another tool installs the updates; remove {1} from {0} with that tool or by hand",
+            "Hotfleet entfernt nichts, solange ein anderes Tool die Updates installiert; entfernen Sie {1} mit diesem Tool oder manuell von {0}"),
     EXTERNAL_REMOVAL(
             "waiting for another tool to remove the update from {0}",
             "ein anderes Tool muss das Update von {0} entfernen"),

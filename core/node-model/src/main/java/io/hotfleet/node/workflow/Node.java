@@ -127,6 +127,20 @@ public final class Node {
                 : NodeState.NEVER;
     }
 
+    /// Whether the agent can still stop the update: until a hotpatch is loaded, or until the restart.
+    public boolean canStop() {
+        return state instanceof Offered
+                || state instanceof Downloading
+                || state instanceof Analysing
+                || state instanceof Validating
+                || restartDueSeconds() != NodeState.NEVER;
+    }
+
+    /// Whether its last update was interrupted, and is not retried.
+    public boolean wasStopped() {
+        return state instanceof RolledBack back && back.failure() == Failure.INTERRUPTED && back.next() == Next.HOLD;
+    }
+
     public void advance(long nowSeconds) {
         for (int i = 0; i < STEPS_MAX && nextDueSeconds() <= nowSeconds; i++) {
             long due = nextDueSeconds();
@@ -169,8 +183,10 @@ public final class Node {
             case NodeInput.Healed healed -> device.faults.heal(healed.fault());
             case NodeInput.RestartAsked unused -> restart(atSeconds, Cause.CLEAN, "restart requested");
             case NodeInput.RestartRefused unused -> {
-                if (restartDueSeconds() != NodeState.NEVER) {
-                    journal.add(atSeconds, state.kb(), Kind.FAILED, "the agent refused the restart");
+                if (canStop()) {
+                    boolean restarts = current() instanceof Offer.Files;
+                    String why = restarts ? "the agent refused the restart" : "the agent stopped the installation";
+                    journal.add(atSeconds, state.kb(), Kind.FAILED, why);
                     String running = device.running().newest();
                     to(new RolledBack(state.kb(), atSeconds, NodeState.NEVER, Failure.INTERRUPTED, running, Next.HOLD));
                 }

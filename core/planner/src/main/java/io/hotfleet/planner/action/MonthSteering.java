@@ -4,10 +4,12 @@ import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.MonthText;
+import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.progress.RolloutCounts;
+import io.hotfleet.planner.progress.Suspicions;
 import io.hotfleet.planner.progress.UnitProgress;
 import io.hotfleet.planner.progress.UnitReader;
 import io.hotfleet.planner.ring.Clearance;
@@ -179,6 +181,7 @@ public record MonthSteering(LiveContext in, Approvals approvals, YearMonth month
                 .units(tally -> tally.unhealthy() + tally.failed() + tally.heldUnits() > 0)
                 .toArray();
         Set<Message> accepted = objections(in, before, units);
+        List<String> released = new Suspicions(in, in.state().rollouts().all().get()).releasedByResuming(before);
         Rollout now = steering.resume();
         accepted.removeAll(objections(in, now, units));
         if (now.equals(before)) {
@@ -189,8 +192,13 @@ public record MonthSteering(LiveContext in, Approvals approvals, YearMonth month
             accepted.add(inherited.why());
         }
         // The reason for a stop can lie outside the rollout's own machines.
-        return Optional.of(
-                accepted.isEmpty() ? Stream.ofNullable(before.state().message()).toList() : List.copyOf(accepted));
+        Stream<Message> own =
+                accepted.isEmpty() ? Stream.ofNullable(before.state().message()) : accepted.stream();
+        // This comes first, because long lists are cut off.
+        Stream<Message> others = released.isEmpty()
+                ? Stream.empty()
+                : Stream.of(RolloutReason.ALSO_RELEASED.of(String.join(", ", released)));
+        return Optional.of(Stream.concat(others, own).toList());
     }
 
     /// What an operator could still accept in these units, and the open findings.

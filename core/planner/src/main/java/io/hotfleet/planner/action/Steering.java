@@ -17,7 +17,6 @@ import io.hotfleet.planner.wait.WaitCode;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -52,30 +51,22 @@ public record Steering(LiveContext in, Rollout before, Remark remark) {
         if (before.state().wasUndone()) {
             return restart();
         }
-        Rollout now = before.with(
-                before.failedHealthCheck() || before.awaitsRetries()
-                        ? new RolloutState.Running()
-                        : before.state().resume(),
-                in.minute());
+        Rollout now = before.withEvidenceAccepted()
+                .with(
+                        before.failedHealthCheck() || before.awaitsRetries()
+                                ? new RolloutState.Running()
+                                : before.state().resume(),
+                        in.minute());
         MachineDecisions machines = MachineDecisions.of(in, before);
-        Set<String> findings = before.failedHealthCheck() ? before.findings().shown() : Set.of();
-        now = now.with(now.findings().dismissing(findings));
-        boolean shown = (before.failedHealthCheck() && findings.isEmpty())
+        boolean shown = (before.failedHealthCheck() && before.findings().shown().isEmpty())
                 || (before.waiting() != null && before.waiting().code() == WaitCode.UNHEALTHY_PEER);
         boolean marked = shown && machines.acceptUnhealthy();
-        if (!now.equals(before)) {
+        if (!now.state().equals(before.state())) {
             machines.acceptFailed();
             now = now.waitingFor(null);
         }
-        Clearance.Suspicion suspicion = before.clearance().suspicion();
-        if ((shown && before.failedHealthCheck()) || before.showsSuspicion()) {
-            now = now.withHarm(null);
-        }
-        if (suspicion != null && before.showsSuspicion()) {
-            now = now.with(new RolloutState.Running(), in.minute())
-                    .with(now.findings().dismissing(suspicion.ids()))
-                    .with(now.clearance().withoutSuspicion())
-                    .waitingFor(null);
+        if (before.showsSuspicion()) {
+            now = now.with(new RolloutState.Running(), in.minute()).waitingFor(null);
             now = now.version() == before.version() ? now.touched() : now;
         }
         if (!(before.state() instanceof RolloutState.Paused)) {
@@ -188,11 +179,10 @@ public record Steering(LiveContext in, Rollout before, Remark remark) {
                     "The rollout is %s, and %s is blocked. To install that update again, unblock it and then resume the rollout."
                             .formatted(before.state().name(), blocked.get()));
         }
-        Rollout now = before.with(new RolloutState.Running(), in.minute())
+        Rollout now = before.withEvidenceAccepted()
+                .with(new RolloutState.Running(), in.minute())
                 .with(RingState.first(before.appeared()))
                 .with(Clearance.NONE)
-                .withHarm(null)
-                .with(before.findings().dismissing(before.findings().openIds()))
                 .waitingFor(null);
         MachineDecisions machines = MachineDecisions.of(in, now);
         machines.acceptUnhealthy();

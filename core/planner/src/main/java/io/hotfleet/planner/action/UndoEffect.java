@@ -1,5 +1,6 @@
 package io.hotfleet.planner.action;
 
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.track.Track;
@@ -58,6 +59,8 @@ public record UndoEffect(List<String> restarting, int awaitingAgent, Map<String,
                 } else if (obstacle != null) {
                     keeping.put(member.name(), obstacle.message());
                     awaitingAgent += obstacle.code() == WaitCode.AGENT_OUTDATED ? 1 : 0;
+                } else if (in.policy().installer() == Policy.Installer.EXTERNAL) {
+                    keeping.put(member.name(), WaitText.LEFT_TO_OTHER_TOOL.of(member.name(), kb));
                 } else {
                     restarting.add(member.name());
                 }

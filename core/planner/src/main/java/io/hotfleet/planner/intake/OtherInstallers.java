@@ -58,9 +58,13 @@ record OtherInstallers(Supplier<FleetPlan> plan, ReportIntake.Sender sender, App
         return applied.answered() == null
                 && applied.report().outcome().installs()
                 && !isFirstReport
-                && !othersInstall
                 && !isOwnWork()
-                && !sender.holdsSlot().getAsBoolean();
+                && (othersInstall ? isBlocked() : !sender.holdsSlot().getAsBoolean());
+    }
+
+    /// Where another installer is expected, only a blocked update is against the operator's will.
+    private boolean isBlocked() {
+        return sender.blocks().get().has(applied.after().kb());
     }
 
     /// An installation whose command has ended can still take effect with a later restart.

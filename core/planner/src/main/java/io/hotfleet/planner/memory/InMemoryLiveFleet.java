@@ -401,6 +401,11 @@ public final class InMemoryLiveFleet implements FleetTransaction {
     }
 
     @Override
+    public LiveFleet live() {
+        return live;
+    }
+
+    @Override
     public Instant real() {
         return now;
     }

@@ -170,7 +170,8 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
         Message update = concern.kb() != null && concern.why().is(RolloutReason.HAD_STOP_ERROR)
                 ? Message.verbatim(concern.kb())
                 : concern.why();
-        ProblemText remedy = undone ? ProblemText.DO_AWAIT_UNDO : ProblemText.DO_BLOCK_OR_ACCEPT;
+        ProblemText removal = isExternal() ? ProblemText.DO_REMOVE_WITH_OTHER_TOOL : ProblemText.DO_AWAIT_UNDO;
+        ProblemText remedy = undone ? removal : ProblemText.DO_BLOCK_OR_ACCEPT;
         return Optional.of(own(kind, "", ProblemText.CAUSE_UNHEALTHY.of(), remedy.of(), update)
                 .in(concern.rollout())
                 .partOf(concern.rollout())
@@ -287,25 +288,38 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
                 ProblemKind.NO_AGENT, ProblemText.CAUSE_NO_AGENT, ProblemText.DO_INSTALL_AGENT, member.unknownSince());
     }
 
-    /// An update that has returned is listed until it is gone, and any other for as long as the machine is watched.
+    /// An undone or blocked update is listed until it is gone, and any other while the machine is watched.
     private Optional<Problem> otherInstaller() {
         String kb = node().kb();
         Mark.Unordered arrival = node().marks().first(Mark.Unordered.class);
-        boolean returned = node().hasUndoneUpdateAgain() && reader.plan().removes(member.product(), kb);
-        boolean recent = arrival != null && reader.minute() < arrival.at() + Marks.WATCH_MINUTES;
-        if (isExternal() || !(returned || recent)) {
+        boolean undone = reader.plan().removes(member.product(), kb);
+        if (undone && isExternal()) {
+            return byOtherInstaller("UNDONE_", ProblemText.CAUSE_NOT_REMOVED, ProblemText.DO_REMOVE_WITH_OTHER_TOOL);
+        }
+        if (undone && node().hasUndoneUpdateAgain()) {
+            return byOtherInstaller("RETURNED_", ProblemText.CAUSE_RETURNED, ProblemText.DO_UNDO_AGAIN)
+                    .map(problem -> problem.suspecting(List.of(kb)));
+        }
+        if (arrival == null) {
             return Optional.empty();
         }
+        if (isExternal() || node().marks().isReportOnly()) {
+            return reader.plan().blocks().has(kb)
+                    ? byOtherInstaller("BLOCKED_", ProblemText.CAUSE_BLOCK_IGNORED, ProblemText.DO_BLOCK_IN_OTHER_TOOL)
+                    : Optional.empty();
+        }
+        return reader.minute() < arrival.at() + Marks.WATCH_MINUTES
+                ? byOtherInstaller("", ProblemText.CAUSE_UNORDERED, ProblemText.DO_STOP_INSTALLER)
+                : Optional.empty();
+    }
+
+    private Optional<Problem> byOtherInstaller(String idPrefix, ProblemText cause, ProblemText remedy) {
+        String kb = node().kb();
+        Mark.Unordered arrival = node().marks().first(Mark.Unordered.class);
         Message installer = arrival == null || arrival.installer().isEmpty()
                 ? null
                 : ProblemText.INSTALLED_BY.of(Message.verbatim(arrival.installer()));
-        return Optional.of(own(
-                        ProblemKind.OTHER_INSTALLER,
-                        returned ? "RETURNED_" + kb : kb,
-                        (returned ? ProblemText.CAUSE_RETURNED : ProblemText.CAUSE_UNORDERED).of(kb),
-                        (returned ? ProblemText.DO_UNDO_AGAIN : ProblemText.DO_STOP_INSTALLER).of(),
-                        installer)
-                .suspecting(returned ? List.of(kb) : List.of())
+        return Optional.of(own(ProblemKind.OTHER_INSTALLER, idPrefix + kb, cause.of(kb), remedy.of(), installer)
                 .from(arrival == null ? Minutes.NEVER : arrival.at()));
     }
 
@@ -411,7 +425,7 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
                         ProblemKind.BLOCKED,
                         "FREEZE",
                         ProblemText.CAUSE_BLOCKED.of(),
-                        ProblemText.DO_REVIEW_FREEZE.of(),
+                        (isExternal() ? ProblemText.DO_CHANGE_FREEZE : ProblemText.DO_REVIEW_FREEZE).of(),
                         freeze.why()));
     }
 

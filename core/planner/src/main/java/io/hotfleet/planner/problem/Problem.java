@@ -153,7 +153,12 @@ public record Problem(
 
     /// Ends the remedy with a warning, because whoever follows it may expect restarts only in the next window.
     Problem duringWindow(long end) {
-        Message advice = CommonText.SPACED.of(remedy, ProblemText.PROBLEM_WINDOW_OPEN.of(Minutes.instant(end)));
+        return noting(ProblemText.PROBLEM_WINDOW_OPEN.of(Minutes.instant(end)));
+    }
+
+    /// Ends the remedy with a further sentence.
+    Problem noting(Message note) {
+        Message advice = CommonText.SPACED.of(remedy, note);
         return new Problem(
                 kind, rollout, id, cause, advice, since, window, count, machines, incident, suspects, actions);
     }

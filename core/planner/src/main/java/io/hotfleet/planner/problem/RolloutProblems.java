@@ -7,6 +7,7 @@ import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.progress.MachineConcern;
 import io.hotfleet.planner.progress.RolloutActions;
+import io.hotfleet.planner.progress.Suspicions;
 import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.rollout.Findings;
 import io.hotfleet.planner.rollout.Rollout;
@@ -22,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /// Finds the problems of one rollout as a whole.
@@ -74,7 +76,23 @@ record RolloutProblems(LiveView in, Rollout rollout, Supplier<RolloutActions> ac
                 found.add(finding(finding));
             }
         }
+        found.replaceAll(this::withReleased);
         return found;
+    }
+
+    private Problem withReleased(Problem problem) {
+        if (problem.actions().stream().noneMatch(action -> action.kind() == ActionKind.RESUME)) {
+            return problem;
+        }
+        List<String> released = new Suspicions(in, actions.get().all()).releasedByResuming(rollout);
+        return released.isEmpty()
+                ? problem
+                : problem.noting(ProblemText.RESUME_ALSO_RELEASES.of(String.join(", ", released)));
+    }
+
+    private boolean lacksPilots() {
+        return IntStream.rangeClosed(0, rollout.clearance().pilotRing())
+                .allMatch(ring -> in.topology().units(rollout.key().product(), ring) == 0);
     }
 
     /// Its own dismissal takes the place of the rollout's resume, which would accept more.
@@ -185,7 +203,8 @@ record RolloutProblems(LiveView in, Rollout rollout, Supplier<RolloutActions> ac
                 switch (code) {
                     case UNHEALTHY, UNHEALTHY_PEER, RETRY -> asHarm(problem);
                     case SUSPECTED_UPDATE ->
-                        problem.partOf(suspicion == null ? null : new RolloutId(suspicion.source()))
+                        (lacksPilots() ? problem.noting(ProblemText.NO_PILOTS_LEFT.of()) : problem)
+                                .partOf(suspicion == null ? null : new RolloutId(suspicion.source()))
                                 .offering(actions.get().decisions());
                     case PILOT_MISSING -> problem.offering(actions.get().decisions());
                     case ORDER_FAILED -> problem.offering(actions.get().only(ActionKind.SKIP, ActionKind.OFFER));

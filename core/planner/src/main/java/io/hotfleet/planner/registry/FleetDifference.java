@@ -103,6 +103,7 @@ public final class FleetDifference {
         Optional<DeclaredPolicy> previous = store.declared();
         FleetDefinition definition =
                 new DeclaredDefinition(changes, shown).merged(live.definition(), declared, previous);
+        PolicyChange.requireHeldRings(in, live.definition().policy(), definition.policy(), "/policy/rings");
         FleetPlan plan = definition.equals(live.definition())
                 ? live
                 : new FleetPlan(definition, live.catalogue(), live.published()).with(live.blocks());

@@ -152,6 +152,7 @@ public record MachineRemoval(FleetTransaction in) {
         if (!late.isEmpty()) {
             unit = new ReportApplier(model.plan()).learned(unit, late);
         }
+        new RetirementHolds(in, model, unit, member).place();
         store.saveUnit(unit.with(unit.state().left(member.number(), in.minute())));
         store.remove(member, unit, model, in.minute());
     }

@@ -1,6 +1,7 @@
 package io.hotfleet.planner.registry;
 
 import io.hotfleet.domain.InvalidInput;
+import io.hotfleet.domain.Names;
 import io.hotfleet.domain.apply.Changes;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
@@ -37,6 +38,7 @@ public final class PolicyChange {
         if (!policy.orders().isEmpty() || policy.rings().stream().anyMatch(ring -> ring.assigned() != null)) {
             requireNoConflict(in.model().topology().assignment(before, policy), "/order");
         }
+        requireHeldRings(in, before.policy(), policy, "/rings");
         NewFreezes.limitExceptions(in, before.policy(), policy);
         boolean rescheduled = !before.policy().allSchedules().equals(policy.allSchedules())
                 || !Objects.equals(before.policy().zone(), policy.zone());
@@ -61,8 +63,7 @@ public final class PolicyChange {
         }
         Topology topology = in.model().topology();
         RingAssignment after = topology.assignment(before, policy);
-        Set<String> withoutWindow = IntStream.range(0, policy.rings().size())
-                .mapToObj(policy::ringName)
+        Set<String> withoutWindow = ringNames(policy).stream()
                 .filter(ring -> !policy.allRingWindows().containsKey(ring))
                 .collect(Collectors.toSet());
         List<Unit> units = topology.units().toList();
@@ -89,6 +90,36 @@ public final class PolicyChange {
                 membership.change(cluster.with(window));
             }
         }
+    }
+
+    /// A hold names its ring, as a freeze does, and would cover nothing without it.
+    static void requireHeldRings(FleetTransaction in, Policy before, Policy after, String where) {
+        List<String> rings = ringNames(after);
+        List<String> lost = ringNames(before).stream()
+                .filter(ring -> Names.find(rings, ring).isEmpty())
+                .toList();
+        if (lost.isEmpty()) {
+            return;
+        }
+        List<InvalidInput.Violation> violations = in.holds().all().stream()
+                .filter(hold ->
+                        hold.ring() != null && Names.find(lost, hold.ring()).isPresent())
+                .filter(hold -> hold.until() == null || hold.until().isAfter(in.real()))
+                .map(hold -> new InvalidInput.Violation(
+                        where,
+                        ("the hold %s is for the ring '%s', which this change renames or removes. Pause the fleet and lift"
+                                        + " the hold; after the change, place it on one of %s, and resume the fleet")
+                                .formatted(hold.hold(), hold.ring(), String.join(", ", rings))))
+                .toList();
+        if (!violations.isEmpty()) {
+            throw new InvalidInput(violations);
+        }
+    }
+
+    private static List<String> ringNames(Policy policy) {
+        return IntStream.range(0, policy.rings().size())
+                .mapToObj(policy::ringName)
+                .toList();
     }
 
     static void requireNoConflict(RingAssignment assignment, String where) {

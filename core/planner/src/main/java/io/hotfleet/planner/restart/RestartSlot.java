@@ -11,6 +11,9 @@ import java.time.Instant;
 /// @param holder who has asked, such as `cau`
 /// @param granted real time, as `until`
 public record RestartSlot(String machine, String holder, Instant granted, Instant until) {
+    /// The holder that carries out commands.
+    public static final String AGENT = "agent";
+
     /// How long a slot is kept for a machine that says it is not finished.
     public static final Duration EXTENSION = Duration.ofHours(4);
 
@@ -19,7 +22,7 @@ public record RestartSlot(String machine, String holder, Instant granted, Instan
     ///
     /// @param open the command of the machine's unit; null if there is none
     public static boolean staysUp(String holder, Command open) {
-        return open != null && !open.restart() && holder.equals("agent");
+        return open != null && !open.restart() && holder.equals(AGENT);
     }
 
     /// Why nobody else of its unit may.

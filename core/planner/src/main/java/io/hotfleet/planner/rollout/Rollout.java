@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /// One month of one product in one fleet, one out-of-band release, or the cumulative update of an undone month.
 ///
@@ -166,6 +167,20 @@ public record Rollout(
             return false;
         }
         return suspicion.needsDecision() || (waiting != null && waiting.code() == WaitCode.SUSPECTED_UPDATE);
+    }
+
+    /// Without the findings, harm and suspicion that a resume accepts.
+    public Rollout withEvidenceAccepted() {
+        if (state.wasUndone()) {
+            return withHarm(null).with(findings.dismissing(findings.openIds()));
+        }
+        Set<String> shown = failedHealthCheck() ? findings.shown() : Set.of();
+        Clearance.Suspicion suspicion = clearance.suspicion();
+        if (suspicion != null && showsSuspicion()) {
+            return withHarm(null).with(findings.dismissing(suspicion.ids())).with(clearance.withoutSuspicion());
+        }
+        Rollout now = with(findings.dismissing(shown));
+        return failedHealthCheck() && shown.isEmpty() ? now.withHarm(null) : now;
     }
 
     public Rollout undoing(Message reason, long minute) {

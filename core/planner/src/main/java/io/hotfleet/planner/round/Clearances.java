@@ -2,6 +2,7 @@ package io.hotfleet.planner.round;
 
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.progress.RolloutCounts;
+import io.hotfleet.planner.progress.Suspicions;
 import io.hotfleet.planner.progress.UnitReader;
 import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.ring.RolloutGates;

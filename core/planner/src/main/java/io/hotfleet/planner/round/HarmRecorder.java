@@ -7,6 +7,7 @@ import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.progress.RolloutCount;
 import io.hotfleet.planner.progress.RolloutCounts;
+import io.hotfleet.planner.progress.Suspicions;
 import io.hotfleet.planner.progress.UnitProgress;
 import io.hotfleet.planner.progress.UnitReader;
 import io.hotfleet.planner.rollout.HarmLimits;

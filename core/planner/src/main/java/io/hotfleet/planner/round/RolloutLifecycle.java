@@ -9,6 +9,7 @@ import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.progress.RolloutCount;
 import io.hotfleet.planner.progress.RolloutCounts;
+import io.hotfleet.planner.progress.Suspicions;
 import io.hotfleet.planner.progress.UnitReader;
 import io.hotfleet.planner.ring.RolloutGates;
 import io.hotfleet.planner.rollout.RingState;

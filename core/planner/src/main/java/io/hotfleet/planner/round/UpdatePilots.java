@@ -10,6 +10,7 @@ import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.policy.Offer;
+import io.hotfleet.planner.progress.Suspicions;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.restart.PilotMoves;
 import io.hotfleet.planner.ring.RolloutGates;

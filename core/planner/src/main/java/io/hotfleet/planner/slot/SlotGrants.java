@@ -1,5 +1,6 @@
 package io.hotfleet.planner.slot;
 
+import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.message.Message;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -76,6 +78,35 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
     /// Stores nothing.
     public Result judge(List<SlotCandidate> candidates) {
         return judge(rules(candidates), candidates);
+    }
+
+    /// The ids of the open commands for which a block, hold or freeze would refuse the agent the
+    /// renewal of its slot. It stores nothing, and reads no unit if the fleet has none of the three.
+    ///
+    /// @param commanded the numbers of the units that have an open command
+    public static List<Long> halted(LiveContext in, Supplier<List<Integer>> commanded) {
+        // No unit has the number 0, so this reads only what concerns the whole fleet.
+        Restraints restraints =
+                in.state().restraints().restraints(List.of(0)).get().withoutPause();
+        boolean frozen = FreezeCalendar.of(in.policy()).periods().stream()
+                .anyMatch(freeze -> freeze.start() <= in.minute() && in.minute() < freeze.end());
+        if (restraints.holds().isEmpty() && in.plan().blocks().isEmpty() && !frozen) {
+            return List.of();
+        }
+        Map<Long, SlotCandidate> open = new TreeMap<>();
+        for (UnitSnapshot unit : in.load(commanded.get()).values()) {
+            Command command = unit.state().open();
+            if (command != null) {
+                open.put(
+                        command.id(),
+                        SlotCandidate.of(in.topology(), unit.unit().member(command.machine())));
+            }
+        }
+        SlotGrants agent =
+                new SlotGrants(in, RestartSlot.AGENT, new MaintenanceWindow.Span(in.minute(), in.minute()), in.real());
+        SlotRules rules = agent.rules(List.copyOf(open.values()));
+        open.values().removeIf(who -> !rules.halts(who, agent.holder, agent.span));
+        return List.copyOf(open.keySet());
     }
 
     private Result judge(SlotRules rules, List<SlotCandidate> candidates) {

@@ -62,24 +62,13 @@ record SlotRules(
     /// @param span the fleet's minutes that have to lie in the unit's window
     Optional<Obstacle> refusal(SlotCandidate who, String holder, MaintenanceWindow.Span span) {
         Optional<UnitSnapshot> unit = Optional.ofNullable(units.get(who.unit().number()));
-        // The fleet's pause lets a command finish that has been started.
         boolean started = unit.map(snapshot -> snapshot.state().open()).isPresent()
                 && restraints.slot(who.unit()).isPresent();
-        Restraints holds = started ? restraints.withoutPause() : restraints;
-        Optional<Obstacle> refusal = holds.hold(who.unit(), who.member(), policy())
-                .map(as(holds.holdCode()))
-                .or(() -> freeze(who, holder, span))
-                .or(() -> unit.flatMap(snapshot -> others(snapshot, who, holder, span.start())));
+        Optional<Obstacle> refusal = holdOrFreeze(who, holder, span, started)
+                .or(() -> unit.flatMap(snapshot -> others(snapshot, who, holder, span.start())))
+                .or(() -> unit.flatMap(this::block));
         if (refusal.isPresent()) {
             return refusal;
-        }
-        Optional<Message> blocked = unit.map(snapshot -> snapshot.state().open())
-                .filter(open -> open.action() == Command.Action.INSTALL)
-                .flatMap(open -> open.kbs().stream()
-                        .flatMap(kb -> known.plan().blocks().reason(kb).stream())
-                        .findFirst());
-        if (blocked.isPresent()) {
-            return blocked.map(as(WaitCode.BLOCKED));
         }
         // An open command is its own by now. Until it has its slot it has not started, and may have become obsolete.
         if (unit.filter(snapshot -> snapshot.state().open() != null).isPresent()) {
@@ -98,6 +87,31 @@ record SlotRules(
                         .flatMap(snapshot -> month(snapshot, who.member(), span.start())));
     }
 
+    /// Whether a block, hold or freeze stops the machine's command, although it has been started.
+    boolean halts(SlotCandidate who, String holder, MaintenanceWindow.Span span) {
+        return holdOrFreeze(who, holder, span, true)
+                .or(() -> block(units.get(who.unit().number())))
+                .isPresent();
+    }
+
+    /// The fleet's pause lets a command finish that has been started.
+    private Optional<Obstacle> holdOrFreeze(
+            SlotCandidate who, String holder, MaintenanceWindow.Span span, boolean started) {
+        Restraints holds = started ? restraints.withoutPause() : restraints;
+        return holds.hold(who.unit(), who.member(), policy())
+                .map(as(holds.holdCode()))
+                .or(() -> freeze(who, holder, span, started));
+    }
+
+    private Optional<Obstacle> block(UnitSnapshot unit) {
+        return Optional.ofNullable(unit.state().open())
+                .filter(open -> open.action() == Command.Action.INSTALL)
+                .flatMap(open -> open.kbs().stream()
+                        .flatMap(kb -> known.plan().blocks().reason(kb).stream())
+                        .findFirst())
+                .map(as(WaitCode.BLOCKED));
+    }
+
     /// Whether the slot would let another tool begin an installation.
     boolean mayBeginInstalling(SlotCandidate who) {
         UnitSnapshot unit = units.get(who.unit().number());
@@ -112,7 +126,7 @@ record SlotRules(
     }
 
     /// Another tool is assumed to install a cumulative update. [WaitReasons] knows how long a command takes.
-    private Optional<Obstacle> freeze(SlotCandidate who, String holder, MaintenanceWindow.Span span) {
+    private Optional<Obstacle> freeze(SlotCandidate who, String holder, MaintenanceWindow.Span span, boolean started) {
         UnitSnapshot unit = units.get(who.unit().number());
         Assumptions assumed = known.plan().definition().assumptions();
         boolean begins = restraints.slot(who.unit()).isEmpty()
@@ -123,7 +137,7 @@ record SlotRules(
                         true,
                         who.member() == null ? 0 : who.member().clusteredRoles())
                 : 0;
-        return freezes(who, holder, span.start())
+        return freezes(who, holder, span.start(), started)
                 .during(
                         who.unit().ring(),
                         span.start(),
@@ -132,14 +146,14 @@ record SlotRules(
     }
 
     /// An exception belongs to an open command. One that has started may finish after the exception has expired.
-    private FreezeCalendar freezes(SlotCandidate who, String holder, long minute) {
+    private FreezeCalendar freezes(SlotCandidate who, String holder, long minute, boolean started) {
         FreezeCalendar all = FreezeCalendar.of(policy());
         UnitSnapshot unit = units.get(who.unit().number());
         Command open = unit == null ? null : unit.state().open();
         if (all.periods().isEmpty() || open == null || !(open.restart() || RestartSlot.staysUp(holder, open))) {
             return all;
         }
-        return planner().freezes(unit, restraints.slot(who.unit()).isPresent() ? open.at() : minute);
+        return planner().freezes(unit, started ? open.at() : minute);
     }
 
     /// A hotpatch does not let another holder restart the machine outside its window.

@@ -10,6 +10,8 @@ import org.jspecify.annotations.NullMarked;
 public interface FleetTransaction {
     String name();
 
+    LiveFleet live();
+
     Instant real();
 
     /// The fleet's time at the instant [#real].

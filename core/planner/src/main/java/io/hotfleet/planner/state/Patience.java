@@ -17,7 +17,7 @@ public record Patience(long pause, long silence, long pickUp, Assumptions assume
     private static final Duration PAUSE = Duration.ofSeconds(5);
     private static final Duration PICK_UP = Duration.ofSeconds(30);
 
-    static Patience of(LiveFleet live, Assumptions assumed) {
+    public static Patience of(LiveFleet live, Assumptions assumed) {
         FleetClock clock = live.clock();
         return new Patience(
                 Math.max(1, clock.minutesIn(PAUSE)),

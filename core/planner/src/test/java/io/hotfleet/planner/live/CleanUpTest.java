@@ -2,9 +2,11 @@ package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.planner.action.MonthSteering;
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.problem.Problems;
+import io.hotfleet.planner.progress.Suspicions;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -180,6 +182,32 @@ class CleanUpTest extends FleetStory {
     }
 
     @Test
+    void aResumeNamesTheOtherRolloutsThatItReleases() {
+        older();
+        crash("test-1");
+        settle();
+        assertThat(remedy("STOPPED/" + FEBRUARY)).contains("A resume also releases " + OLDER_FEBRUARY + ".");
+
+        assertThat(remedy("HELD/" + OLDER_FEBRUARY)).contains("The fleet has no pilot for this product");
+        assertThat(MonthSteering.resume(steer(FEBRUARY)).orElseThrow().getFirst())
+                .hasToString("the same evidence in " + OLDER_FEBRUARY + ", which this resume releases too");
+
+        settle();
+        assertThat(rollout(OLDER_FEBRUARY).clearance().suspicion()).isNull();
+    }
+
+    @Test
+    void aResumeDoesNotNameARolloutThatStaysSuspectOrPaused() {
+        older();
+        crash("test-1");
+        settle();
+        assertThat(released(OLDER_FEBRUARY)).isEmpty();
+
+        steer(OLDER_FEBRUARY).pause();
+        assertThat(released(FEBRUARY)).isEmpty();
+    }
+
+    @Test
     void unblockingEndsTheSuspicionOfABlock() {
         blockFebruary();
         march();
@@ -229,6 +257,25 @@ class CleanUpTest extends FleetStory {
         steer(FEBRUARY).pause();
         fleet.block(HOTPATCH, new Blocks.Block("operator", "it breaks an application"));
         settle();
+    }
+
+    private void older() {
+        create(AUTO, TESTED);
+        servers("test", 1);
+        servers("s", 2);
+        older("old-1", null);
+        work();
+    }
+
+    private List<String> released(String resumed) {
+        return new Suspicions(fleet.context(), fleet.rollouts()).releasedByResuming(rollout(resumed));
+    }
+
+    private String remedy(String key) {
+        return remedy(Problems.of(fleet.context()).stream()
+                .filter(problem -> problem.key().startsWith(key))
+                .findAny()
+                .orElseThrow(() -> new AssertionError(key + " is not among " + problems())));
     }
 
     private void march() {

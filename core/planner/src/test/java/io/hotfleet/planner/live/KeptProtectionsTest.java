@@ -1,7 +1,9 @@
 package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
@@ -23,6 +25,24 @@ class KeptProtectionsTest extends FleetStory {
     private static final String NAMED_PILOT =
             "'rings': [{'name': 'pilot', 'machines': ['s-1']}, {'name': 'broad', 'sharePercent': 100}]";
     private static final String ONE_RING = "'rings': [{'name': 'broad', 'sharePercent': 100}]";
+
+    @Test
+    void aRingThatIsOnHoldCanBeNeitherRenamedNorRemoved() {
+        create(RINGS);
+        servers("s", 2);
+        fleet.hold(new FleetHold("audit", "Broad", null, null, "audit", now, now.plus(SOAK)));
+
+        for (Policy without : List.of(policy(RINGS.replace("broad", "production")), policy())) {
+            assertThatThrownBy(() -> fleet.setPolicy(without))
+                    .isInstanceOf(InvalidInput.class)
+                    .hasMessageContaining("the hold audit is for the ring 'Broad'");
+        }
+        fleet.setPolicy(policy(RINGS.replace("pilot", "first")));
+
+        fleet.setTime(now.plus(SOAK));
+        fleet.setPolicy(policy(RINGS.replace("broad", "production")));
+        assertThat(fleet.context().policy().ringName(1)).isEqualTo("production");
+    }
 
     @Test
     void aFrozenServerDoesNotBecomeThePilotOfTheCumulativeUpdate() {

@@ -2,21 +2,29 @@ package io.hotfleet.planner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.AgentModes;
+import io.hotfleet.planner.action.UndoEffect;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.machine.RequestAction;
+import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.problem.MissingOffers;
 import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.problem.Problems;
 import io.hotfleet.planner.rollout.MachineRequest.Scope;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Something else installs updates, or the update source offers other ones than Hotfleet expects.
 class OtherInstallersTest extends FleetStory {
@@ -64,6 +72,53 @@ class OtherInstallersTest extends FleetStory {
         installs("sql-1", CUMULATIVE, "CcmExec");
 
         assertThat(listed(ProblemKind.OTHER_INSTALLER)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aBlockedUpdateThatAnExpectedInstallerBringsIsAProblemUntilItIsUnblocked(boolean external) {
+        waitingFleet(external ? EXTERNAL : AUTO);
+        new AgentModes(fleet.context()).record(number("sql-1"), !external);
+        new AgentModes(fleet.context()).record(number("sql-2"), !external);
+        installs("sql-1", CUMULATIVE, "CcmExec");
+        fleet.block(CUMULATIVE, new Blocks.Block("operator", "crashes"));
+        installs("sql-2", CUMULATIVE, "CcmExec");
+        settle(Duration.ofDays(10));
+
+        assertThat(listed(ProblemKind.OTHER_INSTALLER)).singleElement().satisfies(problem -> {
+            assertThat(problem.names()).containsExactly("sql-2");
+            assertThat(problem.cause()).hasToString(CUMULATIVE + " was installed although it is blocked.");
+        });
+        fleet.unblock(CUMULATIVE);
+        assertThat(listed(ProblemKind.OTHER_INSTALLER)).isEmpty();
+    }
+
+    @Test
+    void anUndoThatAnotherToolHasToCarryOutIsAProblemUntilItHas() {
+        waitingFleet(EXTERNAL);
+        installs("sql-1", HOTPATCH, "CcmExec");
+        UndoEffect effect = steer(FEBRUARY).previewUndo(HOTPATCH);
+        assertThat(effect.restarting()).isEmpty();
+        assertThat(effect.keeping().get("sql-1").toString()).startsWith("Hotfleet removes nothing");
+
+        steer(FEBRUARY).undo();
+        settle(Duration.ofDays(10));
+        assertThat(listed(ProblemKind.OTHER_INSTALLER)).singleElement().satisfies(problem -> {
+            assertThat(problem.names()).containsExactly("sql-1");
+            assertThat(remedy(problem)).contains("remove it with that tool").doesNotContain("--now");
+        });
+
+        LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);
+        fleet.setPolicy(
+                policy(EXTERNAL).with(PolicySetting.FREEZES, List.of(new Freeze("audit", today, today, null, null))));
+        settle();
+        assertThat(listed(ProblemKind.BLOCKED)).singleElement().satisfies(problem -> assertThat(remedy(problem))
+                .contains("shorten or remove the freeze"));
+
+        removeByHand("sql-1");
+        settle();
+        assertThat(listed(ProblemKind.OTHER_INSTALLER)).isEmpty();
+        assertThat(status(FEBRUARY)).isEqualTo("UNDONE");
     }
 
     @Test

@@ -189,7 +189,7 @@ record Event(Kind kind, long seed) {
                 operator.entitle(List.of(added), Machine.Verdict.ELIGIBLE, RandomFleet.ENTITLED_MINUTES);
             }
             case REMOVE_MACHINE ->
-                machine.apply(one -> world.machines.size() > 2 && (one.off || one.work == null))
+                machine.apply(one -> world.machines.size() > 2 && (one.off || one.work == null || one.holdsSlot))
                         .ifPresent(operator::remove);
             case APPLY -> new Declarations(simulation, dice).applyFleetFile();
             case APPLY_TABLE -> new Declarations(simulation, dice).applyTable();

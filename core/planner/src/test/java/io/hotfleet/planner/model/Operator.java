@@ -15,6 +15,7 @@ import io.hotfleet.planner.rollout.RolloutId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// An operator's actions, each applied to the fleet and noted in the [World].
@@ -35,10 +36,25 @@ record Operator(World world) {
     }
 
     Policy feasible(Policy wanted) {
+        liftHoldsOfLostRings(wanted);
         // An order cannot undo what machines have already begun.
         boolean busy = world.machines.stream().anyMatch(machine -> machine.work != null);
         return world.schedules.withRingWindows(
                 world.added.addTo(wanted.with(PolicySetting.ORDER, (busy ? world.policy : wanted).orders())));
+    }
+
+    /// A policy that lacks a held ring is refused.
+    private void liftHoldsOfLostRings(Policy wanted) {
+        for (FleetHold hold : List.copyOf(world.holds.values())) {
+            if (hold.ring() != null
+                    && IntStream.range(0, wanted.rings().size())
+                            .mapToObj(wanted::ringName)
+                            .noneMatch(hold.ring()::equals)) {
+                world.log("lift the hold on", hold.hold());
+                world.fleet.lift(hold.hold());
+                world.holds.remove(hold.hold());
+            }
+        }
     }
 
     void notePolicy(Policy policy) {
@@ -60,6 +76,7 @@ record Operator(World world) {
 
     void remove(Machine machine) {
         world.log("remove", machine);
+        world.retirements.note(machine);
         world.machines.remove(machine);
         world.retired.add(machine);
         world.fleet.remove(machine.number);

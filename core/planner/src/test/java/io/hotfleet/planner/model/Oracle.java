@@ -334,6 +334,7 @@ final class Oracle {
     private void checkPartners(Machine machine) {
         rings.checkRestart(machine);
         world.roles.checkRestart(machine);
+        world.retirements.checkRestart(machine);
         for (Machine peer : world.unit(machine)) {
             Listed listed = peer.equals(machine) ? null : restarts.get(peer);
             check(

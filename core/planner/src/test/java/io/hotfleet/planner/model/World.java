@@ -35,6 +35,7 @@ final class World {
     final RoleOracle roles = new RoleOracle(this);
     final InstallerOracle installers = new InstallerOracle(this);
     final SuspicionOracle suspicions = new SuspicionOracle(this);
+    final RetirementOracle retirements = new RetirementOracle(this);
     final Site site = new Site(this);
     final Schedules schedules = new Schedules(this);
     final AddedWindows added = new AddedWindows(this);

@@ -24,6 +24,8 @@ record ReportDraft(Outcome outcome, String state, int installSeconds, int downSe
     /// Like the real agent, a node does not begin an installation on a full disk.
     static final ReportDraft DISK_FULL = new ReportDraft(Outcome.DEFERRED, "the disk is full", 0, 0, "DISK_FULL");
 
+    static final ReportDraft HALTED = deferred("a block, hold or freeze has stopped the command");
+
     ReportDraft(Outcome outcome, String state, int installSeconds, int downSeconds) {
         this(outcome, state, installSeconds, downSeconds, null);
     }

@@ -158,6 +158,7 @@ class UpdateAgent {
                         waiting.stream().collect(partitioningBy(input -> input.reportSeq() != null));
                 int sent = unprompted.send(present, there, byNumbered.get(true));
                 attention.begin(open, waiting);
+                halt(present, there, open, attention);
                 for (UpdateCommand command : open) {
                     Optional<Place> place = present.fleet().find(command.machine());
                     if (place.isEmpty() || !attention.hears(command.machine()) || isCutOff(present, place.get())) {
@@ -196,6 +197,37 @@ class UpdateAgent {
         }
         throw new IllegalStateException(
                 "patch-service lists more than " + PAGES_MAX * LiveFeed.PAGE + " open commands");
+    }
+
+    /// Stops the nodes whose agent would now be refused the renewal of its slot.
+    private void halt(Present present, FleetId there, List<UpdateCommand> open, Attention attention) {
+        Set<Long> halted = open.isEmpty() ? Set.of() : halted(there);
+        for (UpdateCommand command : open) {
+            if (!halted.contains(command.id()) || !attention.hears(command.machine())) {
+                continue;
+            }
+            present.fleet().find(command.machine()).ifPresent(place -> {
+                Key node = new Key(present.fleet().number(), place.node());
+                if (log.find(node, key(command)).isPresent()
+                        && !isCutOff(present, place)
+                        && nodes.now(present, place, Node::canStop)) {
+                    InputForm input = InputForm.of(InputForm.Type.RESTART_REFUSED);
+                    log.append(node, present.nowSeconds(), input, haltKey(command), false);
+                }
+            });
+        }
+    }
+
+    private Set<Long> halted(FleetId there) {
+        try {
+            return feed.halted(there).commands();
+        } catch (CallRefused byOlderService) {
+            return Set.of();
+        }
+    }
+
+    private static String haltKey(UpdateCommand command) {
+        return key(command) + " halted";
     }
 
     private static boolean knowsRelease(Present present, UpdateCommand command) {
@@ -304,6 +336,10 @@ class UpdateAgent {
     /// The agent checks before it takes a command, and again in the last step before the command's restart.
     private Optional<ReportDraft> refusal(Present present, Place place, UpdateCommand command) {
         Key node = new Key(present.fleet().number(), place.node());
+        if (nodes.now(present, place, Node::wasStopped)
+                && log.find(node, haltKey(command)).isPresent()) {
+            return Optional.of(ReportDraft.HALTED);
+        }
         long now = present.nowSeconds();
         boolean isFull = command.action() == UpdateCommand.Action.INSTALL
                 && nodes.now(present, place, Node::faults).containsKey(Fault.DISK_FULL);

@@ -242,6 +242,11 @@ class SharedFleetTest {
         }
 
         @Override
+        public Halted halted(FleetId fleet) {
+            return feed.halted(fleet);
+        }
+
+        @Override
         public Taken report(FleetId fleet, List<UpdateReport> reports) {
             return feed.report(fleet, reports);
         }

@@ -74,6 +74,29 @@ class UpdateAgentTest {
     }
 
     @Test
+    void aHaltedCommandIsReturnedBeforeItsRestartOrHotpatch() {
+        fleet("halted");
+        patch.ask(DAY, "KB2-CU", "web-1", "web-2", "web-4");
+        patch.ask(DAY, "KB2", "web-3");
+        post("/api/v1/fleets/halted/exchange", "").statusCode(200);
+        patch.halt("web-1");
+        patch.halt("web-3");
+        play("halted", 2);
+        node("halted", "web-2").body("state", equalTo("loading"));
+        patch.halt("web-2");
+
+        play("halted", EXCHANGES);
+
+        assertThat(patch.ended())
+                .isEqualTo(Map.of("web-1", "DEFERRED", "web-2", "DEFERRED", "web-3", "DEFERRED", "web-4", "RESTARTED"));
+        assertThat(restarts()).containsExactly("web-4 KB2-CU commanded");
+
+        patch.ask(DAY, "KB2-CU", "web-1");
+        play("halted", EXCHANGES);
+        assertThat(patch.ended()).containsEntry("web-1", "RESTARTED");
+    }
+
+    @Test
     void anUninstallCommandReturnsTheNodeToItsBaselineWithOneRestart() {
         fleet("undo");
         patch.ask(DAY, "KB2", "web-1");

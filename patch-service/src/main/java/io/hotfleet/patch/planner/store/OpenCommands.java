@@ -47,6 +47,10 @@ public final class OpenCommands {
         }
     }
 
+    public List<Integer> units() {
+        return transaction.list("select unit from open_command where fleet = $1", row -> row.getInteger(0), fleet);
+    }
+
     /// The units whose command installs this update.
     public List<Integer> installing(String kb) {
         return transaction.list(INSTALLING, row -> row.getInteger(0), fleet, kb);

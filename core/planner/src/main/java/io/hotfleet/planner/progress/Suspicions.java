@@ -1,4 +1,4 @@
-package io.hotfleet.planner.round;
+package io.hotfleet.planner.progress;
 
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.RolloutReason;
@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
 ///   does its undo.
 /// - An update is also suspected for its own harm, once a harmed machine has been retired.
 @NullMarked
-record Suspicions(LiveView in, Collection<Rollout> all) {
+public record Suspicions(LiveView in, Collection<Rollout> all) {
     /// @param id what a resume dismisses; null for a rollout's own harm, whose record a resume removes
     /// @param affectedFrom see [Clearance.Suspicion]
     /// @param needsDecision whether no machine can show that it is cured
     /// @param trials the machines that can
-    record Cause(
+    public record Cause(
             Rollout source,
             @Nullable String id,
             Message what,
@@ -44,12 +44,12 @@ record Suspicions(LiveView in, Collection<Rollout> all) {
         }
     }
 
-    static String blockId(String kb) {
+    public static String blockId(String kb) {
         return "block/" + kb;
     }
 
     /// Whether a later month, up to a minute, has reached the product's machines.
-    static boolean isOvertaken(Collection<Rollout> all, Rollout source, long until) {
+    public static boolean isOvertaken(Collection<Rollout> all, Rollout source, long until) {
         return all.stream()
                 .anyMatch(later -> later.appeared() > source.appeared()
                         && later.appeared() <= until
@@ -60,7 +60,7 @@ record Suspicions(LiveView in, Collection<Rollout> all) {
     }
 
     /// Null without causes.
-    static Clearance.@Nullable Suspicion summary(List<Cause> causes) {
+    public static Clearance.@Nullable Suspicion summary(List<Cause> causes) {
         if (causes.isEmpty()) {
             return null;
         }
@@ -73,7 +73,7 @@ record Suspicions(LiveView in, Collection<Rollout> all) {
     }
 
     /// False if nothing is stored against any update, as in most rounds.
-    boolean arePossible() {
+    public boolean arePossible() {
         return !all.stream().allMatch(this::isClean);
     }
 
@@ -83,7 +83,7 @@ record Suspicions(LiveView in, Collection<Rollout> all) {
                 && in.plan().blocks().isEmpty();
     }
 
-    List<Cause> against(Rollout target) {
+    public List<Cause> against(Rollout target) {
         List<Cause> causes = inherited(target.key().product(), target.appeared());
         HarmRecord own = target.harm();
         if (own != null && own.hasRetired(in.topology())) {
@@ -101,7 +101,7 @@ record Suspicions(LiveView in, Collection<Rollout> all) {
     }
 
     /// Whether an update that is out, or the next one after harm, has to stay with the pilots that the fleet has.
-    boolean existInFleet() {
+    public boolean existInFleet() {
         for (String product : in.topology().products()) {
             for (Cause cause : inherited(product, Minutes.NEVER - 1)) {
                 boolean applies = cause.source.harm() != null
@@ -112,6 +112,27 @@ record Suspicions(LiveView in, Collection<Rollout> all) {
             }
         }
         return false;
+    }
+
+    /// The ids of the other rollouts that are suspect now, and would go on after this one's resume.
+    public List<String> releasedByResuming(Rollout rollout) {
+        return releasedBy(rollout.withEvidenceAccepted());
+    }
+
+    /// The same for any change of one rollout.
+    public List<String> releasedBy(Rollout changed) {
+        Suspicions after = new Suspicions(
+                in,
+                all.stream()
+                        .map(one -> one.key().equals(changed.key()) ? changed : one)
+                        .toList());
+        return all.stream()
+                .filter(other -> !other.key().equals(changed.key()))
+                .filter(other -> !other.state().ended() && !other.state().halted())
+                .filter(other ->
+                        !against(other).isEmpty() && after.against(other).isEmpty())
+                .map(other -> other.key().id().value())
+                .toList();
     }
 
     private List<Cause> ofOtherProduct(Rollout other) {

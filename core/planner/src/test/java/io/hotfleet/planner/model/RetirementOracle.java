@@ -1,0 +1,43 @@
+package io.hotfleet.planner.model;
+
+import static io.hotfleet.planner.model.Violation.check;
+
+import io.hotfleet.domain.time.Minutes;
+import java.util.HashMap;
+import java.util.Map;
+
+/// A machine that is retired while it is up and holds a restart slot may still restart.
+final class RetirementOracle {
+    private final World world;
+
+    /// The minute until which each former partner has to wait.
+    private final Map<Machine, Long> waits = new HashMap<>();
+
+    RetirementOracle(World world) {
+        this.world = world;
+    }
+
+    /// Call it before the machine leaves.
+    void note(Machine machine) {
+        if (!machine.holdsSlot || !machine.isRestarting() || !isListedAsUp(machine)) {
+            return;
+        }
+        world.fleet.with(in -> in.state().slots().find(machine.name)).ifPresent(slot -> world.partners(machine)
+                .forEach(partner -> waits.merge(partner, Minutes.of(slot.until()), Math::max)));
+    }
+
+    void checkRestart(Machine machine) {
+        check(waits.getOrDefault(machine, 0L) <= world.now, "no restart beside a retired machine's slot", machine);
+    }
+
+    private boolean isListedAsUp(Machine machine) {
+        return world.fleet.with(in -> {
+            int unit = in.topology().unitNumberOf(machine.number);
+            return in.state()
+                    .load(new int[] {unit})
+                    .getFirst()
+                    .node(machine.number)
+                    .online();
+        });
+    }
+}
