@@ -80,6 +80,35 @@ class SlotTest extends LiveTest {
     }
 
     @Test
+    void aMachineThatLeavesWithACurrentSlotHoldsItsPeersUntilTheLeaseEnds() {
+        inJanuary(EXTERNAL).cluster("sql", 3, "null").slot("sql-1").ok();
+
+        fleet.leave("sql-1");
+        assertThat(refusal("sql-2")).contains("sql-1 was retired while it could be restarting");
+
+        settle(Duration.ofHours(1));
+        fleet.slot("sql-2").ok();
+    }
+
+    @Test
+    void aBlockHaltsAStartedCommand() {
+        inJanuary("{}").cluster("sql", 3, "null");
+        settle(Duration.ofMinutes(1));
+        fleet.slot("sql-1").ok();
+        assertThat(Api.call("GET", fleet.path("/halted-commands"), null).ok().get("commands"))
+                .isEmpty();
+
+        String kb = Api.call("GET", fleet.path("/changes"), null)
+                .ok()
+                .at("/items/0/kb")
+                .asText();
+        Api.put(fleet.path("/blocks/" + kb), Map.of("reason", "crashes")).ok();
+
+        assertThat(Api.call("GET", fleet.path("/halted-commands"), null).ok().get("commands"))
+                .hasSize(1);
+    }
+
+    @Test
     void withThemItEndsAndSilenceCountsWithoutALeader() {
         fleet = new LiveFleetDriver("{\"heartbeatSeconds\": 60, \"policy\": {\"installer\": \"external\"}}")
                 .cluster("sql", 2, "null");
