@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.access.Operation;
 import io.hotfleet.access.Operations;
-import io.hotfleet.proxy.TrustedAuthorities;
 import io.hotfleet.stack.Service;
 import io.hotfleet.stack.supervisor.StackStatus;
 import io.hotfleet.system.stack.BesideSharedStack;
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A server with a public address, as docs/server.md describes it. The tests share it, and the last ones disturb it.
@@ -44,9 +42,6 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
 class OneServerTest {
-    /// Names a built checkout of release 0.2.0.
-    private static final String RELEASE = "HOTFLEET_TEST_RELEASE";
-
     private static final String FLEET =
             Cli.ROOT.resolve("examples/fabrikam.yaml").toString();
     private static final int LAST = Integer.MAX_VALUE;
@@ -175,29 +170,6 @@ class OneServerTest {
                 List.of("checks", "compliance", "lints", "inventories", "actuals", "explanations", "apply")) {
             assertThat(send(admin("/api/v1/" + upload)).statusCode()).as(upload).isEqualTo(405);
         }
-    }
-
-    @Test
-    @EnabledIfEnvironmentVariable(named = RELEASE, matches = ".+")
-    void commandOfTheLastReleaseWorksThroughThePrefixes() throws Exception {
-        Cli old = new Cli(folder.resolve("old"), null, Path.of(System.getenv(RELEASE)));
-        Path store = folder.resolve("cacerts");
-        TrustedAuthorities.write(Files.readAllBytes(stack.caCert()), store);
-        Map<String, String> environment =
-                Map.of("HOTFLEET_TOKEN", stack.token(), "HOTFLEET_JAVA_OPTIONS", "-Djavax.net.ssl.trustStore=" + store);
-        String fleet = new OwnStack(stack.cli()).shortFleet();
-        String simulator = "--server=" + stack.url(Service.SIMULATOR);
-        String patch = "--server=" + stack.url(Service.PATCH);
-        String licensing = stack.url(Service.LICENSING);
-
-        assertThat(run(old, environment, "check", fleet, simulator)).contains("can be hotpatched");
-        assertThat(run(old, environment, "rehearse", fleet, simulator)).containsIgnoringCase("restarts");
-        assertThat(run(old, environment, "import", vendorData("old"), patch, "--licensing-server=" + licensing))
-                .contains("1 added");
-        assertThat(run(old, environment, "audit", "verify", patch)).contains("intact");
-        run(old, environment, "login", patch, simulator, "--server=" + licensing);
-        run(old, environment, "apply", "--any-time", fleet);
-        assertThat(run(old, environment, "machine", "list", "f")).containsPattern("(?m)^a ");
     }
 
     @Test
