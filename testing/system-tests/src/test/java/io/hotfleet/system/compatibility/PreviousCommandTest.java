@@ -64,7 +64,8 @@ class PreviousCommandTest {
                 .containsIgnoringCase("restarts");
         assertThat(run(token, "import", images, "--server=" + stack.url(), authority))
                 .contains("1 added");
-        assertThat(run("audit", "verify")).contains("intact");
+        assertThat(run(token, "audit", "verify", "--server=" + stack.url(), authority))
+                .contains("intact");
     }
 
     @Test
