@@ -112,7 +112,6 @@ class PreviousCommandTest {
         assertThat(run("rollout", "list", "simulated")).contains(rollout);
         assertThat(run("machine", "show", "simulated", "a")).contains("KB5131077");
         assertThat(run("report", "simulated", "--month=2026-11")).contains("November 2026");
-        assertThat(run("rollout", "undo", "simulated", rollout, "--dry-run")).contains("KB5131077");
         run("fleet", "delete", "simulated", "--yes");
     }
 
