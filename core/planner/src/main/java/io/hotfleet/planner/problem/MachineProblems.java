@@ -178,10 +178,13 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
                 .from(since));
     }
 
-    /// A machine that counts against an update because it has not come back is part of that update's incident.
+    /// The absence of a machine that counts against an update is part of that update's incident.
     static Problem explained(Problem problem, MachineConcern concern) {
-        boolean counts = concern.kind() == MachineConcern.ConcernKind.SUSPECTED && !concern.accepted();
-        return counts && problem.kind() == ProblemKind.NOT_BACK ? problem.partOf(concern.rollout()) : problem;
+        boolean counts = !concern.accepted()
+                && (concern.kind() == MachineConcern.ConcernKind.SUSPECTED
+                        || concern.kind() == MachineConcern.ConcernKind.STOP_ERROR);
+        boolean absent = problem.kind() == ProblemKind.NOT_BACK || problem.kind() == ProblemKind.SILENT;
+        return counts && absent ? problem.partOf(concern.rollout()) : problem;
     }
 
     private List<Problem> failures() {

@@ -123,6 +123,23 @@ class ProblemsTest extends FleetStory {
     }
 
     @Test
+    void crashedMachineThatStaysDownIsOneIncident() {
+        create();
+        servers("web", 1);
+        now = SATURDAY;
+        work();
+        crash("web-1");
+        silent.add("web-1");
+        pass(4);
+
+        assertThat(problems()).contains("STOP_ERROR [web-1]", "SILENT [web-1]");
+        assertThat(Problems.of(fleet.context()))
+                .extracting(Problem::incident)
+                .doesNotContainNull()
+                .containsOnly(first().incident());
+    }
+
+    @Test
     void crashIsListedUntilTheUndoHasRemovedItsUpdate() {
         create();
         servers("web", 1);
