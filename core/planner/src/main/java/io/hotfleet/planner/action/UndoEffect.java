@@ -53,7 +53,7 @@ public record UndoEffect(List<String> restarting, int awaitingAgent, Map<String,
             for (Member member : some) {
                 UnitSnapshot unit = units.ofMachine(member.number());
                 Node node = unit.node(member.number());
-                Obstacle obstacle = RemovalObstacles.of(plan, node, member, kb);
+                Obstacle obstacle = RemovalObstacles.of(plan, node, member, kb, in.minute());
                 if (!removes(plan, unit, member, kb)) {
                     bystander(plan, node, member, kb).ifPresent(why -> keeping.put(member.name(), why));
                 } else if (obstacle != null) {

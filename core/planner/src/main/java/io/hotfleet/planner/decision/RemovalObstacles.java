@@ -20,7 +20,7 @@ public final class RemovalObstacles {
     private RemovalObstacles() {}
 
     /// Null if nothing is known to be in the way.
-    public static @Nullable Obstacle of(FleetPlan plan, Node node, Member member, String kb) {
+    public static @Nullable Obstacle of(FleetPlan plan, Node node, Member member, String kb, long minute) {
         Mark.NotRemovable refusal = node.marks().first(Mark.NotRemovable.class);
         if (refusal != null) {
             return new Obstacle(
@@ -35,7 +35,7 @@ public final class RemovalObstacles {
         // Whatever has brought the update back would do so again, and each removal costs a restart.
         if (node.hasUndoneUpdateAgain()
                 && plan.removes(member.product(), node.kb())
-                && node.marks().request(RequestAction.UNDO) == null) {
+                && !node.marks().isRequested(RequestAction.UNDO, minute)) {
             return new Obstacle(WaitCode.REMOVAL_FAILED, WaitText.RETURNED_AFTER_UNDO.of(member.name(), node.kb()));
         }
         if (node.hasGivenUp(Command.Action.UNINSTALL)) {

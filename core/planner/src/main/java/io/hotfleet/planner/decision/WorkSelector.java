@@ -66,12 +66,12 @@ final class WorkSelector {
                         : null;
             case UNINSTALL ->
                 plan.removes(member.product(), node.kb()) && !takesFix(unit, node, member, minute)
-                        ? new Work(member, action, node.kb(), null, removalDoubt(node, member))
+                        ? new Work(member, action, node.kb(), null, removalDoubt(node, member, minute))
                         : null;
             case INSTALL ->
                 retriesRemoval(node, member)
                         ? null
-                        : unlessInTheWay(installation(unit, node, member, minute), node, member);
+                        : unlessInTheWay(installation(unit, node, member, minute), node, member, minute);
         };
     }
 
@@ -222,17 +222,17 @@ final class WorkSelector {
                 && plan.removes(member.product(), node.kb());
     }
 
-    private @Nullable Obstacle removalDoubt(Node node, Member member) {
-        return RemovalObstacles.of(plan, node, member, node.kb());
+    private @Nullable Obstacle removalDoubt(Node node, Member member, long minute) {
+        return RemovalObstacles.of(plan, node, member, node.kb(), minute);
     }
 
     /// A hotpatch on top of an undone baseline would make that impossible to remove.
-    private @Nullable Work unlessInTheWay(@Nullable Work work, Node node, Member member) {
+    private @Nullable Work unlessInTheWay(@Nullable Work work, Node node, Member member, long minute) {
         return work != null
                         && plan.removes(member.product(), node.kb())
                         && plan.isCumulative(member.product(), node.kb())
                         && !plan.isCumulative(member.product(), work.kb())
-                        && removalDoubt(node, member) == null
+                        && removalDoubt(node, member, minute) == null
                 ? null
                 : work;
     }

@@ -172,6 +172,22 @@ class FreezeTest extends FleetStory {
     }
 
     @Test
+    void aClusterNodeThatIsDownIsPassedWhileItsPeerOwesAResult() {
+        window = MaintenanceWindow.parse("saturday 22:00-04:00 UTC");
+        create(AUTO);
+        cluster("sql", 2);
+        settle();
+        switchOff("sql-2");
+
+        steer(FEBRUARY).expedite(30, 0, false);
+        settle();
+        assertThat(open()).hasSize(1);
+        settle(Duration.ofHours(3));
+
+        assertThat(counts(FEBRUARY).absent()).isOne();
+    }
+
+    @Test
     void aPilotWithAnExpiredEntitlementDoesNotHoldAPassingExpedite() {
         window = MaintenanceWindow.parse("saturday 22:00-04:00 UTC");
         frozen(RINGS, AUTO);

@@ -142,6 +142,20 @@ class OtherInstallersTest extends FleetStory {
     }
 
     @Test
+    void theSecondRemovalIsWithdrawnWhenItsRequestExpires() {
+        undoneServer();
+        installs("web-1", HOTPATCH, AUTOMATIC);
+        requests().submit("again", new Scope(RequestAction.UNDO, List.of("web-1"), FEBRUARY), 240, null, REMARK);
+        settle();
+        assertThat(open()).hasSize(1);
+
+        settle(Duration.ofHours(5));
+
+        assertThat(open()).isEmpty();
+        assertThat(listed(ProblemKind.OTHER_INSTALLER)).hasSize(1);
+    }
+
+    @Test
     void aHotpatchThatReturnsRightAfterAnImportCostsNoFurtherRestart() {
         undoneServer();
         releaseMarch();

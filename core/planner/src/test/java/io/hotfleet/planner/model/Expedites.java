@@ -34,6 +34,7 @@ final class Expedites {
 
     /// Since when the rounds have found each pilot down while it could install an expedited hotpatch.
     private Map<Absence, Long> absences = Map.of();
+    private long previousRound;
 
     /// @param seq the pilot's last report
     private record Absence(Machine pilot, int seq, String rollout) {}
@@ -107,6 +108,7 @@ final class Expedites {
     }
 
     /// The automatic gate passes by a pilot that is down within hours, whatever its window.
+    /// One round notices that, and the next one counts it.
     void afterRound() {
         Map<Absence, Long> now = new HashMap<>();
         for (Machine pilot : world.ring(0)) {
@@ -117,7 +119,7 @@ final class Expedites {
                 now.put(absence, since);
                 world.rollouts().stream()
                         .filter(rollout -> rollout.key().id().value().equals(update.rollout))
-                        .filter(rollout -> world.now > since + ABSENCE_MINUTES
+                        .filter(rollout -> previousRound > since + ABSENCE_MINUTES
                                 && !rollout.state().halted())
                         .forEach(rollout -> Violation.check(
                                 world.counts(rollout).excused() > 0,
@@ -127,6 +129,7 @@ final class Expedites {
             }
         }
         absences = now;
+        previousRound = world.now;
     }
 
     private boolean couldInstallNow(Machine pilot, Update update) {

@@ -123,7 +123,7 @@ class GoLiveInBrowserTest {
         assertThat(page.request().get("/fleets/direct").status()).isEqualTo(404);
         assertThat(visitor.barriers(page, "apply")).isEmpty();
         press(page, "Create the paused fleet");
-        page.waitForURL("**/ready/direct");
+        page.waitForURL("**/fleets/direct/setup");
 
         assertThat(page.innerText(".paused")).contains("This fleet is paused");
         page.navigate("/fleets/direct/policy");
