@@ -124,6 +124,7 @@ class GoLiveInBrowserTest {
         assertThat(visitor.barriers(page, "apply")).isEmpty();
         press(page, "Create the paused fleet");
         page.waitForURL("**/fleets/direct/setup");
+        page.navigate("/fleets/direct");
 
         assertThat(page.innerText(".paused")).contains("This fleet is paused");
         page.navigate("/fleets/direct/policy");
