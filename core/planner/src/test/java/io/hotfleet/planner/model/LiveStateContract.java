@@ -261,6 +261,7 @@ public abstract class LiveStateContract {
                         // Not copied: a plan assumes that signals without a verdict are healthy, and open requests are
                         // marks.
                         "backlog",
+                        "requested",
                         "requests");
     }
 
