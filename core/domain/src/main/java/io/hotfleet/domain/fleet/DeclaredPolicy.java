@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -160,9 +161,9 @@ public record DeclaredPolicy(
         Map<String, String> kept = new TreeMap<>(live.allExtraWindows());
         if (rings != null || owned.rings != null) {
             List<Policy.Ring> after = rings == null ? List.of() : rings;
-            live.rings().stream()
-                    .filter(ring -> after.stream().noneMatch(ring::namesTheSameAs))
-                    .forEach(ring -> kept.remove(ring.name()));
+            IntStream.range(0, live.rings().size())
+                    .filter(ring -> after.stream().noneMatch(live.rings().get(ring)::namesTheSameAs))
+                    .forEach(ring -> kept.remove(live.ringName(ring)));
         }
         return kept;
     }

@@ -297,7 +297,7 @@ public record Policy(
         }
 
         boolean namesTheSameAs(Ring other) {
-            return name.equals(other.name)
+            return Objects.equals(name, other.name)
                     && Set.copyOf(machines).equals(Set.copyOf(other.machines))
                     && Set.copyOf(roles).equals(Set.copyOf(other.roles))
                     && (assigned == null) == (other.assigned == null);
