@@ -33,10 +33,6 @@ public record RolloutMonth(String fleet, YearMonth month, List<RolloutView> roll
         return rollouts.stream().allMatch(RolloutView::ended);
     }
 
-    public List<String> states() {
-        return rollouts.stream().map(RolloutView::state).distinct().toList();
-    }
-
     public int machines() {
         return monthly().mapToInt(RolloutView::machines).sum();
     }

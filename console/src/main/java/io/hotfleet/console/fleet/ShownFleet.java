@@ -1,8 +1,11 @@
 package io.hotfleet.console.fleet;
 
+import io.hotfleet.api.RolloutView;
 import io.hotfleet.console.session.AsViewer;
+import io.hotfleet.domain.apply.FleetPause;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.planner.policy.FleetDefinition;
+import io.hotfleet.planner.rollout.RolloutState;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Named;
 import jakarta.ws.rs.GET;
@@ -22,14 +25,14 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// What pages show of a fleet beside their subject: its zone, its rings and its pace. Each fleet is read at
+/// What pages show of a fleet beside their subject: its zone, its rings, its pause and its pace. Each fleet is read at
 /// most once for a page.
 @NullMarked
 @Named("shownFleet")
 @RequestScoped
 public class ShownFleet {
     private static final Pattern FLEET_PAGE = Pattern.compile("^/(?:fleets|simulations)/([^/]+)");
-    private static final Settings UNKNOWN = new Settings(true, new Definition(Policy.DEFAULT, null));
+    private static final Settings UNKNOWN = new Settings(true, null, new Definition(Policy.DEFAULT, null));
 
     private final Service service;
     private final UriInfo address;
@@ -49,7 +52,7 @@ public class ShownFleet {
         Settings settings(@PathParam("fleet") String fleet);
     }
 
-    record Settings(boolean simulated, Definition definition) {}
+    record Settings(boolean simulated, @Nullable FleetPause paused, Definition definition) {}
 
     record Definition(Policy policy, FleetDefinition.@Nullable Pace clock) {}
 
@@ -71,6 +74,16 @@ public class ShownFleet {
 
     public boolean inRealTime() {
         return !own().simulated() && own().definition().clock() == null;
+    }
+
+    /// A rollout that only waits for a soak time keeps running in a paused fleet, but would start nothing.
+    public String stateOf(RolloutView rollout) {
+        boolean running = rollout.in(RolloutState.Name.RUNNING);
+        return running && settings(rollout.fleet()).paused() != null ? RolloutState.Name.HELD.name() : rollout.state();
+    }
+
+    public List<String> statesOf(RolloutMonth month) {
+        return month.rollouts().stream().map(this::stateOf).distinct().toList();
     }
 
     private Settings own() {

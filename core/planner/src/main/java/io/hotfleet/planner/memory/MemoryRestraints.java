@@ -76,11 +76,6 @@ final class MemoryRestraints implements HoldStore {
     }
 
     @Override
-    public Optional<FleetHold> pauseHold() {
-        return Optional.ofNullable(holds.get(""));
-    }
-
-    @Override
     public void savePause(@Nullable FleetPause now) {
         pause = now;
         holds.compute("", (name, before) -> now == null ? null : FleetHold.of(now));

@@ -8,6 +8,7 @@ import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.progress.MachineConcern;
 import io.hotfleet.planner.progress.RolloutActions;
 import io.hotfleet.planner.progress.Suspicions;
+import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.rollout.Findings;
 import io.hotfleet.planner.rollout.Rollout;
@@ -176,7 +177,8 @@ record RolloutProblems(LiveView in, Rollout rollout, Supplier<RolloutActions> ac
 
     /// Units keep their reason until their next decision, which can be a minute after the fleet was resumed.
     private boolean isFleetPaused() {
-        return in.state().restraints().pauseHold().isPresent();
+        return in.state().restraints().restraints(List.of(0)).get().holds().stream()
+                .anyMatch(FleetHold::pausesFleet);
     }
 
     /// Without the advice that the API's text of a reason has.

@@ -7,7 +7,6 @@ import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.policy.Offer;
-import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.rollout.Findings;
@@ -257,22 +256,7 @@ public final class RolloutCount {
         return progress;
     }
 
-    /// In a paused fleet, no time ends a wait, so a rollout only runs while it awaits the result of a command.
     public Verdict verdict(UnitReader reader, Rollout rollout) {
-        Verdict own = ownVerdict(reader, rollout);
-        if (own.hold() != null || rollout.state().undoes() || own.waiting().code() == WaitCode.NODE_REPORT) {
-            return own;
-        }
-        return reader.in()
-                .state()
-                .restraints()
-                .pauseHold()
-                .map(FleetHold::why)
-                .map(why -> new Verdict(new Waiting(WaitCode.FLEET_PAUSED, why, null), own.stop(), why))
-                .orElse(own);
-    }
-
-    private Verdict ownVerdict(UnitReader reader, Rollout rollout) {
         Policy policy = reader.plan().definition().policy();
         RolloutProgress progress = progress();
         Message stop = breach(policy, rollout).orElse(null);

@@ -1,6 +1,5 @@
 package io.hotfleet.planner.state;
 
-import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.restart.Restraints;
 import io.hotfleet.planner.rollout.Incident;
 import io.hotfleet.planner.rollout.Rollout;
@@ -44,9 +43,6 @@ public interface StateReader {
     interface RestraintReader {
         /// Everything that may be in the way of some units.
         Supplier<Restraints> restraints(Collection<Integer> units);
-
-        /// The hold that pauses the whole fleet, if there is one.
-        Optional<FleetHold> pauseHold();
 
         /// What a round last found in the way of some units, by unit.
         Supplier<Map<Integer, Obstacle>> held(Collection<Integer> units);

@@ -37,27 +37,6 @@ class RestoredPauseTest extends FleetStory {
         assertThat(problems()).containsExactly("RESTORED");
     }
 
-    @Test
-    void aSoakingRolloutIsHeldWhileItsFleetIsPaused() {
-        create(RINGS);
-        servers("s", 4);
-        work();
-        assertThat(status(FEBRUARY)).startsWith("RUNNING");
-
-        new Holds(fleet).pause("anna", null);
-        settle();
-        assertThat(status(FEBRUARY)).startsWith("HELD").contains("FLEET_PAUSED");
-        long version = rollout(FEBRUARY).version();
-        settle(MINUTES);
-        assertThat(rollout(FEBRUARY).version()).isEqualTo(version);
-
-        new Holds(fleet).resume(false);
-        settle();
-        assertThat(status(FEBRUARY)).startsWith("RUNNING").contains("SOAK");
-        settle(SOAK);
-        assertThat(work()).hasSize(2);
-    }
-
     private void restoreDuringTheSoak() {
         create(RINGS);
         servers("s", 4);

@@ -111,11 +111,6 @@ public record HoldTables(Transaction transaction, int fleet) implements HoldStor
     }
 
     @Override
-    public Optional<FleetHold> pauseHold() {
-        return pause().map(FleetHold::of);
-    }
-
-    @Override
     public void savePause(FleetPause pause) {
         new PauseTables(transaction, fleet).save(pause);
     }
