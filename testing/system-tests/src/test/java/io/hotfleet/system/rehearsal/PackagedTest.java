@@ -51,8 +51,7 @@ class PackagedTest {
     }
 
     private static HttpResponse<String> get(String service, String path) throws IOException, InterruptedException {
-        try (HttpClient http =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+        try (HttpClient http = HttpClient.newHttpClient()) {
             URI page = URI.create(SharedStack.url(service) + path);
             return http.send(
                     HttpRequest.newBuilder(page)
