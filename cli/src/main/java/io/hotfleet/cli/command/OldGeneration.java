@@ -9,7 +9,8 @@ import org.jspecify.annotations.NullMarked;
 /// the heap's limit before it collects it, and that limit is most of the machine's memory.
 @NullMarked
 final class OldGeneration {
-    private static final long BYTES_MIN = 300L << 20;
+    // With the young generation and the JVM itself, this keeps the year of 10,000 servers within 512 MiB.
+    private static final long BYTES_MIN = 180L << 20;
     private static final double GROWTH = 1.6;
     private static final Duration PAUSE = Duration.ofMillis(500);
 
