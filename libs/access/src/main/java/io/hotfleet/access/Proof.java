@@ -38,7 +38,10 @@ public record Proof(String thumbprint, String id, String tokenHash) {
             .setRequireIssuedAt()
             .setIssuedAtRestrictions(AGE_SECONDS_MAX, AGE_SECONDS_MAX)
             .setJwsAlgorithmConstraints(ConstraintType.PERMIT, AlgorithmIdentifiers.ECDSA_USING_P256_CURVE_AND_SHA256)
-            .setVerificationKeyResolver(new EmbeddedJwkVerificationKeyResolver())
+            // The resolver keeps the key in a field. If threads shared one, a proof could be checked with another's
+            // key.
+            .setVerificationKeyResolver(
+                    (proof, nesting) -> new EmbeddedJwkVerificationKeyResolver().resolveKey(proof, nesting))
             .build();
 
     /// Checks a signature: not for event loops.

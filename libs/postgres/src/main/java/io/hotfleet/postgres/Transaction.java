@@ -67,9 +67,12 @@ public final class Transaction {
         PreparedStatement statement = await(connection.prepare(sql), secondsMax);
         try {
             Cursor cursor = statement.cursor(Tuple.from(parameters));
+            // Not Cursor.hasMore: the client can deliver the rows before it has stored what that method reads.
+            RowSet<Row> rows;
             do {
-                await(cursor.read(ROWS_AT_ONCE), secondsMax).forEach(reader);
-            } while (cursor.hasMore());
+                rows = await(cursor.read(ROWS_AT_ONCE), secondsMax);
+                rows.forEach(reader);
+            } while (rows.size() == ROWS_AT_ONCE);
             await(cursor.close(), secondsMax);
         } finally {
             statement.close();

@@ -123,6 +123,7 @@ class ChangePreviewResourceTest {
                         "{'action': 'SET_GROUP', 'group': {}}",
                         "{'action': 'SET_WITNESS', 'name': 'c', 'witness': {}}",
                         "{'action': 'RESUME_MONTH', 'month': 'soon'}",
+                        "{'action': 'RESUME_FLEET', 'freeze': {}}",
                         "{'action': 'EXPEDITE', 'rollout': 'r', 'soakMinutes': -1}"))
                 .allSatisfy(body -> assertThat(status(body)).as(body).isEqualTo(400));
         assertThat(List.of(

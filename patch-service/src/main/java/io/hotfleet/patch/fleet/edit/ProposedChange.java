@@ -97,6 +97,10 @@ record ProposedChange(
         if (groups != null) {
             groups.stream().filter(Objects::nonNull).forEach(one -> one.check(faults.under("/groups")));
         }
+        // ADD_FREEZE gives the error of its own operation.
+        if (freeze != null && action != ProposedAction.ADD_FREEZE) {
+            freeze.fault().ifPresent(fault -> faults.add("/freeze", fault));
+        }
         if (machines != null && machines.stream().anyMatch(Objects::isNull)) {
             faults.add("/machines", "must not contain null");
         }

@@ -6,27 +6,24 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.FleetNotFound;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.LiveTransaction;
-import io.hotfleet.patch.leadership.Leadership;
 import io.hotfleet.patch.problem.ProblemLists;
 import io.hotfleet.patch.webhook.message.TargetTables.StoredTarget;
 import io.hotfleet.planner.problem.Announcements;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.rest.FleetId;
 import io.quarkus.logging.Log;
-import io.quarkus.runtime.StartupEvent;
 import io.vertx.sqlclient.Row;
-import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-/// Puts messages into the outbox while this instance leads. A fleet without targets is not read.
+/// Puts messages into the outbox. A fleet without targets is not read.
 @Singleton
 public record Watcher(
         LiveFleets fleets,
@@ -36,7 +33,6 @@ public record Watcher(
         ProblemLists problems,
         MessageConfig config,
         ObjectMapper json) {
-    private static final Duration EVERY = Duration.ofSeconds(10);
     private static final String WATCHED = """
             select f.id, l.simulated, f.fleet, exists (select from message_target t where t.fleet = f.fleet and error = $1)
             from fleet f join live_fleet l using (fleet)
@@ -57,27 +53,29 @@ public record Watcher(
             DeadlineTopics.Basis deadlines,
             Map<StoredTarget, Announcements> targets) {}
 
-    void start(@Observes StartupEvent event, Leadership leadership) {
-        leadership.repeat("messages", EVERY, _ -> {
-            watch();
-            return false;
-        });
+    /// Looks at each fleet once, on the caller's thread.
+    public void watch() {
+        watch((_, work) -> work.run());
     }
 
-    /// Looks at each fleet once. A fault in one shows on its targets, and does not keep the others from their messages.
-    public void watch() {
+    void watch(BiConsumer<FleetId, Runnable> runner) {
         for (Row row : fleets.database().byKeys(sql -> sql.rows(WATCHED, FAULT))) {
-            try {
-                watch(new FleetId(row.getString(0)), row.getBoolean(1));
-                if (row.getBoolean(3)) {
-                    fleets.database().byKeys(sql -> sql.rows(CLEAR_FAULT, row.getInteger(2), FAULT));
-                }
-            } catch (FleetNotFound deleted) {
-                Log.debugf("Fleet %s was deleted while its messages were prepared", row.getString(0));
-            } catch (RuntimeException e) {
-                Log.warnf(e, "The messages of fleet %s could not be prepared; this will be retried", row.getString(0));
-                fleets.database().byKeys(sql -> sql.rows(SHOW_FAULT, row.getInteger(2), FAULT));
+            runner.accept(new FleetId(row.getString(0)), () -> attempt(row));
+        }
+    }
+
+    /// A fault in one fleet shows on its targets, and does not keep the others from their messages.
+    private void attempt(Row row) {
+        try {
+            watch(new FleetId(row.getString(0)), row.getBoolean(1));
+            if (row.getBoolean(3)) {
+                fleets.database().byKeys(sql -> sql.rows(CLEAR_FAULT, row.getInteger(2), FAULT));
             }
+        } catch (FleetNotFound deleted) {
+            Log.debugf("Fleet %s was deleted while its messages were prepared", row.getString(0));
+        } catch (RuntimeException e) {
+            Log.warnf(e, "The messages of fleet %s could not be prepared; this will be retried", row.getString(0));
+            fleets.database().byKeys(sql -> sql.rows(SHOW_FAULT, row.getInteger(2), FAULT));
         }
     }
 

@@ -81,17 +81,22 @@ final class IdleAgents {
                 .toList();
     }
 
-    /// The next agents each spend one idle minute.
+    /// Agents each spend one idle minute. A sample of them is spread evenly, because the first to connect are those
+    // that
+    /// keep their connections above the gateway's limit.
     void spend(int minutes, Version version) throws InterruptedException {
         long start = System.nanoTime();
         try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
             List<Callable<Boolean>> all = new ArrayList<>();
             for (int i = 0; i < minutes; i++) {
                 int minute = turn++;
+                int size = connections.size();
+                AgentConnection connection =
+                        connections.get((int) ((long) i * Math.max(size, minutes) / minutes % size));
                 long due = start + Duration.ofSeconds(i).toNanos() / MINUTES_PER_SECOND;
                 all.add(() -> {
                     LockSupport.parkNanos(due - System.nanoTime());
-                    return staysIdle(minute, version);
+                    return staysIdle(connection, minute, version);
                 });
             }
             for (Future<Boolean> minute : threads.invokeAll(all)) {
@@ -104,8 +109,8 @@ final class IdleAgents {
         }
     }
 
-    private boolean staysIdle(int minute, Version version) throws IOException, GeneralSecurityException {
-        AgentConnection connection = connections.get(minute % connections.size());
+    private boolean staysIdle(AgentConnection connection, int minute, Version version)
+            throws IOException, GeneralSecurityException {
         int machine = minute % identities.size();
         if (minute % MINUTES_PER_PROCESS == 0) {
             connection.close();
