@@ -81,9 +81,8 @@ final class IdleAgents {
                 .toList();
     }
 
-    /// Agents each spend one idle minute. A sample of them is spread evenly, because the first to connect are those
-    // that
-    /// keep their connections above the gateway's limit.
+    /// Agents each spend one idle minute. A sample of them is spread evenly, because above the
+    /// gateway's limit only the first to connect keep their connections.
     void spend(int minutes, Version version) throws InterruptedException {
         long start = System.nanoTime();
         try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
