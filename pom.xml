@@ -139,6 +139,8 @@
     <argLine/>
     <test.heap>512m</test.heap>
     <test.compiler-level>1</test.compiler-level>
+    <!-- At level 4, these limits save more than the optimising compiler's best code would: packaging/launcher/java.sh -->
+    <test.compiler-limits>-XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=6 -XX:LoopUnrollLimit=0 -XX:-LoopUnswitching -XX:LoopOptsCount=5 -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=40000 -XX:Tier4BackEdgeThreshold=120000</test.compiler-limits>
     <!-- A test that hangs prints a thread dump and fails. A JVM that hangs outside a test is ended by Surefire. -->
     <test.timeout>10m</test.timeout>
     <surefire.timeout>3600</surefire.timeout>
@@ -653,7 +655,7 @@
             <!-- a module's tests are over before the optimising compiler has paid for itself -->
             <!-- With the default sizes, loading and compiling classes causes full collections; so too in .mvn/jvm.config. -->
             <!-- Huge pages save page faults. Only Linux has the option, and a kernel may have them switched off. -->
-            <argLine>@{argLine} -Xmx${test.heap} -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler-level} -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=256m -XX:SweeperThreshold=80 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -Djunit.jupiter.execution.timeout.default=${test.timeout} -Djunit.jupiter.execution.timeout.threaddump.enabled=true</argLine>
+            <argLine>@{argLine} -Xmx${test.heap} -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler-level} ${test.compiler-limits} -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=256m -XX:SweeperThreshold=80 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -Djunit.jupiter.execution.timeout.default=${test.timeout} -Djunit.jupiter.execution.timeout.threaddump.enabled=true</argLine>
             <systemPropertyVariables>
               <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
               <maven.home>${maven.home}</maven.home>

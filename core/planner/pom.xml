@@ -10,6 +10,11 @@
 
   <artifactId>planner</artifactId>
 
+  <properties>
+    <!-- The model tests run long enough for the optimising compiler. -->
+    <test.compiler-level>4</test.compiler-level>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hotfleet</groupId>

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,9 +39,7 @@ class LocalAndServerTest {
         ENVIRONMENT.put("HOTFLEET_TOKEN", SharedStack.token(SharedStack.CLI));
     }
 
-    /// The default tier's pass through the packaged suite.
     @Test
-    @Tag("service")
     void checkOfContoso() throws IOException {
         Cli.Result result = assertSame(List.of("check", example("contoso.yaml"), "--at=2025-01-01"), "json", "csv");
 
@@ -72,7 +69,6 @@ class LocalAndServerTest {
     }
 
     @Test
-    @Tag("service")
     void rehearsalOfContoso() throws IOException {
         Cli.Result result =
                 assertSame(List.of("rehearse", example("contoso.yaml"), "--quiet", "--json=-"), "csv", "html");

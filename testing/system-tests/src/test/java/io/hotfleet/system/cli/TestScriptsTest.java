@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +18,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The verdicts of `./hotfleet test` and `.ci/run`. Maven is a script that exits with 0, as the real one does when it
 /// is told to ignore failed tests. The reports and log lines are those of Surefire 3.5.
-@Tag("service")
 @BesideSharedStack
 class TestScriptsTest {
     private static final String PASSED = "  <testcase name=\"good\" classname=\"io.hotfleet.ATest\" time=\"0.1\"/>\n";

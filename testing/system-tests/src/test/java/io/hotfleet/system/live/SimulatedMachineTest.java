@@ -17,14 +17,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What happens to a simulated node reaches the other two services, on one clock.
 @ExtendWith(SharedStack.class)
-@Tag("service")
 class SimulatedMachineTest {
 
     private static final List<String> NODES = List.of("sql-1", "sql-2", "sql-3");

@@ -11,7 +11,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// What a package lacks most easily, above all a native executable: resources that are named at run time, and types of
 /// bodies that no endpoint names.
 @ExtendWith(SharedStack.class)
-@Tag("service")
 class PackagedTest {
 
     @ParameterizedTest
