@@ -79,7 +79,7 @@ final class AgentConnection {
         Matcher length = LENGTH.matcher(head);
         String text = length.find() ? new String(in.readNBytes(Integer.parseInt(length.group(1))), US_ASCII) : "";
         if (head.startsWith("HTTP/1.1 401") && counts.refusals().sum() < REFUSALS_MAX) {
-            // The agent tries again too.
+            // 0.4.0 occasionally refuses a valid proof. The agent tries again too.
             counts.refusals().increment();
             System.err.println("Refused: " + text);
             close();
