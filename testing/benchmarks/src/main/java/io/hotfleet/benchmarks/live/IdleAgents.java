@@ -127,6 +127,10 @@ final class IdleAgents {
                 Service.PATCH,
                 fleet + "/heartbeats",
                 "[{\"machine\": \"%s\"}]".formatted(agent.machine()));
+        if (heard.has("idle") && counts.refusals().sum() > 0) {
+            // A service that answers with this field is newer than 0.4.0.
+            throw Failure.of("a valid proof was refused");
+        }
         boolean skipsPoll = version == Version.CURRENT && heard.path("idle").asBoolean();
         return heard.path("received").asInt() == 1
                 && (skipsPoll
