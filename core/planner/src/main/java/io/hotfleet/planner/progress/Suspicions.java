@@ -74,7 +74,12 @@ public record Suspicions(LiveView in, Collection<Rollout> all) {
 
     /// False if nothing is stored against any update, as in most rounds.
     public boolean arePossible() {
-        return !all.stream().allMatch(this::isClean);
+        for (Rollout rollout : all) {
+            if (!isClean(rollout)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean isClean(Rollout rollout) {

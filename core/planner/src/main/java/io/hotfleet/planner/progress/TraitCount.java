@@ -4,6 +4,7 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
+import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.rollout.HarmLimits;
 import io.hotfleet.planner.selection.LiveSelector;
@@ -18,11 +19,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -31,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 /// The machines of one rollout by their traits (see [Clearance]). Only the automatic gate needs them.
 @NullMarked
 public final class TraitCount {
+    private static final long OUTDATED = Long.MIN_VALUE;
+
     private final Map<String, Trait> traits = new HashMap<>();
     private final List<@Nullable Entry> byMachine = new ArrayList<>();
     private final Map<Entry, Entry> shared = new HashMap<>();
@@ -65,9 +66,10 @@ public final class TraitCount {
     /// @param healthySince NEVER unless it has the update without any evidence against it
     private record Entry(List<String> traits, Part part, long healthySince, boolean harmed) {}
 
-    public static final class Trait {
+    public final class Trait {
         private final Map<Part, BitSet> machines = new EnumMap<>(Part.class);
-        private final NavigableMap<Long, Integer> healthy = new TreeMap<>();
+        private final BitSet healthy = new BitSet();
+        private long firstHealthy = Minutes.NEVER;
         private int updated;
         private int harmed;
 
@@ -77,7 +79,13 @@ public final class TraitCount {
 
         /// When the first of its healthy machines installed the update; or NEVER.
         public long healthySince() {
-            return healthy.isEmpty() ? Minutes.NEVER : healthy.firstKey();
+            if (firstHealthy == OUTDATED) {
+                firstHealthy = healthy.stream()
+                        .mapToLong(machine -> Objects.requireNonNull(byMachine.get(machine)).healthySince)
+                        .min()
+                        .orElse(Minutes.NEVER);
+            }
+            return firstHealthy;
         }
     }
 
@@ -167,7 +175,9 @@ public final class TraitCount {
             trait.harmed += entry.harmed ? sign : 0;
             trait.updated += entry.harmed || entry.healthySince < Minutes.NEVER ? sign : 0;
             if (entry.healthySince < Minutes.NEVER) {
-                trait.healthy.merge(entry.healthySince, sign, (sum, more) -> sum + more == 0 ? null : sum + more);
+                trait.healthy.set(machine, sign > 0);
+                boolean wasFirst = sign < 0 && entry.healthySince == trait.firstHealthy;
+                trait.firstHealthy = wasFirst ? OUTDATED : Math.min(trait.firstHealthy, entry.healthySince);
             }
         }
     }
@@ -209,13 +219,10 @@ public final class TraitCount {
         if (stage == UnitProgress.Stage.SUPERSEDED && trying != Part.OTHER && getsSuccessor(unit, member, node)) {
             stage = UnitProgress.Stage.PENDING;
         }
+        Blocks blocks = reader.plan().blocks();
+        boolean blocked = !blocks.isEmpty() && own.stream().anyMatch(blocks::has);
         return new Entry(
-                own,
-                own.stream().anyMatch(reader.plan().blocks()::has)
-                        ? Part.OTHER
-                        : lacking(stage, blame, trying, node.online()),
-                Minutes.NEVER,
-                false);
+                own, blocked ? Part.OTHER : lacking(stage, blame, trying, node.online()), Minutes.NEVER, false);
     }
 
     /// A superseded pilot still tries the update, as a part of the later release that is open to it.

@@ -103,8 +103,12 @@ record PilotWaits(
     }
 
     private long healthySince(Rollout rollout, String name) {
+        Long soaked = rollout.clearance().soaked().get(name);
+        if (soaked != null) {
+            return soaked;
+        }
         TraitCount.Trait trait = counts.of(rollout).traits().all().get(name);
-        return rollout.clearance().soaked().getOrDefault(name, trait == null ? Minutes.NEVER : trait.healthySince());
+        return trait == null ? Minutes.NEVER : trait.healthySince();
     }
 
     private boolean hasSoaked(Rollout rollout, String trait, long since) {
