@@ -180,7 +180,7 @@ class ExplainerTest {
         assertThatThrownBy(() -> explain(List.of("PIX-LT01"), FLEET, registry))
                 .isInstanceOf(UnknownMachine.class)
                 .hasMessageContaining(
-                        "'PIX-LT01' is not a machine in these files: Excluded because Windows 11 26H1 build 28000");
+                        "'PIX-LT01' is not a machine in these files: Excluded because Hotfleet does not support Windows 11 26H1 build 28000");
     }
 
     @Test

@@ -119,8 +119,7 @@ class ImportTest {
 
         assertThat(fleet.machines()).extracting(Machine::name).containsExactly("NEW");
         assertThat(fleet.conflicts())
-                .containsExactly(
-                        "Excluded because Windows Server 2012 R2 build 9600 does not support hotpatching: OLD");
+                .containsExactly("Excluded because Hotfleet does not support Windows Server 2012 R2 build 9600: OLD");
     }
 
     static Stream<Arguments> dates() {

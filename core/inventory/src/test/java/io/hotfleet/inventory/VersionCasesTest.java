@@ -34,7 +34,7 @@ class VersionCasesTest {
         assertThat(fleet.machines()).extracting(Machine::name).doesNotContain("PIX-LT01");
         assertThat(fleet.conflicts())
                 .anyMatch(line -> line.startsWith(
-                        "Excluded because Windows 11 26H1 build 28000 does not support hotpatching: PIX-LT01"));
+                        "Excluded because Hotfleet does not support Windows 11 26H1 build 28000: PIX-LT01"));
     }
 
     @Test
@@ -122,7 +122,7 @@ class VersionCasesTest {
                 .toList();
         assertThat(machines).isEqualTo(found == null ? List.of() : List.of(found));
         assertThat(fleet.conflicts()).noneMatch(line -> line.contains("is assumed"));
-        assertThat(found != null || fleet.conflicts().toString().contains("does not support hotpatching: V"))
+        assertThat(found != null || fleet.conflicts().toString().matches(".*Hotfleet does not support [^:]*: V.*"))
                 .isTrue();
     }
 
@@ -171,7 +171,7 @@ class VersionCasesTest {
     void aNameWithoutABuildSaysEnough(String name) {
         assertThatThrownBy(() -> read("g.json", """
                         [{'id': '/x/Microsoft.HybridCompute/machines/A', 'name': 'A', 'properties': {'osSku': '%s'}}]""".formatted(name)))
-                .hasMessageContaining("Excluded because " + name + " does not support hotpatching: A");
+                .hasMessageContaining("Excluded because Hotfleet does not support " + name + ": A");
     }
 
     @Test

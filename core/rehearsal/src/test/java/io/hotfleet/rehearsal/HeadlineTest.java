@@ -43,6 +43,15 @@ class HeadlineTest {
     }
 
     @Test
+    void savingOfServersWithAnUnknownUpdateIsExplained() {
+        assertThat(headline(in2027("{fleet: f, defaults: {kb: unknown}, servers: ['s-[01-10]']}")))
+                .anyMatch(sentence -> sentence.startsWith("Forecast: Hotpatching saves"))
+                .contains(
+                        "None of the 10 servers is known to be ready for hotpatching on 2027-01-01.",
+                        "Servers whose installed update is unknown get hotpatches after the next baseline.");
+    }
+
+    @Test
     void fleetThatIsNotEnrolledLeadsWithWhatEnrollingSaves() {
         List<String> headline = headline(in2027("""
                 fleet: new

@@ -89,7 +89,7 @@ record SimulatedClock(LiveTransaction in) {
         // A request that would only expire waits for a person, as a pause does.
         OptionalLong expiry = new RequestTables(in.sql(), in.fleet()).nextExpiry(minute);
         paused |= expiry.isPresent() && expiry.getAsLong() <= Math.min(due, soakEnds);
-        paused |= expiry.isEmpty() && allAwaitApproval(rollouts);
+        paused |= expiry.isEmpty() && awaitPerson(rollouts);
         if (known.plan().definition().policy().holdsOnFindings()
                 && due > minute + SIGNAL_MINUTES
                 && due < Minutes.NEVER) {
@@ -99,13 +99,18 @@ record SimulatedClock(LiveTransaction in) {
         return new ClockSkip(minute, paused, work.getBoolean(0), waiting, due, soakEnds, release);
     }
 
-    /// Skipping from one window to the next would let deadlines pass before a person can approve.
-    private static boolean allAwaitApproval(List<Rollout> rollouts) {
+    /// Skipping from one window to the next would let deadlines pass before a person can approve or resume. A rollout
+    /// that is held for another reason does not change that.
+    static boolean awaitPerson(List<Rollout> rollouts) {
         List<Rollout> open =
                 rollouts.stream().filter(rollout -> !rollout.state().ended()).toList();
-        return !open.isEmpty()
+        return open.stream().anyMatch(SimulatedClock::awaitsPerson)
                 && open.stream()
-                        .allMatch(rollout ->
-                                rollout.waiting() != null && rollout.waiting().code() == WaitCode.APPROVAL);
+                        .allMatch(rollout -> awaitsPerson(rollout) || rollout.state() instanceof RolloutState.Held);
+    }
+
+    private static boolean awaitsPerson(Rollout rollout) {
+        return rollout.state() instanceof RolloutState.Paused
+                || (rollout.waiting() != null && rollout.waiting().code() == WaitCode.APPROVAL);
     }
 }

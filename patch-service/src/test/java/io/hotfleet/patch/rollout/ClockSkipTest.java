@@ -2,11 +2,47 @@ package io.hotfleet.patch.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.rollout.Rollout;
+import io.hotfleet.planner.rollout.RolloutState;
+import io.hotfleet.planner.rollout.Waiting;
+import io.hotfleet.planner.wait.WaitCode;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ClockSkipTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "approval, true",
+        "approval held finished, true",
+        "paused held, true",
+        "approval running, false",
+        "paused running, false",
+        "held, false",
+        "finished, false"
+    })
+    void restsIfNothingGoesOnBeforeAnApprovalOrAResume(String rollouts, boolean rests) {
+        assertThat(SimulatedClock.awaitPerson(Stream.of(rollouts.split(" "))
+                        .map(ClockSkipTest::rollout)
+                        .toList()))
+                .isEqualTo(rests);
+    }
+
+    private static Rollout rollout(String situation) {
+        Message why = Message.verbatim(situation);
+        RolloutState state =
+                switch (situation) {
+                    case "running" -> new RolloutState.Running();
+                    case "paused" -> new RolloutState.Paused();
+                    case "finished" -> new RolloutState.Finished(null);
+                    default -> new RolloutState.Held(why);
+                };
+        Waiting waiting = new Waiting(situation.equals("approval") ? WaitCode.APPROVAL : WaitCode.HOLD, why, null);
+        return new Rollout(null, 0, state, 0, 0, 1, new int[0], null, waiting, null, null, null, null);
+    }
 
     /// All at minute 100; -1 stands for never.
     @ParameterizedTest(name = "{0}")

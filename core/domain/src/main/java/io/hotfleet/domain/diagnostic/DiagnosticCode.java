@@ -83,7 +83,7 @@ public enum DiagnosticCode {
     // Excluded machines
     NOT_WINDOWS(INFO, "Excluded because the operating system is not Windows: {machines}"),
     AZURE_LOCAL_HOST(WARNING, "Excluded because Azure Local hosts are not supported: {machines}"),
-    PRODUCT_UNSUPPORTED(WARNING, "Excluded because {version} does not support hotpatching: {machines}"),
+    PRODUCT_UNSUPPORTED(WARNING, "Excluded because Hotfleet does not support {version}: {machines}"),
     PRODUCT_CONTRADICTORY(
             WARNING, "Excluded because some fields describe a client and others a server ({fields}): {machines}"),
     BUILD_OF_OTHER_PRODUCT(

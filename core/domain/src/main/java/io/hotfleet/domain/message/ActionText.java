@@ -37,8 +37,8 @@ public enum ActionText implements MessageCode {
             "Wenn das Update nicht die Ursache ist, akzeptieren Sie die Computer, damit die anderen fortfahren können"),
     LABEL_RESUME("Resume", "Fortsetzen"),
     WHEN_RESUME(
-            "If you trust the update, resume the rollout, which accepts what has gone wrong so far",
-            "Wenn Sie dem Update vertrauen, setzen Sie den Rollout fort; bisherige Vorfälle werden damit akzeptiert"),
+            "If you trust the update, resume the rollout; this accepts any failures and harm so far",
+            "Wenn Sie dem Update vertrauen, setzen Sie den Rollout fort; etwaige Vorfälle werden damit akzeptiert"),
     LABEL_RESTART("Start again", "Erneut starten"),
     WHEN_RESTART(
             "If you trust the update again, start the rollout with its first ring",

@@ -26,6 +26,7 @@ public final class FleetSettings {
     /// The first use of each schedule's name.
     final Map<String, Value> scheduleNames = new LinkedHashMap<>();
 
+    private final Set<String> inTwoRings = new HashSet<>();
     private final Map<String, Window> windows = new HashMap<>();
     Scenario scenario;
     String name;
@@ -76,9 +77,20 @@ public final class FleetSettings {
 
     /// @param ring as the entry or row of a machine or cluster names it; null if it names none
     public void ring(String unit, Value.Scalar ring) {
-        if (ring != null) {
-            ownRings.put(unit, ring);
+        if (ring != null && differ(ownRings.put(unit, ring), ring)) {
+            inTwoRings.add(unit);
         }
+    }
+
+    /// Whether the rows with these spellings of a machine's name state different rings.
+    boolean ringsDiffer(String one, String other) {
+        return inTwoRings.contains(one) || inTwoRings.contains(other) || differ(ownRings.get(one), ownRings.get(other));
+    }
+
+    private static boolean differ(Value.Scalar one, Value.Scalar other) {
+        return one != null
+                && other != null
+                && !String.valueOf(one.content()).equalsIgnoreCase(String.valueOf(other.content()));
     }
 
     /// [Window#parse], once for each text.

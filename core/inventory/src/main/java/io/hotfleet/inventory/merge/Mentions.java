@@ -64,8 +64,11 @@ final class Mentions {
     /// One record for two rows of a table. Rows that disagree about the cluster or the window have no safe reading.
     private static MachineRecord repeated(
             MachineRecord first, MachineRecord second, InventoryFile file, Map<String, Message> doubts) {
+        boolean isCopy = file.selection().isOfSetup()
+                && first.facts().equals(second.facts())
+                && !file.settings.ringsDiffer(first.name(), second.name());
         if (file.kind == InventoryFile.Kind.FLEET_FILE
-                || file.isStrict()
+                || (file.isStrict() && !isCopy)
                 || !Objects.equals(first.cluster(), second.cluster())
                 || !Objects.equals(first.window(), second.window())) {
             FleetInvalid error = new FleetInvalid(file.name + ":" + second.line() + ": machine \"" + second.name()

@@ -69,7 +69,8 @@ final class RingLookup {
         if (found.isEmpty()) {
             return Optional.of(
                     rings.isEmpty()
-                            ? cell.notAccepted("no fleet file lists it under policy.rings")
+                            ? cell.notAccepted(
+                                    "no fleet file lists it under policy.rings; `hotfleet init --from` writes one")
                             : cell.notOneOf(rings));
         }
         if (found.size() > 1) {

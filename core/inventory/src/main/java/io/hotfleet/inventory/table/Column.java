@@ -72,7 +72,7 @@ public sealed interface Column {
     private static Map<String, Column> byHeading() {
         Map<String, Column> all = new LinkedHashMap<>();
         Headings.MACHINE.forEach(key -> all.put(key, Other.NAME));
-        Stream.of("cluster", "failovercluster", "clustername").forEach(key -> all.put(key, Other.CLUSTER));
+        Stream.of("cluster", "failovercluster", "clustername", "wsfc").forEach(key -> all.put(key, Other.CLUSTER));
         Stream.of("window", "maintenancewindow", "wartungsfenster", "patchwindow", "patchfenster")
                 .forEach(key -> all.put(key, Other.WINDOW));
         Stream.of("secureboot", "sichererstart", "efisecureboot", "securebootstate", "sichererstartzustand")

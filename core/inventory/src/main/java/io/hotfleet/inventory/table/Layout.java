@@ -39,6 +39,7 @@ public final class Layout {
             "imagesku",
             "imagereferencesku",
             "ostype",
+            "osver",
             "distribution",
             "osfullname");
 

@@ -21,7 +21,7 @@ final class WindowHeadings {
             "(patch(ing)?|maintenance|maint|mw|window|wartungs?|fenster|reboot|restart|neustart|update)";
     /// The keys of the headings of each part.
     private static final Map<Other, Pattern> PARTS = new EnumMap<>(Map.of(
-            Other.WINDOW, Pattern.compile("(maintenance|patch)?window|(wartungs|patch)fenster"),
+            Other.WINDOW, Pattern.compile("(maint(enance)?|patch(ing)?)(window|slot)|window|(wartungs|patch)fenster"),
             Other.WINDOW_DAY, heading("(week)?days?|dayof(the)?week|(wochen)?tage?"),
             Other.WINDOW_RECURRENCE, heading("recurevery|recurrence|frequency|cadence|turnus|rhythmus|wiederholung"),
             Other.WINDOW_WEEK, heading("weeks?(of(the)?month)?|woche(immonat)?"),

@@ -28,6 +28,7 @@ import io.hotfleet.inventory.reader.TableSurvey;
 import io.hotfleet.inventory.setup.FleetText;
 import io.hotfleet.inventory.table.Column;
 import io.hotfleet.inventory.table.ColumnChoices;
+import io.hotfleet.windows.HostName;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -174,7 +175,7 @@ final class TableReading {
                         all.put(doubt.getKey(), new Omission(doubt.getKey(), false, doubt.getValue(), List.of())));
         for (Diagnostic warning : fleet == null ? List.<Diagnostic>of() : fleet.diagnostics()) {
             if (warning.code() == DiagnosticCode.ROWS_LEFT_OUT) {
-                omitted(warning).forEach(one -> all.putIfAbsent(one.choice(), one));
+                omitted(warning).filter(one -> !isDoubted(one)).forEach(one -> all.putIfAbsent(one.choice(), one));
             }
         }
         (fleet == null ? List.<String>of() : selection().with(List.of()).keep())
@@ -182,6 +183,14 @@ final class TableReading {
                         .filter(kept -> !kept.equals(TableChoices.PLAIN_2022))
                         .forEach(kept -> all.putIfAbsent(kept, new Omission(kept, false, null, List.of())));
         return List.copyOf(all.values());
+    }
+
+    /// The doubt about a repeated row also covers the first row, which may spell the name differently.
+    private boolean isDoubted(Omission omission) {
+        return omission.choice().startsWith(MACHINE)
+                && doubts.keySet().stream()
+                        .filter(doubt -> doubt.startsWith(MACHINE))
+                        .anyMatch(doubt -> HostName.mayBeOne(doubt.substring(MACHINE.length()), omission.subject()));
     }
 
     private static Stream<Omission> omitted(Diagnostic warning) {

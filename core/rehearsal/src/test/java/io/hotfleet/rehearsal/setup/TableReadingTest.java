@@ -90,6 +90,44 @@ class TableReadingTest {
                 .containsExactlyInAnyOrder("a3", "b1", "b2", "odd", "twice");
     }
 
+    @Test
+    void exactCopyOfARowCostsNoServer() {
+        String table = """
+                Host,OS Ver,WSFC,Wave,Maint. slot
+                t1,Windows Server 2025 Standard,,Test,Wed 19:00-23:00
+                WEB,Windows Server 2019 Standard,,Wave 1,Sat 22:00-04:00
+                n1,Windows Server 2025 Standard,sql,Wave 1,Sat 22:00-04:00
+                n2,Windows Server 2025 Standard,sql,Wave 1,Sat 22:00-04:00
+                web,Windows Server 2019 Standard,,wave 1,Sat 22:00-04:00
+                """;
+
+        Fleet fleet = Setups.fleet(Setups.propose(Setups.in("UTC"), table), table);
+
+        assertThat(fleet.machines())
+                .extracting(machine -> machine.name() + " " + machine.facts().product() + " " + machine.cluster())
+                .containsExactlyInAnyOrder(
+                        "t1 windows-server-2025 null",
+                        "WEB windows-server-2019 null",
+                        "n1 windows-server-2025 sql",
+                        "n2 windows-server-2025 sql");
+        assertThat(fleet.diagnostics()).anyMatch(warning -> warning.code() == DiagnosticCode.ROW_REPEATED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"WEB,2019,Test", "web,2019,Test", "web,2016,Prod"})
+    void repeatedRowThatDiffersIsOneDoubt(String name, String version, String group) {
+        SetupProposal proposal = Setups.propose(Setups.in("UTC"), """
+                Server,OS,Patch group,Window
+                t1,Windows Server 2025 Standard,Test,Sat 22:00-04:00
+                p1,Windows Server 2025 Standard,Prod,Sat 22:00-04:00
+                WEB,Windows Server 2019 Standard,Prod,Sat 22:00-04:00
+                %s,Windows Server %s Standard,%s,Sat 22:00-04:00
+                """.formatted(name, version, group));
+
+        assertThat(proposal.doubts()).extracting(Omission::subject).containsExactly(name);
+        assertThat(proposal.omissions()).isEqualTo(proposal.doubts());
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             Status          | Decommissioned                    | true

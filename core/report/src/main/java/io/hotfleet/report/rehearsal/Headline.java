@@ -2,6 +2,7 @@ package io.hotfleet.report.rehearsal;
 
 import static io.hotfleet.report.wording.Language.tr;
 
+import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.report.rehearsal.Report.Cost;
 import io.hotfleet.report.rehearsal.Report.Month;
@@ -145,8 +146,18 @@ public final class Headline {
         String counts = tr(
                 "%s of %s can be hotpatched on %s-01",
                 Words.count(eligible), Words.counted(report.servers(), "server"), report.from());
-        sentences.add(
-                more > 0 ? tr("%s, and %s more once the work list is done.", counts, Words.count(more)) : counts + ".");
+        if (more > 0) {
+            sentences.add(tr("%s, and %s more once the work list is done.", counts, Words.count(more)));
+        } else if (eligible == 0 && report.eligibility().unknown() > 0 && report.servers() > 1) {
+            sentences.add(tr(
+                    "None of the %s servers is known to be ready for hotpatching on %s.",
+                    Words.count(report.servers()), report.from() + "-01"));
+        } else {
+            sentences.add(counts + ".");
+        }
+        if (saving.restartsHigh() > 0 && report.eligibility().unknownByGate().containsKey(Gate.BASELINE.name())) {
+            sentences.add(tr("Servers whose installed update is unknown get hotpatches after the next baseline."));
+        }
         if (report.workList().stream().anyMatch(item -> item.remedy().equals(Remedy.WAIT_FOR_BASELINE.name()))) {
             sentences.add(tr("Servers that are off the hotpatch track return to it with the next baseline."));
         }

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /// Runs the commands of a page of the manual and checks what they print.
 ///
@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 /// `…` need only begin like one of the output.
 public final class Tutorial {
     private static final String PROMPT = "$ hotfleet ";
+    private static final Pattern WORD = Pattern.compile("(\"[^\"]*\"|\\S)+");
 
     private Tutorial() {}
 
@@ -30,8 +31,9 @@ public final class Tutorial {
             String line = indented.strip();
             if (line.startsWith(PROMPT)) {
                 commands.add(line.substring(PROMPT.length()).replaceFirst(" +#.*", ""));
-                output = hotfleet.apply(Stream.of(commands.getLast().split(" "))
-                        .map(word -> located(word, folder))
+                output = hotfleet.apply(WORD.matcher(commands.getLast())
+                        .results()
+                        .map(word -> located(word.group().replace("\"", ""), folder))
                         .toArray(String[]::new));
             } else if (line.equals("```")) {
                 output = null;
