@@ -116,8 +116,7 @@
       tag, a test is a unit test, a @QuarkusTest is a service test, and a test in system-tests is a system test.
     -->
     <groups>!long</groups>
-    <system-tests.default>unit | service</system-tests.default>
-    <system-tests.groups>${system-tests.default}</system-tests.groups>
+    <system-tests.groups>unit</system-tests.groups>
     <system-tests.phase>integration-test</system-tests.phase>
     <!-- Where a library or a tool starts servers or processes of its own, those tests belong to the system tier. -->
     <service.tags>service | io.quarkus.test.junit.QuarkusTest</service.tags>
@@ -820,7 +819,6 @@
       </activation>
       <properties>
         <groups>!(${service.tags} | long)</groups>
-        <system-tests.groups>unit</system-tests.groups>
         <system-tests.phase>test</system-tests.phase>
         <quarkus.generate-code.skip>true</quarkus.generate-code.skip>
         <!-- otherwise Quarkus builds each test application during discovery, before the tags are read -->
@@ -837,7 +835,7 @@
       </activation>
       <properties>
         <skipTests>true</skipTests>
-        <system-tests.groups>!(${system-tests.default} | long | slow | packages | systemd | wine | keycloak | directory | cluster | scenarios | native-sources)</system-tests.groups>
+        <system-tests.groups>!(unit | long | slow | packages | systemd | wine | keycloak | directory | cluster | scenarios | native-sources)</system-tests.groups>
         <!-- Five test classes share the processors. -->
         <test.timeout>20m</test.timeout>
         <surefire.timeout>7200</surefire.timeout>

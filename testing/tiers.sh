@@ -13,7 +13,7 @@ Usage: ./hotfleet test [--unit | --system | --lint | --long [PART...]] [MAVEN OP
 
 Build Hotfleet and run one tier of tests.
 
-  (default)  unit tests, each service on PostgreSQL, and one pass through the packaged suite
+  (default)  unit tests, and each service on PostgreSQL
   --unit     tests that need no database and no second process
   --system   system, browser, PowerShell and compatibility tests of the packaged suite
   --lint     no tests, but the format check and static analysis

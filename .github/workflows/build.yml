@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stages: [lint default system, exhaustive packages keycloak native]
+        stages: [default system lint, exhaustive packages keycloak native]
     steps:
       - uses: actions/checkout@v5
         with:

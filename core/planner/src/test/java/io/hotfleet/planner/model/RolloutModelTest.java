@@ -13,11 +13,12 @@ import org.junit.jupiter.api.Timeout;
 /// can do ([Event]). The [Oracle] checks safety after every round and every slot request, and [Recovery] checks
 /// progress at the end.
 ///
-/// A failure prints a shortened history. `-Dseed=17` runs one seed, `-Dseeds=200` the first 200, and
+/// A failure prints a shortened history. `-Dseed=17` runs one seed, `-Dseeds=50` the first 50, CI runs 1,000, and
 /// `-Dhotfleet.all-seeds` runs 100,000. A seed's history changes with every new kind of event, so each fault that it
 /// finds gets a directed test.
 @Tag("seeds")
 class RolloutModelTest {
+    private static final int SEEDS = Boolean.getBoolean("hotfleet.more-seeds") ? 1_000 : 200;
 
     @Test
     @Timeout(value = 2, unit = TimeUnit.HOURS) // 100,000 histories take longer than the default allows
@@ -26,7 +27,7 @@ class RolloutModelTest {
         LongStream seeds = one != null
                 ? LongStream.of(one)
                 : LongStream.range(
-                        0, Boolean.getBoolean("hotfleet.all-seeds") ? 100_000 : Integer.getInteger("seeds", 1_000));
+                        0, Boolean.getBoolean("hotfleet.all-seeds") ? 100_000 : Integer.getInteger("seeds", SEEDS));
 
         Optional<History> failing = seeds.parallel()
                 .mapToObj(History::of)

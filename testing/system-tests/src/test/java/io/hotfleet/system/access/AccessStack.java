@@ -12,6 +12,7 @@ import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.Json;
 import io.hotfleet.system.stack.OwnStack;
 import io.hotfleet.system.stack.PublicStack;
+import io.hotfleet.system.stack.UnusedStacks;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 /// A stack whose keys may be replaced and whose trails may be forged, for the tests of this package. They call it
 /// through its gateway.
 final class AccessStack implements BeforeAllCallback {
-    static final Cli CLI = Cli.inTarget("access home");
+    static final Cli CLI = Cli.inTarget(UnusedStacks.ACCESS);
     static final OwnStack STACK = new OwnStack(CLI);
 
     private static volatile PublicStack published;

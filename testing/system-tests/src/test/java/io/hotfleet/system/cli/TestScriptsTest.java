@@ -65,7 +65,7 @@ class TestScriptsTest {
                 .endsWith("""
                         Skipped stages and parts:
                           cluster: no cluster: set HOTFLEET_TEST_KUBECONFIG
-                          lint system exhaustive packages systemd wine keycloak directory scenarios failover native: not requested; .ci/run release runs every stage
+                          system lint exhaustive packages systemd wine keycloak directory scenarios failover native: not requested; .ci/run release runs every stage
 
                         1 passed, 0 failed, 0 skipped
                         """);
@@ -109,6 +109,26 @@ class TestScriptsTest {
 
         mavenReports("", "[ERROR] Failed to execute goal com.diffplug.spotless:spotless-maven-plugin");
         assertThat(run("./hotfleet test --lint").status()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void analysisBesideTheTestsDecidesItsStage(boolean passes) throws IOException {
+        commitSlowTests();
+        write(".ci/tools.sh", "from_apt() { :; }\nuse_browser() { :; }\nuse_program() { :; }\nuse_mkdocs() { :; }\n");
+        write(
+                "bin/mvn",
+                Files.readString(checkout.resolve("bin/mvn"))
+                        + """
+                case "$*" in *spotless:check*) %s ;; esac
+                """.formatted(passes ? "true" : "echo '[ERROR] badly formatted'"));
+
+        Ended ended = run(".ci/run default lint");
+
+        assertThat(ended.status()).as(ended.output()).isEqualTo(passes ? 0 : 1);
+        assertThat(ended.output()).containsPattern("lint +\\S+ +" + (passes ? "passed" : "FAILED"));
+        assertThat(ended.output().contains("badly formatted")).isNotEqualTo(passes);
+        assertThat(checkout.resolve("maven-calls")).content().doesNotContain("spotless");
     }
 
     @Test

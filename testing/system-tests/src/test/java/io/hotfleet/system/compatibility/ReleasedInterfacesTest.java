@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.regex.Pattern;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(SharedStack.class)
 class ReleasedInterfacesTest {
     private static final Duration LONGEST_ROUND = Duration.ofSeconds(30);
+
+    /// The response to a write has these only until the next round. The reads after it are checked for them.
+    private static final Pattern DETAIL_OF_A_WAIT = Pattern.compile("/waitingFor/(until|message/arguments\\[])");
 
     private static Client client;
 
@@ -152,6 +156,7 @@ class ReleasedInterfacesTest {
         Set<String> shape = Responses.shape(response, step.texts("same"));
         return release.unlisted(step.texts("shape").stream()
                 .filter(line -> !shape.contains(line))
+                .filter(line -> step.isRead() || !DETAIL_OF_A_WAIT.matcher(line).find())
                 .map(line -> "call: %s lacks %s; status %s".formatted(step.name(), line, response.path("status")))
                 .toList());
     }

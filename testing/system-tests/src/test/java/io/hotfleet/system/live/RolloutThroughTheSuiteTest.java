@@ -11,14 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// licensing-service entitles a node, patch-service rolls a hotpatch out to it, and node-simulator applies it.
 @ExtendWith(SharedStack.class)
-@Tag("service")
 class RolloutThroughTheSuiteTest {
     private static final String HOTPATCH = "KB5064010";
     private static final int VBS_CONFIGURED = 1;

@@ -8,6 +8,7 @@ import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.Json;
 import io.hotfleet.system.stack.OwnStack;
 import io.hotfleet.system.stack.SharedStack;
+import io.hotfleet.system.stack.UnusedStacks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /// `hotfleet simulate` on a stack that only this package uses, so that its runs do not delay the browser tests.
 final class Simulation implements BeforeAllCallback, AfterAllCallback {
-    static final Cli CLI = Cli.inTarget("scenarios home");
+    static final Cli CLI = Cli.inTarget(UnusedStacks.SCENARIOS);
 
     private static volatile String token;
 
