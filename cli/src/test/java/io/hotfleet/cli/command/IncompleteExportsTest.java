@@ -72,7 +72,7 @@ class IncompleteExportsTest {
         file("pc.json", """
                 {"CsName": "pc", "WindowsProductName": "Windows 10 Enterprise", "OsVersion": "10.0.19045"}""");
 
-        assertThat(text("check", folder.toString(), DAY)).contains("Windows 10 22H2 build 19045 does not support");
+        assertThat(text("check", folder.toString(), DAY)).contains("does not support Windows 10 22H2 build 19045");
     }
 
     @Test

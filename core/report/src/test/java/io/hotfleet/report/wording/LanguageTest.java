@@ -124,7 +124,7 @@ class LanguageTest {
                 .at("list.csv", 3);
 
         assertThat(Language.DE.message(warning))
-                .isEqualTo("list.csv:3: Ausgeschlossen, weil Windows Server 2019 $1 %s kein Hotpatching unterstützt:"
+                .isEqualTo("list.csv:3: Ausgeschlossen, weil Hotfleet Windows Server 2019 $1 %s nicht unterstützt:"
                         + " a, b, c, unknown, e und 2 weitere");
         assertThat(Language.EN.message(warning)).isEqualTo(warning.message());
     }
