@@ -51,7 +51,13 @@ final class DomainControllers {
     /// @param mayGuess whether the machine's name may decide
     void addRoles(List<Machine> machines, Predicate<Machine> mayGuess) {
         machines.replaceAll(machine -> domains.containsKey(machine.name()) ? withRole(machine) : machine);
-        if (machines.stream().anyMatch(machine -> machine.facts().roles().contains(ROLE))) {
+        List<Machine> known = machines.stream()
+                .filter(machine -> machine.facts().roles().contains(ROLE))
+                .toList();
+        // An export lists them all. A hand-written column may not, if those that it marks have such names too.
+        if (!domains.isEmpty()
+                || !known.stream()
+                        .allMatch(machine -> NAME.matcher(machine.name()).matches())) {
             return;
         }
         Predicate<Machine> named =

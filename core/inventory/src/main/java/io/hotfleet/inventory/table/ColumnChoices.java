@@ -30,7 +30,7 @@ public final class ColumnChoices {
     private static final String IGNORE = "ignore=";
 
     private static final Pattern PATCH_GROUPS = Pattern.compile(
-            "(patch(ing)?|update|wsus|deployment|rollout|wartungs)(group|gruppe|ring|wave|welle|phase)|ring|wave|welle");
+            "(patch(ing)?|update|wsus|deployment|rollout|wartungs)(group|grp|gruppe|ring|wave|welle|phase)|ring|wave|welle");
 
     private final List<String> mappings;
     private final Set<Column> required;

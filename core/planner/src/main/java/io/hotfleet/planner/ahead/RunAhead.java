@@ -2,6 +2,7 @@ package io.hotfleet.planner.ahead;
 
 import io.hotfleet.domain.calendar.ExpectedReleases;
 import io.hotfleet.domain.catalog.CatalogueAge;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.fleet.Policy;
@@ -203,9 +204,7 @@ public final class RunAhead {
                                         start.policy().installsOtherUpdates()
                                                 ? start.policy().otherUpdates()
                                                 : null)),
-                forecast
-                        ? plan.published().overlaid(ExpectedReleases.through(last, products, plan.catalogue()))
-                        : plan.published());
+                forecast ? plan.published().overlaid(expected(last)) : plan.published());
         others.expect(last);
         if (others.next() < Minutes.NEVER) {
             // Only whole rounds decide about other updates.
@@ -218,6 +217,20 @@ public final class RunAhead {
                     .rolloutOffers(product)
                     .forEach(offer -> fleet.approve(new RolloutId(offer.rollout()))));
         }
+    }
+
+    /// A release that has appeared without being imported gets no rollout, and so must delay no other product. It is
+    /// kept only as the baseline of a later hotpatch.
+    private List<Release> expected(YearMonth last) {
+        List<Release> all = ExpectedReleases.through(
+                last, start.topology().products(), start.plan().catalogue());
+        List<Release> coming = all.stream()
+                .filter(release -> Minutes.of(release.appears()) > start.minute())
+                .toList();
+        return all.stream()
+                .filter(release -> coming.contains(release)
+                        || coming.stream().anyMatch(later -> release.kb().equals(later.baseline())))
+                .toList();
     }
 
     /// Returns the minute before which everything is decided.

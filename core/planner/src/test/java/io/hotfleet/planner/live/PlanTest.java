@@ -24,6 +24,7 @@ import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.rollout.RolloutId;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.YearMonth;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -222,6 +223,19 @@ class PlanTest extends FleetStory {
                         "NOT_IMPORTED".equals(entry.held()) && entry.reason().contains("2025-03"));
         assertThat(List.of(plan, plan()))
                 .allMatch(one -> one.diagnostics().getFirst().code() == DiagnosticCode.LATEST_UPDATE_NOT_IMPORTED);
+    }
+
+    @Test
+    void aLaterMonthsPlanInstallsNothingOfTheMonthThatIsNotImported() {
+        create();
+        servers("s", 2);
+        work();
+        settle(Duration.ofDays(30));
+
+        UpdatePlan plan =
+                RunAhead.plan(StateCopy.of(fleet.context()), new PlanScope.Through(YearMonth.of(2025, 4)), () -> false);
+
+        assertThat(plan.timed()).hasSize(2).allMatch(entry -> entry.kb().endsWith("2025-04"));
     }
 
     @Test

@@ -91,6 +91,23 @@ class TableReadingTest {
     }
 
     @Test
+    void controllerWhoseRoleIsWrittenOtherwiseIsKnownByItsName() {
+        String table = """
+                Host,OS,Role,Patch Grp,Window
+                t1,Windows Server 2025 Standard,Web,Test,Wed 19:00-23:00
+                NW-DC01,Windows Server 2025 Standard,Domain Controller,Prod,Sat 22:00-04:00
+                NW-DC02,Windows Server 2025 Standard,DC,Prod,Sat 22:00-04:00
+                NW-DC03,Windows Server 2025 Standard,AD / DNS,Prod,Sat 22:00-04:00
+                """;
+
+        Fleet fleet = Setups.fleet(Setups.propose(Setups.in("UTC"), table), table);
+
+        assertThat(fleet.groups()).singleElement().satisfies(group -> assertThat(group.machines())
+                .containsOnly("NW-DC01", "NW-DC02", "NW-DC03"));
+        assertThat(Setups.propose(Setups.in("UTC"), table).fleetFile()).contains("ring=Patch Grp");
+    }
+
+    @Test
     void exactCopyOfARowCostsNoServer() {
         String table = """
                 Host,OS Ver,WSFC,Wave,Maint. slot

@@ -3,6 +3,7 @@ package io.hotfleet.report.section;
 import static io.hotfleet.report.wording.Language.tr;
 
 import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.report.wording.Language;
 import io.hotfleet.report.wording.Words;
 import java.util.ArrayList;
@@ -48,6 +49,11 @@ public record WarningDigest(List<String> lines, boolean complete) {
         }
     }
 
+    /// The argument in which warnings with one code must agree to share a line.
+    private static String distinction(Diagnostic diagnostic) {
+        return diagnostic.code() == DiagnosticCode.ROWS_LEFT_OUT ? "reason" : "issue";
+    }
+
     /// @param english the warnings, of which some may have no diagnostic
     public static WarningDigest of(List<String> english, List<Diagnostic> diagnostics) {
         Map<String, Diagnostic> coded = new HashMap<>();
@@ -59,7 +65,7 @@ public record WarningDigest(List<String> lines, boolean complete) {
             // Two known issues have one code, but nothing else in common.
             Object kind = diagnostic == null
                     ? english.get(index)
-                    : List.of(diagnostic.code(), diagnostic.arguments().getOrDefault("issue", ""));
+                    : List.of(diagnostic.code(), diagnostic.arguments().getOrDefault(distinction(diagnostic), ""));
             Harm harm = diagnostic == null ? Harm.UNRATED : Harm.of(diagnostic);
             List<String> named = diagnostic == null
                     ? List.of()
