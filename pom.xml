@@ -128,7 +128,7 @@
       So do the tests that start a service again with other settings. They are selected by name, because Quarkus builds
       an application for each test profile before the tags are read.
     -->
-    <services.profile-tests>AccessTest,ReadinessTest,RecoveryTest,StatefulSetResourceTest,StoredRequestsTest</services.profile-tests>
+    <services.profile-tests>ReadinessTest,RecoveryTest,StatefulSetResourceTest,StoredRequestsTest</services.profile-tests>
     <services.includes>*Test</services.includes>
     <services.excludes>${services.profile-tests}</services.excludes>
     <system-tests.download-phase>none</system-tests.download-phase>

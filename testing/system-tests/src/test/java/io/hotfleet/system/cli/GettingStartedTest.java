@@ -41,7 +41,7 @@ class GettingStartedTest {
     private List<String> follow(String page) throws IOException {
         Cli cli = new Cli(folder.resolve("home"), null);
         return Tutorial.follow(page, folder, arguments -> {
-            Cli.Result result = cli.run(arguments);
+            Cli.Result result = cli.start(arguments).await();
             assertThat(result.exitCode())
                     .as("%s: %s", List.of(arguments), result.err())
                     .isZero();

@@ -32,7 +32,7 @@ public record Cli(Path home, String databaseUrl, Path checkout) {
             "-XX:TieredStopAtLevel=1 -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=128m -XX:SweeperThreshold=80"
                     + " -Dhotfleet.releases.mirror=" + ReleaseMirror.ADDRESS;
 
-    private static final Duration LONGEST = WaitLimits.current().total();
+    static final Duration LONGEST = WaitLimits.current().total();
 
     public Cli(Path home, String databaseUrl) {
         this(home, databaseUrl, ROOT);
@@ -100,8 +100,10 @@ public record Cli(Path home, String databaseUrl, Path checkout) {
         }
     }
 
+    /// May reuse a [ResidentCommand]. Use `start` to test the launcher or the process.
     public Result run(String... arguments) {
-        return start(arguments).await();
+        return ResidentCommand.run(this, arguments)
+                .orElseGet(() -> start(arguments).await());
     }
 
     public Running start(String... arguments) {
@@ -114,15 +116,7 @@ public record Cli(Path home, String databaseUrl, Path checkout) {
         List<String> command = new ArrayList<>(List.of(
                 "env", "--default-signal=INT", checkout.resolve("hotfleet").toString()));
         command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().put("HOTFLEET_HOME", home.toString());
-        builder.environment().put("TZ", "UTC");
-        builder.environment().put("HOTFLEET_NO_BUILD", "1");
-        builder.environment().put("HOTFLEET_CATALOGUE_WARNING", "off");
-        builder.environment().put("HOTFLEET_JAVA_OPTIONS", JAVA_OPTIONS);
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("HOTFLEET_DATABASE_URL", databaseUrl == null ? "" : databaseUrl);
-
+        ProcessBuilder builder = withEnvironment(new ProcessBuilder(command));
         builder.environment().putAll(environment);
         try {
             Process process = builder.start();
@@ -131,6 +125,17 @@ public record Cli(Path home, String databaseUrl, Path checkout) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    ProcessBuilder withEnvironment(ProcessBuilder builder) {
+        builder.environment().put("HOTFLEET_HOME", home.toString());
+        builder.environment().put("TZ", "UTC");
+        builder.environment().put("HOTFLEET_NO_BUILD", "1");
+        builder.environment().put("HOTFLEET_CATALOGUE_WARNING", "off");
+        builder.environment().put("HOTFLEET_JAVA_OPTIONS", JAVA_OPTIONS);
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("HOTFLEET_DATABASE_URL", databaseUrl == null ? "" : databaseUrl);
+        return builder;
     }
 
     /// In a thread of its own: whoever reads a pipe holds what carries virtual threads, as few as there are processors.
