@@ -134,7 +134,9 @@ final class SetupOptions {
         if (!proposal.groups().isEmpty()) {
             Messages.print(proposal.groups().stream()
                     .map(group -> "%s (%d)".formatted(group.name(), group.machines()))
-                    .collect(Collectors.joining(", then ", "rings: ", "; --rings changes the order")));
+                    .collect(Collectors.joining(", then ", "patch groups: ", "; --rings changes the order")));
+        } else if (proposal.notes().stream().anyMatch(note -> note.is(SetupText.PILOTS_BY_WINDOW))) {
+            Messages.print("the windows decide which servers are the pilots; --test NAMES chooses them instead");
         } else if (test.isEmpty()) {
             Messages.print(
                     "warning: no test server is named, so production servers may get an update first; add --test NAMES, or --column ring=HEADING for a column such as Environment");

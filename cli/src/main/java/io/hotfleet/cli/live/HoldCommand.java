@@ -152,8 +152,10 @@ public final class HoldCommand {
                         .print();
             }
             JsonNode hold = fleet.patch().put(fleet.path("/holds/" + JsonApi.encode(name)), body);
-            return print(hold, () -> table(List.of(Responses.read(hold, FleetHold.class)))
-                    .print(""));
+            return print(hold, () -> {
+                table(List.of(Responses.read(hold, FleetHold.class))).print("");
+                Messages.print("to see when the updates run now: hotfleet plan --fleet " + fleet.name());
+            });
         }
 
         /// Replacing such a hold could release machines that it covers.

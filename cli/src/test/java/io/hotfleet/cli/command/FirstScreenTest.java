@@ -136,6 +136,21 @@ class FirstScreenTest {
         assertThat(run(init).err().toString()).contains("next, run").doesNotContain("no test server");
     }
 
+    @Test
+    void initNamesThePilotsThatTheWindowsChoose() throws IOException {
+        Path table = Files.writeString(folder.resolve("windows.csv"), """
+                name,os,window
+                early,Windows Server 2025 Standard,thursday 20:00-23:00
+                late,Windows Server 2025 Standard,saturday 22:00-04:00
+                """);
+
+        assertThat(run("init", "-", "--zone=UTC", "--from", table.toString())
+                        .err()
+                        .toString())
+                .contains("because they have the earliest window: early.", "--test NAMES")
+                .doesNotContain("no test server is named");
+    }
+
     private String behind() throws IOException {
         return Files.writeString(folder.resolve("behind.csv"), "name,os,kb\na,Windows Server 2025 Standard,KB5131080\n")
                 .toString();

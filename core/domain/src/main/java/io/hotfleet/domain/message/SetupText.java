@@ -43,6 +43,9 @@ public enum SetupText implements MessageCode {
     PILOTS_ARE(
             "The pilots are the servers of {0}. The others wait until these have run an update for {1}.",
             "Die Piloten sind die Server von {0}. Die übrigen warten, bis ein Update dort {1} gelaufen ist."),
+    PILOTS_BY_WINDOW(
+            "These servers get an update first, because they have the earliest window: {0}. If they are no test servers, name others",
+            "Diese Server erhalten ein Update zuerst, weil sie das früheste Wartungsfenster haben: {0}. Wenn sie keine Testserver sind, nennen Sie andere"),
     UNGROUPED_JOIN(
             "Servers without a patch group join the ring {0}: {1}",
             "Server ohne Patchgruppe kommen in den Ring {0}: {1}"),

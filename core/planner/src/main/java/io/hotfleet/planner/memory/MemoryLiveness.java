@@ -36,6 +36,7 @@ final class MemoryLiveness implements Liveness {
     private final Map<Integer, Row> back = new TreeMap<>();
 
     private long listeningSinceMs;
+    private boolean assumesAgents;
 
     private static final class Row {
         final int machine;
@@ -61,8 +62,13 @@ final class MemoryLiveness implements Liveness {
         this.slots = slots;
     }
 
+    /// For a plan: a machine that is registered from now on counts as up without a heartbeat.
+    void assumeAgents() {
+        assumesAgents = true;
+    }
+
     void registered(int machine) {
-        if (fleet.heartbeatSeconds() != null) {
+        if (fleet.heartbeatSeconds() != null && !assumesAgents) {
             rows.put(machine, new Row(machine));
         }
     }

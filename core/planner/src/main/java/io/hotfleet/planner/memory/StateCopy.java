@@ -108,8 +108,13 @@ public final class StateCopy {
             }
         }
         // A fleet that is paused and has no agent yet is being set up. Its plan assumes that the agents come first.
-        if (neverSeen.size() < machinesRead || holds.stream().noneMatch(FleetHold::pausesFleet)) {
-            neverSeen.forEach(state.liveness()::registered);
+        if (neverSeen.size() == machinesRead && holds.stream().anyMatch(FleetHold::pausesFleet)) {
+            state.liveness().assumeAgents();
+        }
+        neverSeen.forEach(state.liveness()::registered);
+        // A machine that is added to a simulated fleet gets its node at once.
+        if (model.plan().definition().clock() != null) {
+            state.liveness().assumeAgents();
         }
     }
 

@@ -10,12 +10,14 @@ import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.track.Standing;
 import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.action.Restore;
 import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.ahead.ChangeTrial;
 import io.hotfleet.planner.ahead.FleetChange;
+import io.hotfleet.planner.entitlement.Entitlement;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.registry.MachineRemoval;
 import io.hotfleet.planner.rollout.RolloutId;
@@ -27,6 +29,8 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What a preview says. `PreviewModelTest` checks that it is true.
 class ChangePreviewTest extends FleetStory {
@@ -258,6 +262,28 @@ class ChangePreviewTest extends FleetStory {
                 .singleElement()
                 .asString()
                 .startsWith("2 machines now miss the deadline of 25 Feb");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"running, true", "simulated, false", "being set up, false"})
+    void addedServerWaitsForAnAgentOnlyInARunningRealFleet(String kind, boolean waits) {
+        clock = kind.equals("simulated") ? new FleetDefinition.Pace(null, null) : null;
+        create();
+        servers("s", 1);
+        if (kind.equals("being set up")) {
+            silent.add("s-1");
+            new Holds(fleet).pause("operator", null);
+        }
+        settle();
+        MachineSpec added =
+                new MachineSpec("new", new Standing.Told(PRODUCT, installed, null, true), roles, null, window, null);
+
+        ChangePreview preview = preview(new FleetChange.Edit(copy -> copy.entitle(
+                copy.register(List.of(added)).getFirst(), new Entitlement(0, Minutes.NEVER, true, List.of()))));
+
+        assertThat(words(preview.summary()).toString().contains("never sent a heartbeat"))
+                .as("%s", words(preview.summary()))
+                .isEqualTo(waits);
     }
 
     @Test

@@ -98,6 +98,7 @@ abstract class FleetStory {
     Instant now = Instant.parse("2025-02-12T12:00:00Z");
     String installed = BASELINE;
     MaintenanceWindow window;
+    FleetDefinition.Pace clock;
     Integer heartbeatSeconds = 600;
     Integer rebootTimeoutSeconds;
     Strategy strategy;
@@ -180,7 +181,7 @@ abstract class FleetStory {
                         policy(settings),
                         null,
                         null,
-                        null,
+                        clock,
                         heartbeatSeconds,
                         rebootTimeoutSeconds),
                 Catalogue.of(releases),

@@ -328,7 +328,7 @@ final class ScheduledRings {
                         with(
                                 List.of(ring(stages.getFirst(), false, names), ring(stages.getLast(), true, List.of())),
                                 windows(stages)),
-                        List.of()))
+                        named ? List.of() : List.of(SetupText.PILOTS_BY_WINDOW.of(ChangeWords.names(names)))))
                 .distinct()
                 .toList();
     }

@@ -85,6 +85,12 @@ record MonthlySummary(MonthlyReport report, ZoneId zone) {
                 tr("Servers whose open CVEs are not counted, because the catalogue lacks their update"),
                 one -> one.state() == MonthlyState.MISSING
                         && one.missing().windows().isEmpty());
+        note(
+                sentences,
+                tr("Servers whose days exposed are those of another security update, because it took longer"),
+                one -> one.exposure().days() != null
+                        && one.exposure().otherDays() != null
+                        && one.exposure().otherDays() > one.exposure().days());
         if (report.recordedSince() != null) {
             sentences.add(tr(
                     "Approvers, exceptions and dates of registration are incomplete before the upgrade of %s.",

@@ -49,7 +49,7 @@ class MonthlyDocumentTest {
                             MonthlyState.PATCHED,
                             "KB5131077",
                             true,
-                            new MonthlyExposure(AT, 4.1, false, null, null, null, List.of(), 30L),
+                            new MonthlyExposure(AT, 4.1, false, null, null, 6.0, List.of(), 30L),
                             0,
                             List.of(new MonthlyEvent(AT, MonthlyEventKind.INSTALLED, "KB5131077", false, true)),
                             new MonthlyMissing(List.of(), null, List.of(), List.of(), false),
@@ -112,7 +112,8 @@ class MonthlyDocumentTest {
                         "1 of 2. Without it: 1.",
                         "It is final.",
                         "Servers that had a stop error: 1.",
-                        "median</dt><dd><strong>16.1",
+                        "median</dt><dd><strong>17.0",
+                        "another security update, because it took longer: 1.",
                         "&lt;script&gt;year-end",
                         "CVEs closed</dt><dd><strong>unknown")
                 .containsSubsequence(

@@ -58,6 +58,15 @@ class WarningDigestTest {
     }
 
     @Test
+    void rowsThatAreLeftOutForDifferentReasonsStayApart() {
+        List<Diagnostic> rows = List.of(
+                Diagnostic.of(DiagnosticCode.ROWS_LEFT_OUT, "Retired").about("a"),
+                Diagnostic.of(DiagnosticCode.ROWS_LEFT_OUT, "Manual").about("b"));
+
+        assertThat(digest(rows).lines()).containsExactlyInAnyOrder("Retired: a", "Manual: b");
+    }
+
+    @Test
     void aTextIsCutAtItsLastFold() {
         String first = "title\n" + Fold.line() + "\na removal\n" + Fold.line() + "\n";
 
