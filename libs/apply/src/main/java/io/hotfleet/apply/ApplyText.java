@@ -8,6 +8,8 @@ import io.hotfleet.domain.apply.FleetPause;
 import io.hotfleet.domain.apply.NextUpdate;
 import io.hotfleet.domain.apply.Review;
 import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.TimeText;
@@ -201,8 +203,11 @@ public final class ApplyText {
                                         change.names(),
                                         change.count(),
                                         "ring".equals(change.field()) ? Change.NAMES_MAX : NAMES_SHOWN_MAX));
-        String from = Objects.toString(change.from(), "none");
-        String to = Objects.toString(change.to(), "none");
+        boolean isFact = change.subject() == Change.Subject.MACHINE
+                && change.field() != null
+                && Fact.named(change.field()) != null;
+        String from = Objects.toString(change.from(), isFact ? Facts.UNKNOWN : "none");
+        String to = Objects.toString(change.to(), isFact ? Facts.UNKNOWN : "none");
         boolean various = change.from() == null && change.to() == null;
         // Plain values keep the spelling of a fleet file.
         if (change.subject() == Change.Subject.POLICY
@@ -290,10 +295,9 @@ public final class ApplyText {
                             next.ring() == null ? "" : ", ring " + next.ring(),
                             next.until() == null ? "" : ", until " + time(next.until())));
             if (next.reason() != null) {
-                lines.add("    "
-                        + (zone == null
-                                ? next.reason()
-                                : Message.beside(next.reason(), next.message()).text(Locale.ENGLISH, zone)));
+                // The fixed text of this reason lists gates, which a preview does not know.
+                boolean keepsText = zone == null && !"ELIGIBILITY_UNKNOWN".equals(next.waitCode());
+                lines.add("    " + (keepsText ? next.reason() : words(Message.beside(next.reason(), next.message()))));
             }
         }
         return lines;

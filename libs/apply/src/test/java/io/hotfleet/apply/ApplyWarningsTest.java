@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hotfleet.assessment.InstallerWarnings;
 import io.hotfleet.domain.apply.ApplyResult;
+import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.apply.NextUpdate;
 import io.hotfleet.domain.apply.Review;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.reader.FleetReader;
@@ -82,6 +85,29 @@ class ApplyWarningsTest {
                 .doesNotContain("KB5 ", "The role wsus");
         assertThat(text).contains("KB5 ", "KB9 ", "The role wsus");
         assertThat(text(true)).doesNotContain(Fold.line());
+    }
+
+    @Test
+    void anUnknownFactIsCalledUnknownAndNeedsAnInventory() {
+        Message why = WaitText.ELIGIBILITY_UNKNOWN.of("a", List.of("UNKNOWN"));
+        NextUpdate held = new NextUpdate(
+                "p",
+                "KB1",
+                false,
+                false,
+                1,
+                List.of("a"),
+                null,
+                "ELIGIBILITY_UNKNOWN",
+                null,
+                null,
+                why.toString(),
+                why);
+        Change vbs = new Change(Change.Subject.MACHINE, Change.Action.CHANGE, "vbs", null, "off", 1, List.of("b"));
+
+        assertThat(text(false, List.of(held), List.of(), List.of(), vbs))
+                .contains("vbs unknown -> off", "apply an inventory")
+                .doesNotContain("[UNKNOWN]");
     }
 
     @Test
@@ -245,7 +271,11 @@ class ApplyWarningsTest {
     }
 
     private static String text(
-            boolean created, List<NextUpdate> next, List<Diagnostic> diagnostics, List<String> warnings) {
+            boolean created,
+            List<NextUpdate> next,
+            List<Diagnostic> diagnostics,
+            List<String> warnings,
+            Change... changes) {
         return new ApplyText(null)
                 .render(new ApplyResult(
                         "f",
@@ -258,7 +288,7 @@ class ApplyWarningsTest {
                         1,
                         0,
                         null,
-                        List.of(),
+                        List.of(changes),
                         next,
                         LocalDate.of(2027, 1, 12),
                         diagnostics,

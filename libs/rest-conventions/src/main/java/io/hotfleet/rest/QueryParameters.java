@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.jboss.resteasy.reactive.server.SimpleResourceInfo;
@@ -26,6 +27,7 @@ import org.jboss.resteasy.reactive.server.SimpleResourceInfo;
 public class QueryParameters {
     private final OpenApiDocumentService description;
     private final ObjectMapper json;
+    private final Set<String> withBody = ConcurrentHashMap.newKeySet();
     private volatile Map<String, Set<String>> byOperation;
 
     QueryParameters(OpenApiDocumentService description, ObjectMapper json) {
@@ -54,12 +56,22 @@ public class QueryParameters {
         return accepted.isEmpty() ? "it has no parameters" : "expected one of " + String.join(", ", accepted);
     }
 
-    private Set<String> accepted(SimpleResourceInfo operation) {
+    /// Also true for a method that is described under another's id.
+    boolean takesBody(SimpleResourceInfo operation) {
+        String id = operation.getResourceClass().getSimpleName() + "_" + operation.getMethodName();
+        return !byOperation().containsKey(id) || withBody.contains(id);
+    }
+
+    private Map<String, Set<String>> byOperation() {
         if (byOperation == null) {
             byOperation = read();
         }
+        return byOperation;
+    }
+
+    Set<String> accepted(SimpleResourceInfo operation) {
         String resource = operation.getResourceClass().getSimpleName() + "_";
-        Set<String> own = byOperation.get(resource + operation.getMethodName());
+        Set<String> own = byOperation().get(resource + operation.getMethodName());
         // methods that differ in their media types alone are described as one, under the id of either
         return own != null
                 ? own
@@ -75,8 +87,11 @@ public class QueryParameters {
             byte[] document = description.getDocument(OpenApiConstants.DEFAULT_DOCUMENT_NAME, Format.JSON);
             for (JsonNode path : json.readTree(document).path("paths")) {
                 for (JsonNode operation : path) {
-                    Set<String> names =
-                            found.computeIfAbsent(operation.path("operationId").asText(), _ -> new TreeSet<>());
+                    String id = operation.path("operationId").asText();
+                    if (operation.has("requestBody")) {
+                        withBody.add(id);
+                    }
+                    Set<String> names = found.computeIfAbsent(id, _ -> new TreeSet<>());
                     addQuery(path.path("parameters"), names);
                     addQuery(operation.path("parameters"), names);
                 }

@@ -7,12 +7,14 @@ import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.testing.Api;
+import io.hotfleet.patch.testing.Signer;
 import io.hotfleet.planner.ahead.FleetChange;
 import io.hotfleet.rest.FleetId;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -104,6 +106,25 @@ class ChangePreviewResourceTest {
         assertThat(String.join("\n", effect.get("summary").findValuesAsText("text")))
                 .containsPattern("no longer planned for .* \\(s\\)")
                 .containsPattern("\\(n\\)");
+    }
+
+    @Test
+    void applyPlansWithTheFactsThatTheFilesAdd() {
+        Api.put(fleet + "/entitlements", Map.of("jws", Signer.sign(json("""
+                        {'iss': 'hotfleet-licensing', 'fleet': '%s', 'validUntil': '2030-01-01T00:00:00Z', 'entitlements': [
+                          {'machine': 't', 'hotpatch': true, 'gates': [], 'from': '2025-01-01T00:00:00Z'},
+                          {'machine': 's', 'hotpatch': false, 'gates': ['ARC'], 'from': '2025-01-01T00:00:00Z'}]}""".formatted(id)))))
+                .ok();
+
+        JsonNode effect = Api.post(
+                        fleet + "/declaration/preview", json(DECLARATION.replace("'number': 0", "'number': 1")))
+                .ok()
+                .at("/review/effect");
+
+        assertThat(effect.get("summary").findValuesAsText("text"))
+                .contains(
+                        "Updates of 2025-02: 1 machine is now planned for Tue 11 Feb 2025 (s)",
+                        "Updates of 2025-02, with a restart: 1 machine is no longer planned for Tue 11 Feb 2025 (s)");
     }
 
     @Test

@@ -37,6 +37,17 @@ class ConcernsTest extends OwnCatalogueTest {
         assertThat(Api.get(fleet.path("/overview")).get("unhealthy").asInt()).isOne();
         assertThat(gauge("machines_unhealthy")).isOne();
 
+        // As a body, the name would be ignored, and every machine accepted.
+        for (String body : List.of("{\"machine\": \"a\"}", "reason=x&machine=a")) {
+            assertThat(Api.post(fleet.path("/rollouts/" + FEBRUARY + "/accept"), body)
+                            .toString())
+                    .contains("machine: belongs in the address");
+        }
+        assertThat(Api.post(fleet.path("/rollouts/" + FEBRUARY + "/accept?machine=z"), "{\"machine\": \"z\", \"x\": 1}")
+                        .toString())
+                .doesNotContain("belongs in the address");
+        assertThat(concerns()).containsExactly("b STOP_ERROR false");
+
         assertThat(post("accept?machine=b&reason=memory").ok().get("accepted").asInt())
                 .isOne();
 

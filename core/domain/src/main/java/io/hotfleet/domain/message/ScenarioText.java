@@ -7,9 +7,6 @@ public enum ScenarioText implements MessageCode {
     SCENARIO_PASSED(
             "PASSED. Every expectation was met ({0} {0|machine|machines}, seed {1}).",
             "BESTANDEN. Alle Erwartungen wurden erfüllt ({0} Computer, Startwert {1})."),
-    SCENARIO_WITHOUT_LIMITS(
-            "The file sets no limits. Add them to `scenario`, such as `expect:` with `quorumLosses: 0`.",
-            "Die Datei setzt keine Grenzen. Ergänzen Sie diese unter `scenario`, etwa `expect:` mit `quorumLosses: 0`."),
     SCENARIO_FAILED(
             "FAILED. {2} {2|expectation was|expectations were} not met ({0} {0|machine|machines}, seed {1}).",
             "NICHT BESTANDEN. {2} {2|Erwartung wurde|Erwartungen wurden} nicht erfüllt ({0} Computer, Startwert {1})."),
@@ -51,8 +48,8 @@ public enum ScenarioText implements MessageCode {
             "{0}: the event never happened, because it is outside the scenario's period.",
             "{0}: Das Ereignis trat nie ein, weil es außerhalb des Zeitraums des Szenarios liegt."),
     SCENARIO_EVENT_UNTRIGGERED(
-            "{0}: the event never happened, because {1} did not restart in time.",
-            "{0}: Das Ereignis trat nie ein, weil {1} nicht rechtzeitig neu startete."),
+            "{0}: the event never happened, because {1} did not restart before the event was to end. A hotpatch needs no restart; a baseline month, such as 2026-10, does.",
+            "{0}: Das Ereignis trat nie ein, weil {1} nicht vor dessen Ende neu startete. Ein Hotpatch braucht keinen Neustart, ein Baseline-Monat wie 2026-10 dagegen schon."),
     SCENARIO_FAULT_UNUSED(
             "{0}: the fault never struck, because {1} did not reach the step that it affects.",
             "{0}: Der Fehler trat nie auf, weil {1} den betroffenen Schritt nicht erreichte."),

@@ -18,6 +18,7 @@ import io.hotfleet.rehearsal.memory.PlannerInput;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +68,9 @@ public record ScenarioTerms(
                 scenario.end(),
                 scenario.to(),
                 scenario.seed(),
-                scenario.expect(),
+                scenario.expect().isEmpty()
+                        ? new EnumMap<>(Map.of(ScenarioFigure.QUORUM_LOSSES, 0L, ScenarioFigure.GROUPS_DOWN, 0L))
+                        : scenario.expect(),
                 policy,
                 members,
                 fleet.clusters(),

@@ -128,6 +128,20 @@ class ScenarioJudgeTest {
     }
 
     @Test
+    void aFileWithoutLimitsStillFailsOnALostQuorum() {
+        ScenarioTerms terms = terms(FILE.substring(0, FILE.indexOf("  expect:")));
+        terms.machines().forEach(machine -> log(machine.name()));
+        assertThat(ScenarioJudge.judge(terms, logs, witness).failures()).isEmpty();
+
+        down("sql-1", "18T10:00", "18T11:00", Reason.OFFLINE);
+        down("sql-2", "18T10:00", "18T11:00", Reason.OFFLINE);
+
+        assertThat(ScenarioJudge.judge(terms, logs, witness).failures())
+                .extracting(Finding::figure)
+                .containsExactly("quorumLosses");
+    }
+
+    @Test
     void aMonthWithoutUpdatesIsRefused() {
         assertThatThrownBy(() -> terms("servers: [a]\nscenario: {from: 2040-01}"))
                 .hasMessageStartingWith("s.yaml:2")

@@ -33,10 +33,7 @@ public record ScenarioSections(ScenarioVerdict result) {
         if (failures > 0) {
             return List.of(text(ScenarioText.SCENARIO_FAILED.of(result.machines(), result.seed(), failures)));
         }
-        String passed = text(ScenarioText.SCENARIO_PASSED.of(result.machines(), result.seed()));
-        return result.expect().isEmpty()
-                ? List.of(passed, text(ScenarioText.SCENARIO_WITHOUT_LIMITS.of()))
-                : List.of(passed);
+        return List.of(text(ScenarioText.SCENARIO_PASSED.of(result.machines(), result.seed())));
     }
 
     public List<Section> sections() {

@@ -33,6 +33,9 @@ import io.hotfleet.patch.planner.store.FleetRecords;
 import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.ahead.FleetChange;
 import io.hotfleet.planner.ahead.PlanScope;
+import io.hotfleet.planner.entitlement.Entitlement;
+import io.hotfleet.planner.entitlement.Entitlements;
+import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.policy.FleetPlan;
@@ -129,19 +132,29 @@ class DeclarationService implements FleetDifference.Spelling {
                         () -> ChangePreview.unplanned(result.review().risks()))));
     }
 
-    /// A new machine gets the entitlement that its declared facts will earn it.
+    /// A machine gets the entitlement that its declared facts will earn it, unless it still waits for one.
     private void applyTo(InMemoryLiveFleet copy, FleetDeclaration declaration) {
         int lastMachine = copy.members().extent().machines();
         FleetDifference difference = FleetDifference.of(copy, declaration, this);
         difference.apply(copy);
         difference.prune(batch -> batch.apply(copy));
         FleetModel declared = difference.afterwards().model();
-        declared.topology()
-                .machines()
-                .filter(member -> member.number() > lastMachine)
-                .forEach(member -> declared.entitlements()
-                        .of(member.number())
-                        .forEach(entitlement -> copy.entitle(member.number(), entitlement)));
+        Entitlements held = copy.model().entitlements();
+        long minute = copy.minute();
+        for (Member member : declared.topology().machines().toList()) {
+            Entitlement earned = declared.entitlements().latest(member.number(), minute);
+            Entitlement present = held.latest(member.number(), minute);
+            if (member.number() > lastMachine) {
+                copy.entitle(member.number(), earned);
+            } else if (declaration.statuses().containsKey(member.name())
+                    && present != null
+                    && present.until() > minute
+                    && (present.hotpatch() != earned.hotpatch() || present.unknown() != earned.unknown())) {
+                copy.entitle(
+                        member.number(),
+                        new Entitlement(minute, earned.until(), earned.hotpatch(), earned.gates(), earned.unknown()));
+            }
+        }
     }
 
     DeclarationResult apply(FleetId id, DeclarationBody body, boolean prune, String caller) {
