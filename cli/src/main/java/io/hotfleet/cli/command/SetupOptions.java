@@ -136,7 +136,8 @@ final class SetupOptions {
                     .map(group -> "%s (%d)".formatted(group.name(), group.machines()))
                     .collect(Collectors.joining(", then ", "patch groups: ", "; --rings changes the order")));
         } else if (proposal.notes().stream().anyMatch(note -> note.is(SetupText.PILOTS_BY_WINDOW))) {
-            Messages.print("the windows decide which servers are the pilots; --test NAMES chooses them instead");
+            Messages.print(
+                    "the windows decide which servers are the pilots; to choose them, add --test NAMES, or --column ring=HEADING for a column such as Environment");
         } else if (test.isEmpty()) {
             Messages.print(
                     "warning: no test server is named, so production servers may get an update first; add --test NAMES, or --column ring=HEADING for a column such as Environment");

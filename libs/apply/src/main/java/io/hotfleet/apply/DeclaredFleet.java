@@ -10,6 +10,7 @@ import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.eligibility.Eligibility;
+import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
 import io.hotfleet.domain.fleet.HealthCheck;
@@ -46,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param at now for real machines; the first of its month for a simulation
 /// @param simulatedFrom what the clock of a simulated fleet shows at first; null for real machines
-/// @param assumed the machines whose installed update is a patch level, or in a simulation is not specified
+/// @param assumed the machines whose installed update is a patch level, or in a simulation is unknown
 public record DeclaredFleet(
         Fleet fleet,
         Assessment assessment,
@@ -72,17 +73,20 @@ public record DeclaredFleet(
         Map<Facts, Facts> guessed = new HashMap<>();
         List<Machine> machines = new ArrayList<>();
         for (Machine machine : read.machines()) {
-            if (machine.facts().kb() == null) {
+            // A simulated node has some update, and no agent that could report an unknown one.
+            boolean unknown = machine.facts().isUnknown(Fact.KB);
+            if (unknown) {
                 assumed.add(machine.name());
             }
-            Boolean eligible = assessment.of(machines.size()).licensed();
+            boolean eligible =
+                    !Boolean.FALSE.equals(assessment.of(machines.size()).licensed());
             machines.add(machine.with(guessed.computeIfAbsent(
                     machine.facts(),
-                    facts -> facts.kb() != null
-                            ? facts
-                            : guess(facts.product(), eligible, start, catalogue)
-                                    .map(facts::withKb)
-                                    .orElse(facts))));
+                    facts -> unknown
+                            ? guess(facts.product(), eligible, start, catalogue)
+                                    .map(kb -> facts.recognised(kb, null))
+                                    .orElse(facts)
+                            : facts)));
         }
         return new DeclaredFleet(
                 read.with(machines, List.of()),

@@ -275,12 +275,8 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
                 declared.withoutUpdate().stream().filter(unreported).toList();
         if (!unknown.isEmpty()) {
             warnings.add(
-                    "No file specifies the installed update (`kb`) of %s. It stays unknown, so updates that have already appeared are held.%s"
-                            .formatted(
-                                    ApplyText.names(unknown, unknown.size()),
-                                    declared.simulatedFrom() != null
-                                            ? " Simulated nodes cannot report it; write `kb: up-to-date` for them."
-                                            : ""));
+                    "No file specifies the installed update (`kb`) of %s. It stays unknown, so updates that have already appeared are held."
+                            .formatted(ApplyText.names(unknown, unknown.size())));
         }
         if (!declared.fleet().events().isEmpty()) {
             warnings.add("The `events` of the files apply only to rehearsals, and are ignored.");

@@ -166,6 +166,21 @@ class ApplyWarningsTest {
                 .containsExactly("KB5131077", "KB5126646");
     }
 
+    @Test
+    void aSimulatedMachineWithAnUnknownUpdateBeginsUpToDate() {
+        byte[] rows = "name,OS,build\na1,Windows Server 2025,26100\na2,Windows Server 2025,\n"
+                .getBytes(StandardCharsets.UTF_8);
+        Fleet files = FleetReader.read(List.of(
+                yaml("servers: [{name: b, kb: unknown}]"), new Source("a.csv", () -> new ByteArrayInputStream(rows))));
+
+        assertThat(DeclaredFleet.simulated(files, VendorFiles.shipped().catalogue(), YearMonth.of(2026, 12))
+                        .declaration(1, List.of(), true)
+                        .members()
+                        .machines())
+                .extracting(Declaration.Machines::kb)
+                .containsOnly("KB5131077");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {",", ",26100", "Windows Server 2022,", "Windows Server 2016 or later,"})
     void aRealMachineIsRefusedUntilItsProductIsKnown(String cells) {

@@ -14,6 +14,8 @@ import io.vertx.sqlclient.Row;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /// Reads what a simulated fleet waits for, and how far [ClockSkip] allows its clock to jump.
@@ -89,7 +91,7 @@ record SimulatedClock(LiveTransaction in) {
         // A request that would only expire waits for a person, as a pause does.
         OptionalLong expiry = new RequestTables(in.sql(), in.fleet()).nextExpiry(minute);
         paused |= expiry.isPresent() && expiry.getAsLong() <= Math.min(due, soakEnds);
-        paused |= expiry.isEmpty() && awaitPerson(rollouts);
+        paused |= expiry.isEmpty() && awaitPerson(rollouts, unapproved());
         if (known.plan().definition().policy().holdsOnFindings()
                 && due > minute + SIGNAL_MINUTES
                 && due < Minutes.NEVER) {
@@ -101,16 +103,24 @@ record SimulatedClock(LiveTransaction in) {
 
     /// Skipping from one window to the next would let deadlines pass before a person can approve or resume. A rollout
     /// that is held for another reason does not change that.
-    static boolean awaitPerson(List<Rollout> rollouts) {
+    static boolean awaitPerson(List<Rollout> rollouts, Predicate<Rollout> unapproved) {
         List<Rollout> open =
                 rollouts.stream().filter(rollout -> !rollout.state().ended()).toList();
-        return open.stream().anyMatch(SimulatedClock::awaitsPerson)
-                && open.stream()
-                        .allMatch(rollout -> awaitsPerson(rollout) || rollout.state() instanceof RolloutState.Held);
+        Predicate<Rollout> awaitsPerson = rollout -> rollout.state() instanceof RolloutState.Paused
+                || (rollout.waiting() != null && rollout.waiting().code() == WaitCode.APPROVAL)
+                || ((rollout.state() instanceof RolloutState.Running || rollout.state() instanceof RolloutState.Held)
+                        && unapproved.test(rollout));
+        return open.stream().anyMatch(awaitsPerson)
+                && open.stream().allMatch(awaitsPerson.or(rollout -> rollout.state() instanceof RolloutState.Held));
     }
 
-    private static boolean awaitsPerson(Rollout rollout) {
-        return rollout.state() instanceof RolloutState.Paused
-                || (rollout.waiting() != null && rollout.waiting().code() == WaitCode.APPROVAL);
+    /// A rollout that first waits for a window or another product does not show its missing approval yet.
+    private Predicate<Rollout> unapproved() {
+        if (!in.plan().definition().policy().needsApproval()) {
+            return _ -> false;
+        }
+        Set<String> approved =
+                in.context().state().restraints().restraints(List.of(0)).get().approved();
+        return rollout -> !approved.contains(rollout.key().id().value());
     }
 }

@@ -19,15 +19,19 @@ class ClockSkipTest {
         "approval, true",
         "approval held finished, true",
         "paused held, true",
+        "approval unapproved, true",
+        "unapproved running, false",
         "approval running, false",
         "paused running, false",
         "held, false",
         "finished, false"
     })
     void restsIfNothingGoesOnBeforeAnApprovalOrAResume(String rollouts, boolean rests) {
-        assertThat(SimulatedClock.awaitPerson(Stream.of(rollouts.split(" "))
-                        .map(ClockSkipTest::rollout)
-                        .toList()))
+        assertThat(SimulatedClock.awaitPerson(
+                        Stream.of(rollouts.split(" "))
+                                .map(ClockSkipTest::rollout)
+                                .toList(),
+                        rollout -> rollout.waiting().message().toString().equals("unapproved")))
                 .isEqualTo(rests);
     }
 
@@ -35,7 +39,7 @@ class ClockSkipTest {
         Message why = Message.verbatim(situation);
         RolloutState state =
                 switch (situation) {
-                    case "running" -> new RolloutState.Running();
+                    case "running", "unapproved" -> new RolloutState.Running();
                     case "paused" -> new RolloutState.Paused();
                     case "finished" -> new RolloutState.Finished(null);
                     default -> new RolloutState.Held(why);

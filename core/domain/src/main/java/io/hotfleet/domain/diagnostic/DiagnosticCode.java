@@ -464,6 +464,9 @@ public enum DiagnosticCode {
     WINDOW_IN_UTC(
             WARNING,
             "A maintenance window or freeze has no time zone, so its times are in UTC. State the fleet's zone at the top of a fleet file, such as `zone: {zone}`, or give each window its own: {machines}"),
+    CLUSTER_COLUMN_UNREAD(
+            WARNING,
+            "The column \"{heading}\" seems to name clusters or pairs, but is not read, so it does not keep their members from restarting together. Read failover clusters with --column cluster=HEADING, or list the groups under neverTogether and add --column ignore=HEADING: {machines}"),
     WINDOW_COLUMN_UNREAD(
             WARNING,
             "The column \"{heading}\" looks like part of a maintenance window, but is not used. Map it with --column as window, windowDay, windowWeek, windowStart, windowEnd, windowLength or zone, or switch it off with --column ignore=HEADING: {machines}"),

@@ -9,8 +9,8 @@ public enum PaceText implements MessageCode {
             "Half of the servers that need the update are protected {0} {0|day|days} after its release; some have no time yet.",
             "Die Hälfte der Server, die das Update brauchen, ist {0} {0|Tag|Tage} nach der Veröffentlichung geschützt; einige haben noch keinen Termin."),
     PACE_UNKNOWN(
-            "Most servers that need the update have no time yet.",
-            "Die meisten Server, die das Update brauchen, haben noch keinen Termin."),
+            "Most servers that need the update have no time yet, usually because facts about them are missing. The plan gives the reasons.",
+            "Die meisten Server, die das Update brauchen, haben noch keinen Termin, meist weil Angaben zu ihnen fehlen. Der Plan nennt die Gründe."),
     PACE_WINDOW(
             "a wait of {0} {0|day|days} for the maintenance window of {1} in ring {2}",
             "{0} {0|Tag|Tage} Warten auf das Wartungsfenster von {1} in Ring {2}"),

@@ -252,7 +252,10 @@ final class FactMerge {
                 .withKb(values.get(Fact.KB))
                 .withInstalled(installed(values.get(Fact.BUILD), known.get(Fact.UPDATES)));
         if (known.get(Fact.OS_BUILD) == null && facts.build() != null) {
-            facts = facts.with(Fact.OS_BUILD, WindowsBuild.state(product, facts.build(), facts.architecture()));
+            String state = WindowsBuild.state(product, facts.build(), facts.architecture());
+            // A build without its revision does not contradict the answer that hotpatching is enabled.
+            boolean answered = state == null && !facts.build().contains(".") && implied.containsKey(Fact.OS_BUILD);
+            facts = answered ? facts : facts.with(Fact.OS_BUILD, state);
         }
         facts = facts.withCandidates(evidence.candidates());
         if (facts.isProductOpen()

@@ -46,7 +46,6 @@ final class FactCells {
     private static final String UEFI = "uefi";
     private static final String SECURE_BOOT = "uefi-secure-boot";
 
-    /// @param error the message for the first row with these cells
     record Rejected(String heading, String label, int line, Message error) {
         /// The message without its file and line.
         Message reason(String file) {
@@ -86,7 +85,8 @@ final class FactCells {
         Result result = remembered.get(cells);
         if (result == null) {
             result = new Reading(line).result();
-            if (remembered.size() < REMEMBERED_MAX) {
+            // An error names its own line.
+            if (remembered.size() < REMEMBERED_MAX && result.rejected().isEmpty()) {
                 remembered.put(cells, result);
             }
         }
@@ -250,7 +250,9 @@ final class FactCells {
                 reject(Column.Other.SECURE_BOOT, cell(Column.Other.SECURE_BOOT).notAccepted("yes or no"));
             }
             if (type != null || !text.isEmpty()) {
-                facts.put(Fact.FIRMWARE, withSecureBoot(Objects.toString(type, FactSheet.UNKNOWN), secure));
+                // Without Secure Boot, the gate fails on either type of firmware.
+                String untold = Boolean.FALSE.equals(secure) ? UEFI : FactSheet.UNKNOWN;
+                facts.put(Fact.FIRMWARE, withSecureBoot(Objects.toString(type, untold), secure));
             }
         }
 

@@ -161,6 +161,14 @@ public final class Layout {
                 .filter(i -> !indexes.containsValue(i) && !header.get(i).isEmpty());
     }
 
+    /// The unread columns that might stand for this one: none if the user has switched it off, and none that the user
+    /// ignores or that has its usual heading.
+    IntStream unreadBeside(Column column) {
+        return chosen.contains(column) && !indexes.containsKey(column)
+                ? IntStream.empty()
+                : unread().filter(i -> !keys.get(i).isEmpty() && !column.equals(Column.BY_HEADING.get(keys.get(i))));
+    }
+
     /// Unread columns whose values are systems or builds. They may as well be targets, so the user decides.
     List<Diagnostic> suggestions() {
         boolean hasBuild = index(new Column.OfFact(Fact.OS_BUILD)) >= 0;

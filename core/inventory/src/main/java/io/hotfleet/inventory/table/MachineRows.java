@@ -41,6 +41,7 @@ public final class MachineRows {
     private final FactCells facts;
     private final OtherRows otherRows;
     private final ExemptCells exemptCells;
+    private final UnreadClusters unreadClusters;
     private final int nameIndex;
     private final int clusterIndex;
 
@@ -68,6 +69,7 @@ public final class MachineRows {
         this.windows = new WindowColumns(layout, inventory);
         this.inventory = inventory;
         this.facts = new FactCells(layout, inventory);
+        this.unreadClusters = new UnreadClusters(layout);
         this.nameIndex = layout.index(Column.Other.NAME);
         this.clusterIndex = layout.index(Column.Other.CLUSTER);
 
@@ -115,6 +117,9 @@ public final class MachineRows {
         }
         inventory.machine(name, result.facts(), cluster, window, line.number());
         noteIfLabel(name, line);
+        if (cluster == null && result.exclusion() == null) {
+            unreadClusters.check(name, line);
+        }
         if (!line.cell(ringIndex).isEmpty() && !isDash(line.cell(ringIndex)) && result.exclusion() == null) {
             inventory.settings().ring(name, cell(line, ringIndex));
         }
@@ -180,6 +185,7 @@ public final class MachineRows {
             throw new FleetInvalid(inventory.tally().firstRefused().orElseThrow(), "");
         }
         windows.finish();
+        unreadClusters.finish(inventory);
         grouped.toList().forEach(inventory::note);
         for (RejectedCells cells : rejected.values()) {
             inventory.note(Diagnostic.of(
@@ -239,20 +245,28 @@ public final class MachineRows {
 
     private @Nullable String cluster(Line line) {
         String text = line.cell(clusterIndex);
-        if (text.isEmpty()) {
+        if (namesNoCluster(text)) {
             return null;
         }
-        // Short names and numbers such as "x" or "1" are possible names, so only whole words count as yes and no.
-        boolean word = text.length() > 1 && !text.contains("-");
-        Boolean flag = word ? ValueSpellings.flag(text) : null;
-        if (Boolean.FALSE.equals(flag) || (word && NO_CLUSTER.contains(Headings.key(text))) || isDash(text)) {
-            return null;
-        }
-        if (flag != null || !HostName.isValid(text) || (word && ValueSpellings.isUnknown(text))) {
+        if (!HostName.isValid(text)
+                || (isWord(text) && (ValueSpellings.flag(text) != null || ValueSpellings.isUnknown(text)))) {
             throw cell(line, clusterIndex)
                     .notAccepted("the name of a failover cluster, or nothing (--column cluster= ignores the column)");
         }
         return text;
+    }
+
+    static boolean namesNoCluster(String text) {
+        return text.isEmpty()
+                || isDash(text)
+                || (isWord(text)
+                        && (Boolean.FALSE.equals(ValueSpellings.flag(text))
+                                || NO_CLUSTER.contains(Headings.key(text))));
+    }
+
+    /// Short names and numbers such as "x" or "1" are possible names, so only whole words count as yes and no.
+    private static boolean isWord(String text) {
+        return text.length() > 1 && !text.contains("-");
     }
 
     /// In the columns for the cluster and the window, these mean that the machine has none.

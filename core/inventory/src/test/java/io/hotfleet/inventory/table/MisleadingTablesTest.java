@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
@@ -122,6 +123,53 @@ class MisleadingTablesTest {
                                 .map("<c t=\"str\"><v>%s</v></c>"::formatted)
                                 .toList())
                 + "</row>";
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Cluster / HA Pair, SQL farm, , true",
+        "Availability group, AG1, , true",
+        "Clustered, Yes, , true",
+        "Clustered, N, , false",
+        "HA partner, -, , false",
+        "ESX cluster, Prod, , false",
+        "Shared, x, , false",
+        "HA group, sql, cluster=HA group, false",
+        "HA group, sql, ignore=HA group, false",
+        "HA group, sql, cluster=, false"
+    })
+    void unreadColumnOfClustersIsAWarning(String heading, String value, String choice, boolean warns) {
+        String table = "Name,OS,%s\na1,WS2025,%2$s\na2,WS2025,%2$s\nb1,WS2025,\n".formatted(heading, value);
+
+        assertThat(read("t.csv", table, Stream.ofNullable(choice).toArray(String[]::new))
+                        .diagnostics())
+                .filteredOn(warning -> warning.code() == DiagnosticCode.CLUSTER_COLUMN_UNREAD)
+                .flatMap(Diagnostic::machines)
+                .isEqualTo(warns ? List.of("a1", "a2") : List.of());
+    }
+
+    @Test
+    void secureBootAloneDecidesTheFirmware() {
+        assertThat(read("t.csv", "Name,OS,Secure Boot?\na1,WS2025,Y\na2,WS2025,N\na3,WS2025,?\n")
+                        .machines())
+                .map(machine -> machine.facts().firmware())
+                .containsExactly("uefi-secure-boot", "uefi", null);
+    }
+
+    @Test
+    void buildWithoutRevisionKeepsTheAnswerThatHotpatchingIsEnabled() {
+        Source table = Sources.text("t.csv", "Name,OS,Build\na1,WS2025,26100\na2,WS2025,26100.1301\n");
+
+        assertThat(FleetReader.read(List.of(Sources.text("f.yaml", "defaults: {hotpatching: enabled}"), table))
+                        .machines())
+                .map(machine -> machine.facts().value(Fact.OS_BUILD))
+                .containsExactly("released", "preview");
+        assertThat(FleetReader.read(List.of(table))
+                        .machines()
+                        .getFirst()
+                        .facts()
+                        .isUnknown(Fact.OS_BUILD))
+                .isTrue();
     }
 
     @Test

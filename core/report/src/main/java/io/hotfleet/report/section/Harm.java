@@ -59,6 +59,7 @@ enum Harm {
                     WINDOW_IN_UTC,
                     WINDOW_UNREAD,
                     WINDOW_COLUMN_UNREAD,
+                    CLUSTER_COLUMN_UNREAD,
                     NODE_NOT_UP,
                     NODE_NOT_UP_WITHOUT_VOTE,
                     NODES_EXCLUDED,
