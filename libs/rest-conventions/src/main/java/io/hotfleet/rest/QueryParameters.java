@@ -57,7 +57,7 @@ public class QueryParameters {
     }
 
     /// Also true for a method that is described under another's id.
-    boolean takesBody(SimpleResourceInfo operation) {
+    public boolean takesBody(SimpleResourceInfo operation) {
         String id = operation.getResourceClass().getSimpleName() + "_" + operation.getMethodName();
         return !byOperation().containsKey(id) || withBody.contains(id);
     }
@@ -69,7 +69,7 @@ public class QueryParameters {
         return byOperation;
     }
 
-    Set<String> accepted(SimpleResourceInfo operation) {
+    public Set<String> accepted(SimpleResourceInfo operation) {
         String resource = operation.getResourceClass().getSimpleName() + "_";
         Set<String> own = byOperation().get(resource + operation.getMethodName());
         // methods that differ in their media types alone are described as one, under the id of either

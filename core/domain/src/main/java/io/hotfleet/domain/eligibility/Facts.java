@@ -276,7 +276,7 @@ public final class Facts {
     ///
     /// @param itsBuild the build of that KB, such as `26100.6899`, which decides `osBuild` if that is unknown. For
     ///     an unknown KB, the measured build if nothing contradicts it; otherwise null
-    public Facts recognised(String decidingKb, String itsBuild) {
+    public Facts recognised(String decidingKb, @Nullable String itsBuild) {
         String[] values = byOrdinal.clone();
         values[Fact.KB.ordinal()] = decidingKb;
         if (osBuild() == null && itsBuild != null) {

@@ -135,12 +135,12 @@ public final class FactValues {
     }
 
     /// Spaces separate roles in `erp crm` and `Legacy WSUS`, but not in `Domain Controller`, `Legacy app` or `tier 1`,
-    /// nor in a cell that has commas for that.
+    /// nor before a bracket, nor in a cell that has commas for that.
     private static Stream<String> rolesOfPart(String text, boolean inList) {
         String part = PlainText.of(text);
         List<String> words = List.of(part.split(" ", -1));
         boolean phrase = (inList || words.stream().anyMatch(word -> word.matches("\\p{Lu}\\p{Ll}.*|[0-9.]+")))
                 && words.stream().noneMatch(MachineRole::isKnown);
-        return phrase || MachineRole.isKnown(part) ? Stream.of(part) : words.stream();
+        return phrase || part.contains(" (") || MachineRole.isKnown(part) ? Stream.of(part) : words.stream();
     }
 }

@@ -19,6 +19,7 @@ class RoleCellsTest {
     tier 1, Domain Controller | domain-controller tier-1
     .NET, 1С:Учёт, база данных | 1с-учёт net база-данных
     erp crm                   | crm erp
+    EPR database (SQL AG)     | epr-database-sql-ag
     Legacy WSUS               | legacy wsus
     本番、検証                | 本番 検証
     Büro, C#, C++, dc本番     | büro c# c++ dc本番

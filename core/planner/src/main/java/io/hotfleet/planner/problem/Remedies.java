@@ -32,6 +32,7 @@ final class Remedies {
                     case FLEET_PAUSED -> ProblemText.DO_RESUME_FLEET;
                     case BLOCKED -> ProblemText.DO_UNBLOCK;
                     case ELIGIBILITY_UNKNOWN -> ProblemText.DO_SUPPLY_FACTS;
+                    case HOTPATCH_MISSING -> ProblemText.DO_IMPORT_MONTH;
                     case NODE_DOWN -> ProblemText.DO_START_PEER;
                     case NODE_REPORT -> ProblemText.DO_READ_LOG;
                     case NEVER_SEEN -> ProblemText.DO_INSTALL_AGENT;

@@ -270,14 +270,16 @@ class SheetScheduleTest {
     void answerAboutAzureNeverOverrulesTheSheet() {
         Fleet fleet = answered(HotpatchAnswer.YES, """
                 Server,OS,Build,VBS,Window
-                vague,Windows Server 2025 Standard,26100,,Sat 22:00-04:00
+                bare,Windows Server 2025 Standard,26100,,Sat 22:00-04:00
+                preview,Windows Server 2025 Standard,26100.1301,,Sat 22:00-04:00
+                vague,Windows Server 2025 Standard,,?,Sat 22:00-04:00
                 off,Windows Server 2025 Standard,,off,Sat 22:00-04:00
                 """);
 
         assertThat(fleet.machines())
                 .extracting(
                         machine -> Eligibility.decide(machine.facts()).status().name())
-                .containsExactly("UNKNOWN", "BLOCKED");
+                .containsExactly("ELIGIBLE", "BLOCKED", "UNKNOWN", "BLOCKED");
     }
 
     @Test

@@ -151,9 +151,9 @@ class ApplyTest {
     void aWitnessHostAndAGroupAreNeverDownTogether() throws IOException {
         LiveFleet fleet = new LiveFleet(STACK, "related");
         succeed("apply", "--simulate", "--from=2026-10", file("related", RELATED));
-        assertThat(succeed("fleet", "show"))
+        eventually(() -> assertThat(succeed("fleet", "show"))
                 .containsPattern("sql +2 +- +1 +file-share on fs \\(up\\) +Storage Spaces Direct")
-                .containsPattern("dcs +domain-controllers +dc-1, dc-2");
+                .containsPattern("dcs +domain-controllers +dc-1, dc-2"));
         assertThat(succeed("machine", "show", "fs")).containsPattern("Witness for: +sql");
         assertThat(succeed("machine", "show", "dc-1")).contains("dcs (domain-controllers): dc-1, dc-2");
 
@@ -385,7 +385,7 @@ class ApplyTest {
                 "level", "fleet: NAME\ndefaults: {kb: one-month-behind}\nservers: [a, {name: b, vbs: configured}]");
 
         assertThat(succeed("apply", "--any-time", file))
-                .contains("kb KB5122871 -> none", "counts as unknown", "held (")
+                .contains("kb KB5122871 -> unknown", "counts as unknown", "held (")
                 .doesNotContain("AT ONCE");
         fleet.call(PATCH, "POST", "/heartbeats", "[{'machine': 'a'}, {'machine': 'b'}]");
         succeed("fleet", "resume", "level");

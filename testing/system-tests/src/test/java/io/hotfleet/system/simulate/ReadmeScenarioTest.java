@@ -36,15 +36,16 @@ class ReadmeScenarioTest {
 
     @Test
     void curlReturnsTheSameVerdict() throws IOException, InterruptedException {
-        List<String> requests = CommandBlock.SCENARIO_OVER_REST.lines(2);
+        List<String> requests = CommandBlock.SCENARIO_OVER_REST.lines(3);
         String token = SharedStack.token(Simulation.CLI);
 
         assertThat(bash(requests.getFirst(), token)).contains("\"run\"");
         String text = await().atMost(LONGEST)
                 .pollInterval(Duration.ofMillis(500))
-                .until(() -> bash(requests.getLast(), token), response -> !response.contains("is running"));
+                .until(() -> bash(requests.get(1), token), response -> !response.contains("is running"));
 
         assertThat(text.lines().map(String::strip)).containsExactlyElementsOf(verdict);
+        assertThat(bash(requests.getLast(), token)).startsWith("Check of fabrikam");
     }
 
     private static String bash(String request, String token) throws IOException, InterruptedException {

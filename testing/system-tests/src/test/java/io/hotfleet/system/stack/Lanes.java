@@ -1,6 +1,7 @@
 package io.hotfleet.system.stack;
 
 import java.util.Set;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLocksProvider;
 
 /// Divides the classes marked [BesideSharedStack] into four lanes by their package. The classes of a lane run one
@@ -11,7 +12,8 @@ final class Lanes implements ResourceLocksProvider {
     public Set<Lock> provideForClass(Class<?> test) {
         String lane =
                 switch (test.getPackageName().replace("io.hotfleet.system.", "")) {
-                    case "windows" -> "PowerShell";
+                    // These take longest, so the ones without a stack follow the scenarios.
+                    case "windows" -> test.isAnnotationPresent(ExtendWith.class) ? "agents" : "scenarios";
                     case "access", "integration", "live", "nativeimage" -> "long-lived stacks and analysis";
                     case "simulate" -> "scenarios";
                     default -> "starts and stops";

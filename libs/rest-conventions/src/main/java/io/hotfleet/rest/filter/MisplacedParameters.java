@@ -1,7 +1,8 @@
-package io.hotfleet.rest;
+package io.hotfleet.rest.filter;
 
 import io.hotfleet.rest.Problem.Fault;
-import io.hotfleet.rest.filter.BodyCheck;
+import io.hotfleet.rest.ProblemException;
+import io.hotfleet.rest.QueryParameters;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.inject.Singleton;
