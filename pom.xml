@@ -115,7 +115,8 @@
       The default tier, as JUnit tag expressions; the profiles tier-* select the others (docs/testing.md). Without a
       tag, a test is a unit test, a @QuarkusTest is a service test, and a test in system-tests is a system test.
     -->
-    <groups>!long</groups>
+    <omitted.tags>long | thorough</omitted.tags>
+    <groups>!(${omitted.tags})</groups>
     <system-tests.groups>unit</system-tests.groups>
     <system-tests.phase>integration-test</system-tests.phase>
     <!-- Where a library or a tool starts servers or processes of its own, those tests belong to the system tier. -->
@@ -809,6 +810,18 @@
   </build>
 
   <profiles>
+    <!-- CI adds the slowest unit and service tests with -Dthorough. -->
+    <profile>
+      <id>thorough</id>
+      <activation>
+        <property>
+          <name>thorough</name>
+        </property>
+      </activation>
+      <properties>
+        <omitted.tags>long</omitted.tags>
+      </properties>
+    </profile>
     <profile>
       <id>tier-unit</id>
       <activation>
@@ -818,7 +831,7 @@
         </property>
       </activation>
       <properties>
-        <groups>!(${service.tags} | long)</groups>
+        <groups>!(${service.tags} | ${omitted.tags})</groups>
         <system-tests.phase>test</system-tests.phase>
         <quarkus.generate-code.skip>true</quarkus.generate-code.skip>
         <!-- otherwise Quarkus builds each test application during discovery, before the tags are read -->

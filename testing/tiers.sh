@@ -19,6 +19,7 @@ Build Hotfleet and run one tier of tests.
   --lint     no tests, but the format check and static analysis
   --long     slow tests; PART is one of: ${LONG_PARTS[*]} (default: all)
 
+-Dthorough adds the slowest unit and service tests, as CI does.
 -Dtest=NAME runs the named test classes only. The logs are written to target/test-logs.
 docs/testing.md lists the tools that some tests need, and the checks before a release.
 USAGE
@@ -107,7 +108,8 @@ collect_results() {
   grep -aE '^\[ERROR\] |^\[INFO\] .* (SUCCESS \[.*\]|SKIPPED)$' "$test_log" || true
 }
 
-other_tiers() { # tier
+other_tiers() { # tier, then the user's options
+  [[ $1 != unit && $1 != default || " $* " == *" -Dthorough "* ]] || printf '%s, ' -Dthorough
   case $1 in
     unit) printf 'the service tests, --system' ;;
     default) printf '%s' --system ;;
@@ -151,7 +153,7 @@ run_tier() { # arguments of the command
   exit_if_interrupted "$status"
   if [ "$tier" != lint ] && ! [[ " $* " =~ \ -D(quick|skipTests|maven.test.skip)(=true)?\  ]]; then
     collect_results >"$results"
-    [ -n "${HOTFLEET_TEST_STAGE:-}" ] || omitted="Not part of this tier: $(other_tiers "$tier") (docs/testing.md)"
+    [ -n "${HOTFLEET_TEST_STAGE:-}" ] || omitted="Not part of this tier: $(other_tiers "$tier" "$@") (docs/testing.md)"
     DURATIONS=$logs/durations.txt NOTES=${omitted:-} awk -f "$checkout/testing/summary.awk" "$results" ||
       [ "$status" != 0 ] || status=1
   fi

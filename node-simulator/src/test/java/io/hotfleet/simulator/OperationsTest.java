@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /// What those see who run the service.
 @QuarkusTest
+@Tag("thorough")
 class OperationsTest {
     @Test
     void startedMeansThatTheDatabaseIsMigrated() {

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Fleets share the tables, so each key begins with the fleet, and no statement may read or change another fleet's
 /// rows.
 @QuarkusTest
+@Tag("thorough")
 class DistributionTest {
     /// Tables that all fleets share.
     private static final Set<String> SHARED = Set.of(

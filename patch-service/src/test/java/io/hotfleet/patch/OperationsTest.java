@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /// What those see who run the service.
 @QuarkusTest
+@Tag("thorough")
 class OperationsTest {
     @Test
     void startedMeansThatTheCatalogueCanBeRead() {

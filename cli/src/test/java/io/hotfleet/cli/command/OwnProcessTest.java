@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Commands about files start no process and open no socket. Each runs in a new JVM that logs the classes that it
 /// loads: Java can do neither without loading one of the classes named here.
 @Tag("service")
+@Tag("thorough")
 class OwnProcessTest {
     private static final String PROCESS = "java.lang.ProcessBuilder";
     private static final String SOCKET = "sun.nio.ch.Net";

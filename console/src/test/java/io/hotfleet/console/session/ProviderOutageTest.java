@@ -11,11 +11,13 @@ import io.restassured.RestAssured;
 import io.restassured.specification.RequestSpecification;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The console has started while its identity provider was down.
 @QuarkusTest
 @WithTestResource(ProviderOutageTest.Failing.class)
+@Tag("thorough")
 class ProviderOutageTest {
     private static final List<HttpHandler> FAULTS = List.of(
             HttpExchange::close,

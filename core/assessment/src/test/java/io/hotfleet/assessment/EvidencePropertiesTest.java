@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Each seed describes machines truthfully, with the misleading fields that real outputs have. Their fields and files
 /// are then removed one by one, and each result is compared with the one before.
 @Tag("seeds")
+@Tag("thorough")
 class EvidencePropertiesTest {
     private static final Assessments ASSESSMENTS = new Assessments(VendorFiles.shipped());
     private static final Instant AT = Instant.parse("2026-11-30T00:00:00Z");

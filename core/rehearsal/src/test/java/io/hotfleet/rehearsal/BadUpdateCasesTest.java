@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Our own model of twenty real bad updates, on 200 servers with everyday noise and the policy that `init` writes.
 /// Roles, signals and delays are model-labelled. The long tier runs all cases and twelve months.
 @Tag("seeds")
+@Tag("thorough")
 class BadUpdateCasesTest {
     private static final boolean ALL = Boolean.getBoolean("hotfleet.all-seeds");
     private static final VendorData VENDOR = VendorFiles.shipped();

@@ -6,12 +6,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.patch.testing.RehearsalDriver;
 import io.hotfleet.patch.testing.TestFleet;
 import io.quarkus.test.junit.QuarkusTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The fleet that the documentation shows: 120 servers, 10 blocked ones, and a cluster of four with a window.
 @QuarkusTest
+@Tag("thorough")
 class ContosoTest {
     private static final String SATURDAY =
             "{\"day\": \"saturday\", \"start\": \"22:00\", \"hours\": 6, \"zone\": \"Europe/Berlin\"}";

@@ -30,12 +30,14 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The contract of all stores on PostgreSQL, and the proof that it agrees with the in-memory store step by step.
 @QuarkusTest
+@Tag("thorough")
 class PostgresFleetStateTest extends FleetStateContract {
     private static final int BATCH_MAX = 1_000;
 

@@ -25,12 +25,14 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The machine list and its counts on 30 November 2026.
 @QuarkusTest
+@Tag("thorough")
 class InventoryTest extends LiveTest {
     private static final String SERVER = "windows-server-2025";
     private static final String BASELINE = "KB5126646";

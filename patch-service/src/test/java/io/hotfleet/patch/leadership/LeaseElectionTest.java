@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 /// Against Fabric8's own server, which keeps the Lease.
 @EnableKubernetesMockClient(crud = true)
 @Tag("service")
+@Tag("thorough")
 class LeaseElectionTest {
     KubernetesClient kubernetes;
     private LeaseCandidate first;

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// history, and `-Dhotfleet.all-seeds` runs 300.
 @QuarkusTest
 @Tag("seeds")
+@Tag("thorough")
 class PostgresLiveStateTest extends LiveStateContract {
     private RestFleetUnderTest fleet;
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 ///
 /// `-Dseed=17` runs one seed, and `-Dseeds=2000` the first 2,000.
 @Tag("seeds")
+@Tag("thorough")
 class CleanUpModelTest {
     private static final int STEPS_UNTIL_STOP = 20;
     private static final int STEPS_A_MONTH = 14;

@@ -24,10 +24,12 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A random live fleet does exactly what its plan says, from the start and from the middle of a rollout. Unlike the
 /// plan's copy, this fleet has heartbeats, a sweep, slots, and agents that read the feed.
+@Tag("thorough")
 class PlanModelTest {
     private static final int TURN_MINUTES = 360;
 

@@ -35,12 +35,14 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Two random fleets have the same history, until a change is made in one of them. The commands that they then issue
 /// differ exactly as the preview said. A third fleet gets only the preview, and must behave like the unchanged one.
+@Tag("thorough")
 class PreviewModelTest {
-    private static final int SEEDS = Integer.getInteger("seeds", Boolean.getBoolean("hotfleet.more-seeds") ? 63 : 21);
+    private static final int SEEDS = Integer.getInteger("seeds", 63);
 
     @Test
     void aChangeDoesWhatItsPreviewShowed() {

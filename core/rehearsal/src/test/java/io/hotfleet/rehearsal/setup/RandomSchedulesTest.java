@@ -28,12 +28,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Sets up generated sheets, and compares the plans of the result with a calendar of the test's own.
 ///
 /// `-Dseeds=N` runs more sheets.
+@Tag("thorough")
 class RandomSchedulesTest {
     private static final YearMonth NEXT = YearMonth.of(2027, 1);
     private static final List<String> GROUPS =

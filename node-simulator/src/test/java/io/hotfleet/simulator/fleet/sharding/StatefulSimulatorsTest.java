@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 /// Against Fabric8's own server, which keeps the StatefulSet.
 @EnableKubernetesMockClient(crud = true)
 @Tag("service")
+@Tag("thorough")
 class StatefulSimulatorsTest {
     private static final String SET = "/apis/apps/v1/namespaces/test/statefulsets/node-simulator";
     private static final PodName POD = new PodName("node-simulator", 1);

@@ -28,11 +28,13 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Whatever the service accepts as a policy survives a file and a client of the previous release.
+@Tag("thorough")
 class PolicyRoundTripTest {
     private static final JsonMapper JSON =
             JsonMapper.builder().findAndAddModules().build();

@@ -22,10 +22,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tables and exports without a fleet file, from the files to the stored fleet.
 @QuarkusTest
+@Tag("thorough")
 class TablesAloneTest {
     private static final String FLEET_FILE = """
             defaults: {kb: KB5126646, updateSource: wsus, window: {day: saturday, start: "22:00", hours: 6, zone: UTC}}

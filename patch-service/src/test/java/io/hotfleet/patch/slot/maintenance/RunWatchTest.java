@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
 @Tag("seeds")
+@Tag("thorough")
 class RunWatchTest extends LiveTest {
 
     private static final int RUNS_OF_A_SEED = 20;

@@ -76,7 +76,7 @@ class PageCommandsTest {
     void continuousIntegrationRunsTheTestCommandOfTheReadme() {
         assertThat(Sources.text(ROOT.resolve(".ci/run"))
                         .lines()
-                        .map(line -> line.replaceFirst("^ *step (.*) -Dhotfleet.more-seeds=true$", "$1")))
+                        .map(line -> line.replaceFirst("^ *step (.*) -Dthorough$", "$1")))
                 .containsAll(CommandBlock.TEST.lines());
     }
 
