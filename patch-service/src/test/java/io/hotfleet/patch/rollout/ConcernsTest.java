@@ -43,9 +43,10 @@ class ConcernsTest extends OwnCatalogueTest {
                             .toString())
                     .contains("machine: belongs in the address");
         }
-        assertThat(Api.post(fleet.path("/rollouts/" + FEBRUARY + "/accept?machine=z"), "{\"machine\": \"z\", \"x\": 1}")
-                        .toString())
-                .doesNotContain("belongs in the address");
+        assertThat(Api.post(
+                        fleet.path("/rollouts/" + FEBRUARY + "/accept?machine=z"), "{\"machine\": \"z\", \"x\": 1}"))
+                .as("any other body is ignored")
+                .isEqualTo(post("accept?machine=z"));
         assertThat(concerns()).containsExactly("b STOP_ERROR false");
 
         assertThat(post("accept?machine=b&reason=memory").ok().get("accepted").asInt())

@@ -6,6 +6,7 @@ import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.entitlement.Entitlement;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
+import io.hotfleet.planner.problem.Problems;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,6 +59,10 @@ class UnknownFactsTest extends FleetStory {
         settle(Duration.ofDays(28));
         assertThat(work()).containsExactly("web-2 " + MARCH_CUMULATIVE + " restart");
         assertThat(status(MARCH)).isEqualTo("HELD HOTPATCH_MISSING");
+        assertThat(Problems.of(fleet.context()))
+                .filteredOn(problem -> problem.key().contains("HOTPATCH_MISSING"))
+                .isNotEmpty()
+                .allMatch(problem -> remedy(problem).contains("hotfleet import"));
 
         release("2025-03-11", Release.Kind.HOTPATCH, MARCH_HOTPATCH);
         settle(Duration.ZERO);
