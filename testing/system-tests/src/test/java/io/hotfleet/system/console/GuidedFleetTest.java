@@ -4,6 +4,7 @@ import static io.hotfleet.system.console.Visitor.follow;
 import static io.hotfleet.system.console.Visitor.press;
 import static io.hotfleet.system.console.Visitor.pressAndConfirm;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Browser.NewContextOptions;
@@ -15,6 +16,7 @@ import io.hotfleet.system.integration.Workflow;
 import io.hotfleet.system.stack.SharedStack;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -66,6 +68,8 @@ class GuidedFleetTest {
 
         assertThat(missing(page)).doesNotContain("hotpatching");
         assertThat(api.get(FLEET + "/policy")).isEqualTo(policy);
+        // patch-service fetches the new entitlements in the background.
+        await().atMost(Duration.ofMinutes(2)).until(() -> !hotpatched().isEmpty());
         assertThat(hotpatched())
                 .isNotEmpty()
                 .containsExactlyInAnyOrderElementsOf(
