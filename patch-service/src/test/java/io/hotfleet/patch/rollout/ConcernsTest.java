@@ -47,6 +47,9 @@ class ConcernsTest extends OwnCatalogueTest {
                         fleet.path("/rollouts/" + FEBRUARY + "/accept?machine=z"), "{\"machine\": \"z\", \"x\": 1}"))
                 .as("any other body is ignored")
                 .isEqualTo(post("accept?machine=z"));
+        assertThat(Api.post(fleet.path("/rollouts/" + FEBRUARY + "/skip"), "{\"reason\": \"x\"}"))
+                .as("a reason is ignored")
+                .isEqualTo(post("skip"));
         assertThat(concerns()).containsExactly("b STOP_ERROR false");
 
         assertThat(post("accept?machine=b&reason=memory").ok().get("accepted").asInt())

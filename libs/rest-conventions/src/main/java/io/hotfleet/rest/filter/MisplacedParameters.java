@@ -21,6 +21,9 @@ import org.jspecify.annotations.NullMarked;
 public class MisplacedParameters {
     private static final long BODY_BYTES_MAX = 64 * 1024;
 
+    /// These are only recorded. Refusing them would keep a released script from pausing or approving.
+    private static final List<String> NOTES = List.of("reason", "reference");
+
     private final QueryParameters described;
 
     MisplacedParameters(QueryParameters described) {
@@ -34,7 +37,7 @@ public class MisplacedParameters {
             return Uni.createFrom().voidItem();
         }
         List<String> absent = described.accepted(operation).stream()
-                .filter(name -> request.getParam(name) == null)
+                .filter(name -> !NOTES.contains(name) && request.getParam(name) == null)
                 .toList();
         if (absent.isEmpty()) {
             return Uni.createFrom().voidItem();
