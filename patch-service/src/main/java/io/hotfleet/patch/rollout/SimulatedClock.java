@@ -91,7 +91,10 @@ record SimulatedClock(LiveTransaction in) {
         // A request that would only expire waits for a person, as a pause does.
         OptionalLong expiry = new RequestTables(in.sql(), in.fleet()).nextExpiry(minute);
         paused |= expiry.isPresent() && expiry.getAsLong() <= Math.min(due, soakEnds);
-        paused |= expiry.isEmpty() && awaitPerson(rollouts, unapproved());
+        // Crashed nodes get a day to return and send their signals. A policy that undoes by itself needs no person.
+        boolean restsOnStop = minute >= crashed + ClockSkip.IDLE_MINUTES
+                && known.plan().definition().policy().onFailure() != Policy.OnFailure.UNDO;
+        paused |= expiry.isEmpty() && awaitPerson(rollouts, unapproved(), restsOnStop);
         if (known.plan().definition().policy().holdsOnFindings()
                 && due > minute + SIGNAL_MINUTES
                 && due < Minutes.NEVER) {
@@ -103,10 +106,11 @@ record SimulatedClock(LiveTransaction in) {
 
     /// Skipping from one window to the next would let deadlines pass before a person can approve or resume. A rollout
     /// that is held for another reason does not change that.
-    static boolean awaitPerson(List<Rollout> rollouts, Predicate<Rollout> unapproved) {
+    static boolean awaitPerson(List<Rollout> rollouts, Predicate<Rollout> unapproved, boolean restsOnStop) {
         List<Rollout> open =
                 rollouts.stream().filter(rollout -> !rollout.state().ended()).toList();
         Predicate<Rollout> awaitsPerson = rollout -> rollout.state() instanceof RolloutState.Paused
+                || (restsOnStop && rollout.state() instanceof RolloutState.Stopped)
                 || (rollout.waiting() != null && rollout.waiting().code() == WaitCode.APPROVAL)
                 || ((rollout.state() instanceof RolloutState.Running || rollout.state() instanceof RolloutState.Held)
                         && unapproved.test(rollout));

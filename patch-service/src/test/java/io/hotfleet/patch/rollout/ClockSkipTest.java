@@ -23,6 +23,8 @@ class ClockSkipTest {
         "unapproved running, false",
         "approval running, false",
         "paused running, false",
+        "stopped held, true",
+        "stopped running, false",
         "held, false",
         "finished, false"
     })
@@ -31,7 +33,8 @@ class ClockSkipTest {
                         Stream.of(rollouts.split(" "))
                                 .map(ClockSkipTest::rollout)
                                 .toList(),
-                        rollout -> rollout.waiting().message().toString().equals("unapproved")))
+                        rollout -> rollout.waiting().message().toString().equals("unapproved"),
+                        true))
                 .isEqualTo(rests);
     }
 
@@ -41,6 +44,7 @@ class ClockSkipTest {
                 switch (situation) {
                     case "running", "unapproved" -> new RolloutState.Running();
                     case "paused" -> new RolloutState.Paused();
+                    case "stopped" -> new RolloutState.Stopped(why);
                     case "finished" -> new RolloutState.Finished(null);
                     default -> new RolloutState.Held(why);
                 };
