@@ -111,8 +111,19 @@ public final class ScenarioJudge {
         return new Judgement(
                 figures,
                 failures,
-                Stream.concat(otherOutages(named), poolNotes().stream()).toList(),
+                Stream.of(unlimitedHarm().stream(), otherOutages(named), poolNotes().stream())
+                        .flatMap(notes -> notes)
+                        .toList(),
                 terms.clusters().stream().map(this::timeline).toList());
+    }
+
+    /// `harmed` has no default limit, because even the best policy lets a faulty update reach its pilots.
+    private Optional<Finding> unlimitedHarm() {
+        if (terms.expect().containsKey(ScenarioFigure.HARMED)) {
+            return Optional.empty();
+        }
+        return harmed().map(harm ->
+                Finding.of(null, harm.at(), harm.machines(), ScenarioText.SCENARIO_HARM_UNLIMITED.of(harm.message())));
     }
 
     /// The outages that no failure names, so that a scenario without a limit for them does not hide them.

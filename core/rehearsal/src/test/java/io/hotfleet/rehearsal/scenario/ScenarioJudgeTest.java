@@ -125,6 +125,15 @@ class ScenarioJudgeTest {
                 new MachineLog(List.of(), List.of(), List.of(), List.of(BASELINE), Optional.of(time("18T01:00"))));
 
         assertFails("harmed", 1, "18T01:00", "dc-2");
+        assertThat(judge().notes()).isEmpty();
+
+        Judgement withoutLimit = ScenarioJudge.judge(terms(FILE.replace(", harmed: 0", "")), logs, witness);
+        assertThat(withoutLimit.failures()).isEmpty();
+        assertThat(withoutLimit.notes())
+                .extracting(Finding::text)
+                .singleElement()
+                .asString()
+                .contains("no limit for `harmed`", "harmed dc-2");
     }
 
     @Test
