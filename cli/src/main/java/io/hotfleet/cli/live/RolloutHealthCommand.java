@@ -80,7 +80,7 @@ final class RolloutHealthCommand extends LiveCommand {
                     "%d %s crashed, went down or lost the update; see 'hotfleet rollout status %s %s'"
                             .formatted(
                                     unhealthy, unhealthy == 1 ? "machine" : "machines", rollout.fleet(), rollout.id()));
-            Terminal.field("", "The verdict below covers only the signals.");
+            Terminal.field("", "The verdict below covers only metrics and events, so it does not clear the update.");
         }
         Terminal.field("Verdict", Terminal.word(health.verdict()));
         if (health.judgedAt() == null) {

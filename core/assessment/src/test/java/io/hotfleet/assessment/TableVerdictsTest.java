@@ -8,6 +8,7 @@ import io.hotfleet.inventory.Sources;
 import io.hotfleet.inventory.Workbooks;
 import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.report.check.CheckReport.MachineLine;
+import io.hotfleet.report.check.CheckSections;
 import io.hotfleet.report.check.ComplianceReport;
 import io.hotfleet.report.check.ComplianceReport.State;
 import io.hotfleet.report.rehearsal.ActualsReport.MachineMonth;
@@ -117,6 +118,14 @@ class TableVerdictsTest {
                 .extracting(ComplianceReport.Line::build, ComplianceReport.Line::state)
                 .containsExactly(tuple("26100.33730", State.SUFFICES), tuple("26100.33650", State.MISSING));
         assertThat(report.warnings()).anyMatch(line -> line.endsWith("is read as 26100.33730: web-01"));
+    }
+
+    @Test
+    void headlineCountsEveryExcludedServer() {
+        Source table = Sources.text("t.csv", "name;os\na;Windows Server 2025\nb;Windows Server 2008\nc;Ubuntu 24.04");
+
+        assertThat(CheckSections.headline(RULES.check(List.of(table), false, AT)))
+                .anyMatch(sentence -> sentence.startsWith("Excluded from these counts: 2."));
     }
 
     @Test

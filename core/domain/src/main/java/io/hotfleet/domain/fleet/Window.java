@@ -78,7 +78,7 @@ public record Window(
         ScheduleText.require(
                 new MaintenanceWindow(read.rules(), ZoneOffset.UTC, null).seconds()
                         <= MaintenanceWindow.MINUTES_MAX * 60L,
-                "the windows join into one of more than 168 hours; for any time, state no window");
+                "the windows join into one of more than 168 hours; for any time, write daily 00:00-23:59");
         return of(read.rules(), read.zone(), null);
     }
 

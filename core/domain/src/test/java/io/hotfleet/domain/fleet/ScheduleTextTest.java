@@ -89,7 +89,7 @@ class ScheduleTextTest {
             Sat 22:00-04:00 except December | not a time zone
             Sat, Sun 22:00 to Mon 04:00 | one first day
             Sat 22:00 1h UTC; Sun 22:00 1h CET | same time zone
-            daily 00:00-24:00 | more than 168 hours
+            daily 00:00-24:00 | more than 168 hours; for any time, write daily 00:00-23:59
             patch-tuesday+28 22:00 1h | at most 27 days
             """)
     void refusesWhatItWouldHaveToGuess(String written, String cause) {

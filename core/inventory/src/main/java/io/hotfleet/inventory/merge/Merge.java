@@ -303,7 +303,7 @@ public final class Merge {
             if (!asked.isEmpty() && asked.stream().anyMatch(one -> HostName.mayBeOne(one, name))) {
                 tellings.put(name, mentions.tellings(block.facts(), facts, described));
             }
-            provenance.addFacts(name, statements, block.facts(), facts, described, guessed);
+            provenance.addFacts(name, statements, block, facts, described, guessed);
             provenance.addResource(name, mentions);
 
             String cluster = clusterMerge.name(mentions.cluster(conflicts, clusterMerge::name));

@@ -3,6 +3,7 @@ package io.hotfleet.inventory.merge;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.Gate;
+import io.hotfleet.domain.eligibility.HotpatchAnswer;
 import io.hotfleet.domain.eligibility.Route;
 import io.hotfleet.domain.eligibility.Target;
 import io.hotfleet.inventory.Provenance;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ProvenanceTally {
     /// Machines that share this are counted together, because a fleet may have a million of them.
-    private record Origin(List<FactSheet> stated, FactSheet defaults, Facts facts, boolean productAssumed) {}
+    private record Origin(
+            List<FactSheet> stated, FactSheet defaults, Facts facts, boolean described, boolean productAssumed) {}
 
     private final Map<Origin, Integer> machinesByOrigin = new HashMap<>();
     private final Map<String, Target> inAzure = new HashMap<>();
@@ -30,18 +32,19 @@ final class ProvenanceTally {
     void addFacts(
             String machine,
             List<FactMerge.Statement> statements,
-            FactSheet defaults,
+            Defaults.Block defaults,
             Facts facts,
             boolean described,
             boolean productAssumed) {
         if (!described && isKbAssumed(facts)) {
             withoutUpdates.add(machine);
         }
-        if (described || productAssumed || isKbAssumed(facts)) {
-            List<FactSheet> stated = described
+        boolean omittedFactsPass = described || defaults.hotpatching() == HotpatchAnswer.YES;
+        if (omittedFactsPass || productAssumed || isKbAssumed(facts)) {
+            List<FactSheet> stated = omittedFactsPass
                     ? statements.stream().map(FactMerge.Statement::facts).toList()
                     : List.of();
-            Origin origin = new Origin(stated, defaults, facts, productAssumed);
+            Origin origin = new Origin(stated, defaults.facts(), facts, described, productAssumed);
             machinesByOrigin.merge(origin, 1, Integer::sum);
         }
     }
@@ -83,6 +86,11 @@ final class ProvenanceTally {
                     .over(origin.defaults());
             Route.of(facts).gates().stream().map(Gate::fact).forEach(assumed::add);
             assumed.add(Fact.PRODUCT);
+            if (!origin.described()) {
+                assumed.retainAll(HotpatchAnswer.YES
+                        .facts(facts.product(), /* azureEdition= */ false)
+                        .keySet());
+            }
             assumed.removeIf(fact -> known.get(fact) != null || facts.isUnknown(fact));
             if (facts.build() != null) {
                 assumed.remove(Fact.OS_BUILD);

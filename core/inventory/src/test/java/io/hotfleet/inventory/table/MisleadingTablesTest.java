@@ -157,6 +157,19 @@ class MisleadingTablesTest {
     }
 
     @Test
+    void prerequisitesThatOnlyTheAnswerAboutHotpatchingSuppliesCountAsAssumed() {
+        Source table = Sources.text("t.csv", "Name,OS,VBS\na1,WS2025,running\na2,WS2025,\nold,WS2019,\n");
+
+        assertThat(FleetReader.read(List.of(Sources.text("f.yaml", "defaults: {hotpatching: enabled}"), table))
+                        .provenance()
+                        .assumed())
+                .containsEntry(Fact.VBS, 1)
+                .containsEntry(Fact.LICENCE, 2)
+                .doesNotContainKey(Fact.PRODUCT);
+        assertThat(FleetReader.read(List.of(table)).provenance().assumed()).containsOnlyKeys(Fact.KB);
+    }
+
+    @Test
     void buildWithoutRevisionKeepsTheAnswerThatHotpatchingIsEnabled() {
         Source table = Sources.text("t.csv", "Name,OS,Build\na1,WS2025,26100\na2,WS2025,26100.1301\n");
 

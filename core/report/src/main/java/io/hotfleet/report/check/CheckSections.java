@@ -2,6 +2,7 @@ package io.hotfleet.report.check;
 
 import static io.hotfleet.report.wording.Language.tr;
 
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.report.check.CheckReport.MachineLine;
 import io.hotfleet.report.rehearsal.Caveats;
@@ -48,13 +49,20 @@ public final class CheckSections {
         sentences.add(eligible(report) + afterFixes(report));
         Caveats.unknown(eligibility, report.servers()).ifPresent(sentences::add);
         Caveats.assumed(eligibility, report.servers()).ifPresent(sentences::add);
-        if (!report.leftOut().isEmpty()) {
-            sentences.add(tr(
-                    "Excluded from these counts: %s. The warnings give the reasons.",
-                    Words.count(report.leftOut().size())));
+        int excluded = report.leftOut().size() + withOtherSystems(report);
+        if (excluded > 0) {
+            sentences.add(tr("Excluded from these counts: %s. The warnings give the reasons.", Words.count(excluded)));
         }
         Caveats.nodesDown(eligibility).ifPresent(sentences::add);
         return sentences;
+    }
+
+    /// The warnings list these machines as excluded too, but `leftOut` has only those that may need Windows updates.
+    private static int withOtherSystems(CheckReport report) {
+        return report.diagnostics().stream()
+                .filter(diagnostic -> diagnostic.code() == DiagnosticCode.NOT_WINDOWS)
+                .mapToInt(diagnostic -> diagnostic.machines().size())
+                .sum();
     }
 
     /// What follows the headline on a terminal.
