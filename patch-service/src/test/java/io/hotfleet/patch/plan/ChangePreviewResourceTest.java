@@ -145,6 +145,8 @@ class ChangePreviewResourceTest {
                         "{'action': 'SET_WITNESS', 'name': 'c', 'witness': {}}",
                         "{'action': 'RESUME_MONTH', 'month': 'soon'}",
                         "{'action': 'RESUME_FLEET', 'freeze': {}}",
+                        "{'action': 'RESUME_FLEET', 'witness': {'witness': 'AAA'}}",
+                        "{'action': 'RESUME_FLEET', 'policy': {'clusterSoakMinutes': -1}}",
                         "{'action': 'EXPEDITE', 'rollout': 'r', 'soakMinutes': -1}"))
                 .allSatisfy(body -> assertThat(status(body)).as(body).isEqualTo(400));
         assertThat(List.of(

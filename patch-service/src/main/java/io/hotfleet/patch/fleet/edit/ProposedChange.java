@@ -97,12 +97,18 @@ record ProposedChange(
         if (groups != null) {
             groups.stream().filter(Objects::nonNull).forEach(one -> one.check(faults.under("/groups")));
         }
-        // ADD_FREEZE gives the error of its own operation.
-        if (freeze != null && action != ProposedAction.ADD_FREEZE) {
-            freeze.fault().ifPresent(fault -> faults.add("/freeze", fault));
-        }
+        requireAction(faults, freeze, "/freeze", ProposedAction.ADD_FREEZE);
+        requireAction(faults, policy, "/policy", ProposedAction.SET_POLICY);
+        requireAction(faults, witness, "/witness", ProposedAction.SET_WITNESS);
         if (machines != null && machines.stream().anyMatch(Objects::isNull)) {
             faults.add("/machines", "must not contain null");
+        }
+    }
+
+    /// For a field that only its own operation validates, so that any other action would accept an invalid one.
+    private void requireAction(Faults faults, @Nullable Object value, String pointer, ProposedAction reader) {
+        if (value != null && action != reader) {
+            faults.add(pointer, "is only allowed for " + reader);
         }
     }
 
