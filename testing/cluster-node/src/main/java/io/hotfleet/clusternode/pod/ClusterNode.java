@@ -29,6 +29,7 @@ import java.util.function.IntConsumer;
 final class ClusterNode implements AutoCloseable {
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final int DOUBLED_MAX = 2;
+    private static final int FIRST_LABEL_ATTEMPTS = 3;
 
     private final NodeConfig config;
     private final Clock clock;
@@ -73,12 +74,14 @@ final class ClusterNode implements AutoCloseable {
     /// @return the port
     int start() {
         int port = endpoints.open(vertx, config.port());
+        showBeforeJoining();
         Thread.ofVirtual().name("beat").start(() -> every(config.beat(), this::beat));
         Thread.ofVirtual().name("agent").start(this::poll);
         Thread.ofVirtual().name("tick").start(() -> every(TICK, sessions::tick));
         Thread.ofVirtual().name("alive").start(() -> every(config.heartbeat(), agent::sayAlive));
-        Thread.ofVirtual().name("scale-in").start(() -> every(config.heartbeat(), this::removeScaledIn));
-        Thread.ofVirtual().name("show").start(() -> every(TICK, this::show));
+        // Virtual threads are not pre-empted, so a busy Kubernetes client on one of them would delay the beats.
+        Thread.ofPlatform().daemon().name("scale-in").start(() -> every(config.heartbeat(), this::removeScaledIn));
+        Thread.ofPlatform().daemon().name("show").start(() -> every(TICK, this::show));
         return port;
     }
 
@@ -147,6 +150,14 @@ final class ClusterNode implements AutoCloseable {
                 cluster.evict(count);
                 agent.evict(count);
             });
+        }
+    }
+
+    /// The first call to Kubernetes can stall a new process for longer than a lease, so the node makes it before the
+    /// cluster relies on its vote. It also joins if Kubernetes cannot be reached.
+    private void showBeforeJoining() {
+        for (int attempt = 0; attempt < FIRST_LABEL_ATTEMPTS && shown.isEmpty(); attempt++) {
+            show();
         }
     }
 

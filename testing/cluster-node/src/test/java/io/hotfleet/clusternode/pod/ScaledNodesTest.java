@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,21 @@ class ScaledNodesTest {
     void end() {
         cluster.close();
         patch.close();
+    }
+
+    @Test
+    void aNodeJoinsOnlyAfterThreeCallsToAKubernetesThatDoesNotAnswer() {
+        cluster = new TestCluster(disk, Map.of("hotfleet.node.voters", "sql-0"));
+        List<String> phases = new CopyOnWriteArrayList<>();
+        cluster.pod.answers = () -> {
+            phases.add(cluster.shown("sql-0").phase());
+            return false;
+        };
+
+        cluster.start("sql-0");
+
+        cluster.await("a ready node", () -> cluster.ready() == 1);
+        assertThat(phases).startsWith("booting", "booting", "booting");
     }
 
     @Test
