@@ -294,8 +294,8 @@ public enum DiagnosticCode {
                     + "both: {machines}"),
     GROUP_MEMBERS_EXCLUDED(
             WARNING,
-            "{group}: these members are not in the fleet, so Hotfleet cannot keep their restarts apart from "
-                    + "those of the others: {machines}"),
+            "{group}: the files omit or exclude these members. Unless they remain in this group of a live fleet, "
+                    + "Hotfleet cannot keep their restarts apart from those of the others: {machines}"),
     DOMAIN_CONTROLLERS_NOT_GROUPED(
             WARNING,
             "These domain controllers may restart at the same time as the others; list those of each domain "

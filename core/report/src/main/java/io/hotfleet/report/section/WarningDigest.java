@@ -5,10 +5,10 @@ import static io.hotfleet.report.wording.Language.tr;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.report.wording.Language;
+import io.hotfleet.report.wording.WarningCodes;
 import io.hotfleet.report.wording.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,8 +56,7 @@ public record WarningDigest(List<String> lines, boolean complete) {
 
     /// @param english the warnings, of which some may have no diagnostic
     public static WarningDigest of(List<String> english, List<Diagnostic> diagnostics) {
-        Map<String, Diagnostic> coded = new HashMap<>();
-        diagnostics.forEach(diagnostic -> coded.put(diagnostic.message(), diagnostic));
+        Map<String, Diagnostic> coded = WarningCodes.byEnglish(diagnostics);
         List<String> texts = Language.warnings(english, diagnostics);
         Map<Object, Alike> groups = new LinkedHashMap<>();
         for (int index = 0; index < english.size(); index++) {

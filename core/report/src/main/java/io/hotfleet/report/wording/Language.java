@@ -185,7 +185,8 @@ public enum Language {
             return english.stream().map(Sentence::of).toList();
         }
         Map<String, Sentence> translated = new HashMap<>();
-        diagnostics.forEach(diagnostic -> translated.put(diagnostic.message(), language.sentence(diagnostic)));
+        WarningCodes.byEnglish(diagnostics)
+                .forEach((text, diagnostic) -> translated.put(text, language.sentence(diagnostic)));
         return english.stream()
                 .map(warning -> translated.computeIfAbsent(warning, text -> Sentence.of(language.stored(text, null))))
                 .toList();

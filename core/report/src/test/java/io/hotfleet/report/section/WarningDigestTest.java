@@ -31,6 +31,24 @@ class WarningDigestTest {
     }
 
     @Test
+    void storedWarningsInAFormerWordingAreStillGroupedAndTranslated() {
+        List<Diagnostic> diagnostics = List.of(
+                Diagnostic.of(DiagnosticCode.PRODUCT_UNSUPPORTED, "Windows Server 2008")
+                        .about("a"),
+                Diagnostic.of(DiagnosticCode.PRODUCT_UNSUPPORTED, "Windows Server 2003")
+                        .about("b"));
+        List<String> stored = List.of(
+                "Excluded because Windows Server 2008 does not support hotpatching: a",
+                "Excluded because Windows Server 2003 does not support hotpatching: b");
+
+        assertThat(WarningDigest.of(stored, diagnostics).lines())
+                .containsExactly(stored.getFirst() + " (and 1 more like this: b)");
+        assertThat(Language.DE.render(() -> Language.warnings(stored, diagnostics)))
+                .hasSize(2)
+                .allMatch(warning -> warning.startsWith("Ausgeschlossen, weil"));
+    }
+
+    @Test
     void noLostProtectionIsOmittedHoweverManyThereAre() {
         List<Diagnostic> lost = sample(
                 DiagnosticCode.WITNESS_OFFLINE,
