@@ -55,7 +55,14 @@ public final class Candidacy {
         answers.forEach(answer -> knownTerm = Math.max(knownTerm, answer.term()));
         List<VoteRequest.Answer> all = new ArrayList<>(answers);
         all.add(state.ballot().own());
-        return ask.isWon(all);
+        return ask.isWon(all) && !isOvertaken(ask);
+    }
+
+    /// Whether another election has reached this node since it sent a probe. Standing now would depose the winner.
+    private boolean isOvertaken(VoteRequest ask) {
+        Ballot ballot = state.ballot();
+        return ask.probe()
+                && (ballot.term() >= ask.term() || !ballot.membership().equals(ask.membership()));
     }
 
     /// Counts the votes of [#stand]; what was asked for in an earlier term counts nothing.

@@ -173,10 +173,14 @@ final class ClusterProtocol {
     /// @return whether it was elected
     private boolean stand(VoteRequest probe) {
         List<VoteRequest.Answer> would = peersOf(probe);
-        if (!local.vote(elector -> elector.candidacy().wins(probe, would))) {
+        Optional<VoteRequest> standing =
+                local.vote(elector -> elector.candidacy().wins(probe, would)
+                        ? Optional.of(elector.candidacy().stand(probe))
+                        : Optional.empty());
+        if (standing.isEmpty()) {
             return false;
         }
-        VoteRequest ask = local.vote(elector -> elector.candidacy().stand(probe));
+        VoteRequest ask = standing.get();
         List<VoteRequest.Answer> answers = peersOf(ask);
         boolean elected = local.vote(elector -> elector.candidacy().elect(ask, answers, Timing.nowMs()));
         if (elected) {

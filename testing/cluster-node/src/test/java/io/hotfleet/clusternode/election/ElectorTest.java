@@ -2,6 +2,7 @@ package io.hotfleet.clusternode.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -120,6 +121,21 @@ class ElectorTest {
         assertThat(ring.takeOver("c", last)).isFalse();
 
         assertThat(ring.serving()).containsExactly("b");
+    }
+
+    @Test
+    void aProbeThatAnotherHandOverOvertakesDoesNotLeadToAnElection() {
+        OwnerBeat last = ring.giveUp("a").orElseThrow();
+        Candidacy slow = ring.up.get("c").candidacy();
+        VoteRequest probe = slow.probeFor(last).orElseThrow();
+        List<VoteRequest.Answer> answers = List.of(ring.up.get("a").judge(probe, ring.nowMs));
+        assertThat(slow.wins(probe, answers)).isTrue();
+
+        assertThat(ring.takeOver("b", last)).isTrue();
+        assertThat(slow.wins(probe, answers)).as("after its vote for b").isFalse();
+
+        ring.run(Ring.TIMING.beatMs());
+        assertThat(slow.wins(probe, answers)).as("while b serves").isFalse();
     }
 
     @Test
