@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.hotfleet.scenarios.kubernetes.PodCluster;
 import io.hotfleet.scenarios.kubernetes.Pods;
+import io.hotfleet.scenarios.suite.LiveFleet;
 import io.hotfleet.scenarios.suite.Outcome;
 import io.hotfleet.scenarios.suite.Suite;
 import io.hotfleet.stack.Service;
@@ -20,12 +21,14 @@ final class Scaling implements Disturbance {
 
     private final Suite suite;
     private final PodCluster cluster;
+    private final LiveFleet fleet;
     private int wanted = PodCluster.NODES;
     private int largest;
 
     Scaling(BaselineMonth baseline) {
         this.suite = baseline.suite();
         this.cluster = baseline.cluster();
+        this.fleet = baseline.pods();
     }
 
     @Override
@@ -35,6 +38,19 @@ final class Scaling implements Disturbance {
         } else if (wanted == MORE && isReady()) {
             largest = voters();
             scale(FEWER);
+        } else if (isOver() && voters() == FEWER) {
+            liftRetirementHolds();
+        }
+    }
+
+    /// A node that is scaled in during its restart holds its cluster, until an operator confirms that it has left.
+    private void liftRetirementHolds() {
+        for (JsonNode hold : fleet.patch().get(fleet.path("/holds")).path("items")) {
+            String name = hold.path("hold").asText();
+            if (name.startsWith("retirement-")) {
+                Messages.print("lifting the hold %s, because the pod and its vote are gone".formatted(name));
+                fleet.patch().delete(fleet.path("/holds/" + name));
+            }
         }
     }
 
