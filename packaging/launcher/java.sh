@@ -8,7 +8,8 @@
 readonly JAVA_OPTIONS=(-XX:MaxRAMPercentage=75 -XX:InitialRAMPercentage=0 -XX:+UseCompressedOops
   -XX:-UseBASE64Intrinsics -Xlog:disable)
 # Only with a start cache: the class archive of a linked runtime does not cover compact headers, and Java 21 lacks them.
-readonly CACHED_OPTIONS=(-XX:+UseCompactObjectHeaders)
+# Cached adapters are machine code, which crashes Java after a move to an older processor (JDK-8388703).
+readonly CACHED_OPTIONS=(-XX:+UseCompactObjectHeaders -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching)
 readonly COLLECTOR_OPTIONS=(-XX:+UseSerialGC -XX:NewSize=48m -XX:NewRatio=8)
 # On few cores the optimising compiler competes with the work. With these limits it takes only hot methods, and spends
 # less time on each; without it, a large rehearsal takes much longer.

@@ -2,6 +2,7 @@ package io.hotfleet.images;
 
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.postgres.Folders;
+import io.hotfleet.stack.process.ServiceJvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,8 +22,10 @@ import java.util.stream.Stream;
 /// @param cache its ahead-of-time cache, which may not be there yet
 record StagedService(String module, Path app, Path cache) {
     /// SECURITY.md explains why the Base64 intrinsics are off.
-    static final List<String> JVM_OPTIONS =
-            List.of("-XX:+UseSerialGC", "-XX:+UseCompactObjectHeaders", "-XX:-UseBASE64Intrinsics");
+    static final List<String> JVM_OPTIONS = Stream.concat(
+                    Stream.of("-XX:+UseSerialGC", "-XX:+UseCompactObjectHeaders", ServiceJvm.NO_BASE64_INTRINSICS),
+                    ServiceJvm.PORTABLE_CACHE.stream())
+            .toList();
 
     private static final String JAR = "quarkus-run.jar";
     /// The time that the image's files have.

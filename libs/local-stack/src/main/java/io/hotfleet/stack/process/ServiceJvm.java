@@ -26,6 +26,11 @@ public record ServiceJvm(String module, Path jar) {
     /// Works around CVE-2026-114938; see SECURITY.md.
     public static final String NO_BASE64_INTRINSICS = "-XX:-UseBASE64Intrinsics";
 
+    /// Neither stores machine code in a start cache nor loads it from one. Java does not check that the processor has
+    /// that code's instructions, so an image or a virtual machine would crash on an older processor (JDK-8388703).
+    public static final List<String> PORTABLE_CACHE =
+            List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching");
+
     private static final List<String> OPTIONS = List.of(
             "-XX:+UseSerialGC",
             "-XX:+ExitOnOutOfMemoryError",
@@ -120,6 +125,7 @@ public record ServiceJvm(String module, Path jar) {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add(heap(module));
         command.addAll(OPTIONS);
+        command.addAll(PORTABLE_CACHE);
         command.addAll(own(module));
         if (!module.equals("patch-service")) {
             command.add(SMALL_HEAP);

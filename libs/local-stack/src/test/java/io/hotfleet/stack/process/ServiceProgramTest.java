@@ -51,7 +51,7 @@ class ServiceProgramTest {
         Files.setLastModifiedTime(cache, FileTime.from(BUILT.plusSeconds(1)));
 
         packageJar(BUILT);
-        assertThat(program(Choice.AUTO).command()).contains("-XX:AOTCache=" + cache);
+        assertThat(program(Choice.AUTO).command()).contains("-XX:AOTCache=" + cache, "-XX:-AOTAdapterCaching");
 
         packageJar(BUILT.plusSeconds(2));
         assertThat(program(Choice.AUTO).command()).noneMatch(option -> option.contains("AOTCache"));

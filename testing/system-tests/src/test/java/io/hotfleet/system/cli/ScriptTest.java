@@ -186,7 +186,7 @@ class ScriptTest {
         assertThat(log("java").getLast()).doesNotContain("AOTCache", "hotfleet.launcher");
 
         run(false, "--version");
-        assertThat(log("java").getLast()).contains("-XX:AOTCache=");
+        assertThat(log("java").getLast()).contains("-XX:AOTCache=", "-XX:-AOTAdapterCaching");
         assertThat(built()).containsExactly("cli");
     }
 
