@@ -1,5 +1,6 @@
 package io.hotfleet.access;
 
+import java.io.IOException;
 import java.security.Key;
 import java.time.Duration;
 import java.util.List;
@@ -10,6 +11,7 @@ import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.jwx.JsonWebStructure;
 import org.jose4j.keys.resolvers.HttpsJwksVerificationKeyResolver;
 import org.jose4j.keys.resolvers.VerificationKeyResolver;
+import org.jose4j.lang.JoseException;
 import org.jose4j.lang.UnresolvableKeyException;
 
 /// The keys that an issuer publishes. They are read again when a token names one that is not known yet, and kept for a
@@ -22,15 +24,26 @@ final class PublishedKeys implements VerificationKeyResolver {
 
     private static final Duration KEPT_WHILE_AWAY = Duration.ofHours(12);
 
+    private final HttpsJwks published;
     private final VerificationKeyResolver keys;
     private final Semaphore waiting = new Semaphore(WAITING_MAX);
 
     PublishedKeys(String address, SimpleGet get) {
-        HttpsJwks published = new HttpsJwks(address);
+        this.published = new HttpsJwks(address);
         published.setSimpleHttpGet(get);
         published.setRefreshReprieveThreshold(ASKED_AGAIN_AFTER_MS);
         published.setRetainCacheOnErrorDuration(KEPT_WHILE_AWAY.toSeconds());
         this.keys = new HttpsJwksVerificationKeyResolver(published);
+    }
+
+    /// Fetches the keys now. A process's first TLS connection can take seconds, and every new token would wait for it.
+    PublishedKeys prefetched() {
+        try {
+            published.refresh();
+        } catch (IOException | JoseException e) {
+            // The first token fetches them again, and its caller is told if that fails too.
+        }
+        return this;
     }
 
     /// A key may have come just after the issuer was asked: its token waits until the issuer may be asked again.

@@ -47,7 +47,7 @@ public record ServiceAccounts(Path folder, String keys) {
                     TokenVerifier.UNCHECKED.processToClaims(read("token")).getIssuer(),
                     TokenIssuer.AUDIENCE,
                     new ClaimMapping.Accounts(read("namespace"), Set.copyOf(services), users),
-                    new PublishedKeys(keys, this::get),
+                    new PublishedKeys(keys, this::get).prefetched(),
                     Set.of());
         } catch (InvalidJwtException | MalformedClaimException e) {
             // without the cause, which quotes the token

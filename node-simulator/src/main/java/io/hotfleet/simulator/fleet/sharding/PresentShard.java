@@ -54,8 +54,10 @@ public class PresentShard {
         return taken(simulators.scale(replicas));
     }
 
+    /// The first call to Kubernetes is slow and occupies an event loop, so it is made before the pod takes requests.
     void begin(@Observes StartupEvent event) {
         if (simulators.pod().isPresent()) {
+            count();
             thread = ServiceThread.start("share", this::run);
         }
     }
@@ -80,9 +82,9 @@ public class PresentShard {
     }
 
     private void run() {
-        do {
+        while (rested()) {
             count();
-        } while (rested());
+        }
     }
 
     private synchronized Size taken(Size size) {

@@ -29,6 +29,17 @@ class PresentShardTest {
     }
 
     @Test
+    void theShareIsKnownBeforeTheServiceTakesRequests() {
+        PresentShard shares = shares(new FakeSimulators(0, 3));
+
+        shares.begin(null);
+        Shard atStart = shares.present();
+        shares.end(null);
+
+        assertThat(atStart).isEqualTo(new Shard(0, 3));
+    }
+
+    @Test
     void beforeTheFirstAnswerNoNodeIsLeftOut() {
         FakeSimulators silent = new FakeSimulators(2, 5);
         silent.fallSilent();
