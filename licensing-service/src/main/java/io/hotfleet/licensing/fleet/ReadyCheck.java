@@ -6,6 +6,7 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.sqlclient.Pool;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
+import java.util.concurrent.TimeoutException;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Readiness;
 
@@ -19,6 +20,9 @@ class ReadyCheck implements AsyncHealthCheck {
     /// Shorter than any probe waits, so that it gets an answer and not its own timeout.
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(2);
 
+    private static final String TOO_SLOW = "no response within " + ANSWER_WITHIN.toSeconds()
+            + " s; the database is slow or unreachable, or all connections are busy";
+
     private final Pool pool;
 
     ReadyCheck(Pool pool) {
@@ -30,7 +34,7 @@ class ReadyCheck implements AsyncHealthCheck {
         return Sql.run(pool, ASK)
                 .ifNoItem()
                 .after(ANSWER_WITHIN)
-                .fail()
+                .failWith(() -> new TimeoutException(TOO_SLOW))
                 .map(_ -> HealthCheckResponse.up(NAME))
                 .onFailure()
                 .recoverWithItem(ReadyCheck::down);

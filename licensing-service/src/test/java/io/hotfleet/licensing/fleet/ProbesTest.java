@@ -5,16 +5,36 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.licensing.Rest;
 import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @QuarkusTest
 class ProbesTest {
+    @Inject
+    DataSource source;
+
     @ParameterizedTest
     @CsvSource({"live", "ready", "started"})
     void probesAreUp(String probe) {
         assertThat(Rest.get("/q/health/" + probe).getString("status")).isEqualTo("UP");
+    }
+
+    @Test
+    void aSlowDatabaseIsGivenAsTheReason() throws SQLException {
+        try (Connection connection = source.getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("begin; lock table fleet");
+            ValidatableResponse ready = given().get("/q/health/ready").then();
+            statement.execute("rollback");
+
+            assertThat(ready.statusCode(503).extract().asString()).contains("no response within 2 s");
+        }
     }
 
     @Test
