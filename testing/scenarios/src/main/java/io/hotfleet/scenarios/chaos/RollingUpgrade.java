@@ -54,7 +54,7 @@ final class RollingUpgrade implements Disturbance {
         }
         rehearse();
         if (!begun && since.minus(probesAnswered).compareTo(SETTLING) >= 0) {
-            Messages.print("restarting all three services, one pod at a time");
+            Messages.print("restarting all three services at once, each one pod at a time");
             ASKED.forEach(service -> before.put(service, seen(service)));
             suite.services().forEach(Workload::restart);
             begun = true;

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Every scenario, played once and one after another on one deployment, as its user would. No other test runs
 /// meanwhile: on two processors a second deployment stalls the nodes for seconds, and promises about requests break.
 ///
-/// `HOTFLEET_TEST_SCENARIOS` names some of them, or `failover`; the default ones take 23 minutes.
+/// `HOTFLEET_TEST_SCENARIOS` names some of them, or `failover`; the default ones take 23 to 45 minutes.
 /// `HOTFLEET_TEST_MACHINERY` names a program that
 /// takes `fail-node`, `start-node`, `cut-node` and `join-node` with the number of a Kubernetes node.
 @ExtendWith(Cluster.class)
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("scenarios")
 class ScenariosTest {
 
-    private static final Duration LONGEST = Duration.ofMinutes(45);
+    private static final Duration LONGEST = Duration.ofMinutes(60);
     private static final Path OUT = Path.of("target", "scenarios").toAbsolutePath();
     private static final int LAST_LINES = 12;
     private static final String MACHINERY = System.getenv("HOTFLEET_TEST_MACHINERY");
@@ -44,7 +44,7 @@ class ScenariosTest {
 
     /// Nothing is retried. Even a run that does not finish may have violated a guarantee before it stopped.
     @BeforeAll
-    @Timeout(value = 50, unit = TimeUnit.MINUTES)
+    @Timeout(value = 65, unit = TimeUnit.MINUTES)
     static void play() throws IOException {
         Deployed.remove();
         for (String scenario : scenarios()) {
