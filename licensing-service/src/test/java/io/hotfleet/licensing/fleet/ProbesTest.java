@@ -48,6 +48,7 @@ class ProbesTest {
         Rest.json("{}").post("/api/v1/eligibility").then().statusCode(200);
         Rest.json("[]").put("/api/v1/fleets/nobody/machines").then().statusCode(404);
         Rest.json("{}").post("/api/v1/fleets/nobody/entitlements").then().statusCode(400);
+        given().get("/api/v1/fleets/nobody/entitlements/revision").then().statusCode(404);
 
         assertThat(given().get("/q/metrics").then().statusCode(200).extract().asString())
                 .contains(
