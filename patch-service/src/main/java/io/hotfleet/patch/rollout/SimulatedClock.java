@@ -6,6 +6,7 @@ import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.planner.store.PauseTables;
 import io.hotfleet.patch.planner.store.RequestTables;
+import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.ring.RolloutGates;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutState;
@@ -70,6 +71,9 @@ record SimulatedClock(LiveTransaction in) {
             RolloutGates.Entry gate = rollout.gate(known.plan().definition().policy());
             boolean active = gate.status() == RolloutGates.Status.ACTIVE;
             long next = rollout.rings().nextSoakEnd(known.plan().definition().policy(), minute);
+            if (active) {
+                soakEnds = Math.min(soakEnds, awaitedSoakEnds(rollout.clearance(), minute));
+            }
             if (active && next < Minutes.NEVER) {
                 soakEnds = Math.min(soakEnds, next);
             } else if (active || gate.status() == RolloutGates.Status.HALTED) {
@@ -102,6 +106,12 @@ record SimulatedClock(LiveTransaction in) {
             due--;
         }
         return new ClockSkip(minute, paused, work.getBoolean(0), waiting, due, soakEnds, release);
+    }
+
+    /// When a wait for pilots or for another product's ring ends; or NEVER. That product's rollout may have finished,
+    /// so that it no longer shows the soak. A suspected update waits for a person instead.
+    static long awaitedSoakEnds(Clearance clearance, long minute) {
+        return clearance.suspicion() == null && clearance.review() > minute ? clearance.review() : Minutes.NEVER;
     }
 
     /// Skipping from one window to the next would let deadlines pass before a person can approve or resume. A rollout

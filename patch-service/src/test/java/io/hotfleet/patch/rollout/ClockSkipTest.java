@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.rollout.Waiting;
 import io.hotfleet.planner.wait.WaitCode;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +53,22 @@ class ClockSkipTest {
                 };
         Waiting waiting = new Waiting(situation.equals("approval") ? WaitCode.APPROVAL : WaitCode.HOLD, why, null);
         return new Rollout(null, 0, state, 0, 0, 1, new int[0], null, waiting, null, null, null, null);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, false, 500", "100, false, -1", "-1, false, -1", "500, true, -1"})
+    void skipsToTheEndOfAnotherProductsSoakUnlessTheUpdateIsSuspected(long review, boolean suspected, long end) {
+        Message why = Message.verbatim("another product");
+        Clearance clearance = new Clearance(
+                0,
+                Map.of(),
+                Map.of(),
+                Set.of(),
+                suspected ? new Clearance.Suspicion(why, Set.of(), 0) : null,
+                minute(review),
+                new Clearance.RingWait(2, false, why));
+
+        assertThat(SimulatedClock.awaitedSoakEnds(clearance, 100)).isEqualTo(minute(end));
     }
 
     /// All at minute 100; -1 stands for never.
