@@ -7,7 +7,9 @@ import io.hotfleet.system.stack.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -122,6 +124,27 @@ class GuardsTest {
     }
 
     @Test
+    void releasesShareAScriptOnlyForTheSameRequestsInTheSameOrder() {
+        Map<Release, List<Step>> recorded = new LinkedHashMap<>();
+        recorded.put(new Release("older"), steps("[{'call': 'a', 'shape': ['x']}, {'call': 'c', 'body': 1}]"));
+        recorded.put(new Release("newest"), steps("[{'call': 'a'}, {'call': 'b'}, {'call': 'c', 'body': 1}]"));
+        recorded.put(new Release("reordered"), steps("[{'call': 'b'}, {'call': 'a'}]"));
+        recorded.put(new Release("changed"), steps("[{'call': 'a'}, {'call': 'c', 'body': 2}]"));
+
+        assertThat(CallScript.covering(recorded))
+                .map(script -> script.calls().stream()
+                        .map(call -> call.stream()
+                                .map(one -> one.release() + " " + one.step().name())
+                                .toList())
+                        .toList()
+                        .toString())
+                .containsExactly(
+                        "[[newest a, older a], [newest b], [newest c, older c]]",
+                        "[[reordered b], [reordered a]]",
+                        "[[changed a], [changed c]]");
+    }
+
+    @Test
     void aChangedValueOrALostRowOfStoredData() {
         JsonNode recorded = Json.parse("{\"kb\": \"KB1\", \"detail\": \"a\", \"items\": [1, 2], \"keys\": [1]}");
         JsonNode today = Json.parse("{\"kb\": \"KB2\", \"detail\": \"b\", \"items\": [1], \"keys\": [2, 1]}");
@@ -200,6 +223,10 @@ class GuardsTest {
     private static List<String> removedFromApi(String document) {
         return PublicNames.removed(
                 ApiSurface.of("patch", Json.parse(DOCUMENT)), ApiSurface.of("patch", Json.parse(document)));
+    }
+
+    private static List<Step> steps(String json) {
+        return Step.listOf(Json.parse(json.replace('\'', '"')));
     }
 
     private static Set<String> shape(String response) {

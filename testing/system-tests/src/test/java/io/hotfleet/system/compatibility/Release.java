@@ -51,6 +51,9 @@ record Release(String commit) {
 
     /// The differences that `known-breaks.txt` does not list for this release.
     List<String> unlisted(Collection<String> differences) throws IOException {
+        if (differences.isEmpty()) {
+            return List.of();
+        }
         List<Pattern> known = Files.readAllLines(FOLDER.resolve("known-breaks.txt")).stream()
                 .filter(line -> line.startsWith(commit + " "))
                 .map(line -> wildcard(line.substring(commit.length()).strip()))

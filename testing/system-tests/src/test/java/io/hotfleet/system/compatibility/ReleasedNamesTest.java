@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.system.stack.Cli;
 import java.io.IOException;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,11 +13,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// The promises that can be checked from the checkout alone.
 @Tag("unit")
 class ReleasedNamesTest {
-    private static Checkout today;
+    private static Migrations migrations;
+    private static Set<String> names;
 
     @BeforeAll
     static void readCheckout() throws IOException {
-        today = Checkout.of(Cli.ROOT);
+        Checkout today = Checkout.of(Cli.ROOT);
+        migrations = Migrations.of(today);
+        names = PublicNames.of(today);
     }
 
     @ParameterizedTest
@@ -25,14 +29,14 @@ class ReleasedNamesTest {
         Migrations released = Migrations.parse(release.lines("migrations.txt"));
 
         assertThat(released.checksums()).isNotEmpty();
-        assertThat(Migrations.of(today).conflictsWith(released)).isEmpty();
+        assertThat(migrations.conflictsWith(released)).isEmpty();
     }
 
     @ParameterizedTest
     @MethodSource("io.hotfleet.system.compatibility.Release#all")
     void settingsProblemTypesKustomizePathsAndScriptParametersRemain(Release release) throws IOException {
         assertThat(release.lines("names.txt")).isNotEmpty();
-        assertThat(release.unlisted(PublicNames.removed(release.lines("names.txt"), PublicNames.of(today))))
+        assertThat(release.unlisted(PublicNames.removed(release.lines("names.txt"), names)))
                 .isEmpty();
     }
 }

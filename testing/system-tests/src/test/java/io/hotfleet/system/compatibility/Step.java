@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// One request or command of a script, with these fields:
 ///
@@ -32,6 +33,11 @@ record Step(JsonNode json) {
                 ? "hotfleet " + json.path("run").asText()
                 : json.path("call").asText();
         return json.has("note") ? line + " (" + json.path("note").asText() + ")" : line;
+    }
+
+    boolean sendsTheSameAs(Step other) {
+        return Stream.of("call", "run", "note", "body", "headers", "files", "hours", "keep", "match")
+                .allMatch(field -> json.path(field).equals(other.json.path(field)));
     }
 
     boolean isRead() {
