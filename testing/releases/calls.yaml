@@ -243,6 +243,78 @@ calls:
   - {run: fleet show compat --json, since: 5}
   - {call: patch-service DELETE /api/v1/fleets/compat, note: schedules, since: 5}
 
+  # ---- previews, paces, outages and an emergency during a freeze; the machines need restarts, so they stay frozen
+  - call: patch-service PUT /api/v1/fleets/compat
+    note: emergency
+    since: 6
+    body:
+      strategy: CUMULATIVE
+      clock: {at: 2025-02-11T19:00:00Z, factor: 60}
+      policy:
+        rings: [{name: test, machines: [app-1], soakMinutes: 60}, {name: broad, sharePercent: 100, pilot: false}]
+        ringWindows: {test: saturday 22:00-04:00, broad: sunday 22:00-04:00}
+        extraWindows: {test: thursday 19:00-23:00}
+        hotpatchSchedule: mon-fri 18:00-23:00
+        pilotRoles: all
+        freezes: [{name: audit, from: 2025-02-11, to: 2025-02-12}]
+  - {call: patch-service PUT /api/v1/fleets/compat/clusters, note: emergency, since: 6, body: [{cluster: sql, witness: none, nodes: [sql-1, sql-2]}]}
+  - call: patch-service PUT /api/v1/fleets/compat/machines
+    note: emergency
+    since: 6
+    body:
+      - {machine: app-1, product: windows-server-2025, kb: KB5050009}
+      - {machine: sql-1, product: windows-server-2025, kb: KB5050009, cluster: sql}
+      - {machine: sql-2, product: windows-server-2025, kb: KB5050009, cluster: sql}
+  - {call: patch-service GET /api/v1/fleets/compat/rollouts/2025-02-windows-server-2025, note: emergency, since: 6, until: {/body/waitingFor/code: WINDOW}}
+  - {call: patch-service GET /api/v1/fleets/compat/policy, note: extra windows, since: 6}
+  - {call: patch-service GET /api/v1/fleets/compat/paces, since: 6}
+  - {call: patch-service POST /api/v1/fleets/compat/change-preview, since: 6, body: {action: SET_MACHINE_WINDOW, name: app-1, window: {schedule: daily 01:00-05:00, zone: UTC}}}
+  - {call: patch-service POST /api/v1/fleets/compat/change-preview, note: a field is missing, since: 6, body: {action: SET_POLICY}}
+  - {call: patch-service GET /api/v1/fleets/compat/halted-commands, since: 6}
+  - {call: patch-service PUT /api/v1/fixed-cves, since: 6, body: [{product: windows-server-2025, kb: KB5051987, cves: [CVE-2099-0001]}]}
+  - {call: patch-service PUT /api/v1/exploited-cves, since: 6, body: [{cve: CVE-2099-0001, dateAdded: 2025-02-11}]}
+  - {call: 'patch-service POST /api/v1/fleets/compat/months/2025-02/acknowledge?reason=unused', since: 6, same: [/body/cves]}
+  - {call: patch-service POST /api/v1/fleets/compat/change-preview, note: expedite, since: 6, body: {action: EXPEDITE_FIX, fix: CVE-2099-0001, restartMinutes: 1440, passFreeze: true}}
+  - {call: 'patch-service POST /api/v1/fleets/compat/fixes/CVE-2099-0001/expedite?passFreeze=true&reason=exploited', since: 6}
+  - {call: patch-service DELETE /api/v1/fleets/compat/fixes/CVE-2099-0001/expedite, since: 6}
+  - {call: patch-service DELETE /api/v1/exploited-cves/CVE-2099-0001, since: 6}
+  - {call: patch-service DELETE /api/v1/fixed-cves/windows-server-2025/KB5051987, since: 6}
+  - call: patch-service POST /api/v1/fleets/compat/reports
+    note: outages
+    since: 6
+    body: [{machine: sql-1, seq: 1, outcome: OFFLINE}, {machine: sql-2, seq: 1, outcome: OFFLINE}]
+  - {call: patch-service GET /api/v1/fleets/compat/clusters/sql, since: 6, until: {/body/recentLosses/0: '*'}}
+  - call: patch-service PUT /api/v1/fleets/compat/machines/app-1/offered-updates
+    note: unknown release
+    since: 6
+    body: {restartPending: false, updates: [{kb: KB9100005, title: Security Update, classification: SECURITY, product: WINDOWS, mayRestart: true}]}
+  - {call: patch-service GET /api/v1/unknown-releases/KB9100005, since: 6}
+  - {call: 'patch-service POST /api/v1/unknown-releases/KB9100005?kind=OUT_OF_BAND', since: 6}
+  - {call: 'patch-service GET /api/v1/audit/count?fleet=compat', since: 6}
+  - {call: patch-service DELETE /api/v1/fleets/compat, note: emergency, since: 6}
+  - {call: patch-service DELETE /api/v1/releases/windows-server-2025/KB9100005, since: 6}
+
+  # ---- a scenario that fails; the command replaces the run that the request has started
+  - call: node-simulator POST /api/v1/scenarios
+    since: 6
+    files: {scenario.yaml: "fleet: compat-scenario\nservers: [{name: a, kb: KB5048667}]\nscenario: {from: 2025-01}\n"}
+  - run: simulate scenario.yaml --json - -q
+    since: 6
+    same: [/body/passed]
+    files:
+      scenario.yaml: |
+        fleet: compat-scenario
+        defaults: {kb: KB5048667}
+        clusters: [{name: sql, nodes: 3, witness: none}]
+        events: [{whenRestarting: sql-1, machine: sql-2, fault: power-loss}]
+        scenario: {from: 2025-01}
+  - {call: node-simulator GET /api/v1/scenarios/compat-scenario, since: 6, same: [/body/finished]}
+  - {call: 'node-simulator GET /api/v1/scenarios/compat-scenario?lang=de', since: 6, headers: {Accept: text/html}}
+  - {call: 'licensing-service GET /api/v1/entitlement-revisions?limit=1', since: 6, ignore: [/body/next]}
+  - {call: licensing-service POST /api/v1/fleets/compat-scenario/clock/follow, since: 6, body: {real: 2026-12-30T12:00:00Z, at: 2025-02-12T00:00:00Z, factor: 0}}
+  - {call: licensing-service DELETE /api/v1/fleets/compat-scenario/simulation, since: 6}
+  - {call: patch-service DELETE /api/v1/fleets/compat-scenario, since: 6}
+
   # ---- node-simulator
   - {call: node-simulator PUT /api/v1/fleets/compat, body: {seed: 11, from: 2025-07-09T02:00:00Z, nodes: [{names: 'web-[1-3]', kb: KB5062553}]}}
   - {call: node-simulator PUT /api/v1/fleets/compat, note: another body, body: {nodes: [{names: other}]}}
@@ -258,6 +330,7 @@ calls:
   - {call: node-simulator GET /api/v1/fleets/compat/nodes/web-2/timeline}
   - {call: node-simulator GET /api/v1/fleets/compat/nodes/web-2/updates}
   - {call: node-simulator GET /api/v1/fleets/compat/nodes/absent}
+  - {call: node-simulator POST /api/v1/fleets/compat/nodes/web-1/arc, since: 6, body: {connected: false}}
   - {call: node-simulator DELETE /api/v1/fleets/compat}
   - {call: node-simulator POST /api/v1/checks, files: {fleet.yaml: "fleet: compat\nservers: [{name: app-1, vbs: configured}]\n"}, body: {at: 2025-06-01}}
   - {call: node-simulator POST /api/v1/rehearsals, body: {fleet: {fleet: compat, servers: [{name: app-1}]}, from: 2025-01, to: 2025-01}, keep: {id: /body/id}, ignore: [/body/progress]}

@@ -551,6 +551,175 @@ write:
   - {call: licensing-service PUT /api/v1/fleets/faulty/clock, since: 5, body: {factor: 0}}
   - {call: patch-service PUT /api/v1/fleets/faulty/clock, since: 5, body: {factor: 0}}
 
+  # a finished scenario whose verdict has failed: a cluster without a witness lost its quorum
+  - call: node-simulator POST /api/v1/scenarios
+    since: 6
+    files:
+      scenario.yaml: |
+        fleet: scenario
+        defaults: {kb: KB5048667, window: "saturday 22:00-04:00 Europe/Berlin"}
+        clusters: [{name: sql, nodes: 3, witness: none}]
+        events: [{whenRestarting: sql-1, machine: sql-2, fault: power-loss}]
+        scenario: {from: 2025-01, expect: {quorumLosses: 0, notUpdated: 0}}
+  - {call: node-simulator GET /api/v1/scenarios/scenario, since: 6, until: {/body/finished: true, /body/figures/quorumLosses: 1}}
+
+  # outages before any update is due: the cluster and the group have each been down once, and sql-3 and dc-1 are still down
+  - {call: patch-service PUT /api/v1/fleets/outages, since: 6, body: {strategy: CUMULATIVE, clock: {at: 2025-02-01T00:00:00Z, factor: 0}}}
+  - {call: patch-service PUT /api/v1/fleets/outages/clusters, since: 6, body: [{cluster: sql, witness: none, nodes: [sql-1, sql-2, sql-3]}]}
+  - call: patch-service PUT /api/v1/fleets/outages/machines
+    since: 6
+    body:
+      - {machine: dc-1, product: windows-server-2025, kb: KB5050009}
+      - {machine: dc-2, product: windows-server-2025, kb: KB5050009}
+      - {machine: sql-1, product: windows-server-2025, kb: KB5050009, cluster: sql}
+      - {machine: sql-2, product: windows-server-2025, kb: KB5050009, cluster: sql}
+      - {machine: sql-3, product: windows-server-2025, kb: KB5050009, cluster: sql}
+  - {call: patch-service PUT /api/v1/fleets/outages/groups, since: 6, body: [{group: dcs, kind: domain-controllers, machines: [dc-1, dc-2]}]}
+  - {call: patch-service PUT /api/v1/fleets/outages/clock, since: 6, body: {factor: 7200}}
+  # This waits for 04:00, because a signal may be two hours ahead of the clock.
+  - call: patch-service POST /api/v1/fleets/outages/signals
+    since: 6
+    until: {/body/ignored: 0}
+    body: [{machine: dc-1, hour: 2025-02-01T06:00:00Z, services: [DNS]}]
+  - {call: patch-service PUT /api/v1/fleets/outages/clock, since: 6, body: {factor: 0}}
+  - call: patch-service POST /api/v1/fleets/outages/reports
+    since: 6
+    body:
+      - {machine: sql-1, seq: 1, at: 2025-02-01T01:10:00Z, outcome: RESTARTED, downSeconds: 600, cause: POWER_LOSS}
+      - {machine: sql-2, seq: 1, at: 2025-02-01T01:10:00Z, outcome: RESTARTED, downSeconds: 600, cause: POWER_LOSS}
+      - {machine: sql-1, seq: 2, at: 2025-02-01T02:10:00Z, outcome: RESTARTED, downSeconds: 600, cause: POWER_LOSS}
+      - {machine: sql-3, seq: 1, at: 2025-02-01T03:00:00Z, outcome: OFFLINE}
+      - {machine: dc-1, seq: 1, at: 2025-02-01T01:10:00Z, outcome: RESTARTED, downSeconds: 600, cause: CLEAN}
+      - {machine: dc-2, seq: 1, at: 2025-02-01T01:15:00Z, outcome: RESTARTED, downSeconds: 600, cause: CLEAN}
+      - {machine: dc-1, seq: 2, at: 2025-02-01T02:10:00Z, outcome: RESTARTED, downSeconds: 600, cause: CLEAN}
+      - {machine: dc-1, seq: 3, at: 2025-02-01T03:00:00Z, outcome: OFFLINE}
+  - {call: patch-service GET /api/v1/fleets/outages/clusters/sql, since: 6, until: {/body/quorumLosses: 1, /body/down/0: sql-3}}
+
+  # a stored suspicion: the pilot that February's update crashed is retired, and March's update has its command for the other pilot
+  - call: patch-service PUT /api/v1/fleets/suspected
+    since: 6
+    body:
+      strategy: CUMULATIVE
+      clock: {at: 2025-03-11T13:00:00Z, factor: 0}
+      policy:
+        rings: [{name: test, machines: ['test-*'], soakMinutes: 2}, {name: broad, sharePercent: 100}]
+        failureGate: {number: 0, auto: true}
+  - call: patch-service PUT /api/v1/fleets/suspected/machines
+    since: 6
+    body:
+      - {machine: test-1, product: windows-server-2025, kb: KB5050009}
+      - {machine: test-2, product: windows-server-2025, kb: KB5050009}
+      - {machine: app-1, product: windows-server-2025, kb: KB5050009}
+  - {call: patch-service PUT /api/v1/fleets/suspected/clock, since: 6, body: {factor: 60}}
+  - {call: 'patch-service GET /api/v1/fleets/suspected/changes?machine=test-1', since: 6, until: {/body/items/0: '*'}, keep: {id: /body/items/0/id}}
+  - call: patch-service POST /api/v1/fleets/suspected/reports
+    since: 6
+    body: '[{"machine": "test-1", "seq": 1, "command": ${id}, "kb": "KB5051987", "outcome": "RESTARTED"}]'
+  - call: patch-service POST /api/v1/fleets/suspected/reports
+    since: 6
+    body: [{machine: test-1, seq: 2, kb: KB5051987, outcome: RESTARTED, state: restarted without a command, cause: STOP_ERROR}]
+  - {call: patch-service GET /api/v1/fleets/suspected/rollouts/2025-02-windows-server-2025, since: 6, until: {/body/state: STOPPED}}
+  - {call: patch-service DELETE /api/v1/fleets/suspected/machines/test-1, since: 6}
+  - {call: patch-service PUT /api/v1/fleets/suspected/clock, since: 6, body: {factor: 3600}}
+  - {call: patch-service GET /api/v1/fleets/suspected/rollouts/2025-03-windows-server-2025, since: 6, until: {/status: 200}}
+  - {call: patch-service PUT /api/v1/fleets/suspected/clock, since: 6, body: {factor: 60}}
+  - {call: 'patch-service GET /api/v1/fleets/suspected/changes?machine=test-2', since: 6, until: {/body/items/0/kb: KB5053598}}
+  - {call: patch-service PUT /api/v1/fleets/suspected/clock, since: 6, body: {factor: 0}}
+
+  # a ring's extra window and the window for hotpatches are open, the machines' own windows are not, and a hold keeps everything still
+  - {call: licensing-service PUT /api/v1/fleets/windowed, since: 6, body: {clock: {at: 2025-02-11T17:00:00Z, factor: 0}}}
+  - call: licensing-service PUT /api/v1/fleets/windowed/machines
+    since: 6
+    body:
+      - {machine: web-1, facts: {product: windows-server-2025, edition: standard, platform: on-premises, osBuild: released, installOption: desktop,
+         firmware: uefi-secure-boot, vbs: running, hotPatchTable: 'on', arc: connected, subscription: active, licence: enabled, optIn: true,
+         updateSource: windows-update, cores: 8, kb: KB5050009, roles: []}}
+      - {machine: legacy-1, facts: {product: windows-server-2025, vbs: 'off'}}
+      - {machine: test-1, facts: {product: windows-server-2025, vbs: 'off'}}
+  - {call: licensing-service POST /api/v1/fleets/windowed/entitlements, since: 6, body: {page: {limit: 1000}}, keep: {signed: /body/jws}}
+  - call: patch-service PUT /api/v1/fleets/windowed
+    since: 6
+    body:
+      strategy: HOTPATCH
+      clock: {at: 2025-02-11T19:00:00Z, factor: 0}
+      policy:
+        zone: Europe/Berlin
+        rings: [{name: test, machines: ['test-*']}, {name: broad, sharePercent: 100, pilot: false}]
+        ringWindows: {test: saturday 22:00-04:00, broad: sunday 22:00-04:00}
+        extraWindows: {test: tuesday 19:00-06:00}
+        hotpatchSchedule: mon-fri 18:00-07:00
+  - call: patch-service PUT /api/v1/fleets/windowed/machines
+    since: 6
+    body:
+      - {machine: legacy-1, product: windows-server-2025, kb: KB5050009}
+      - {machine: test-1, product: windows-server-2025, kb: KB5050009}
+      - {machine: web-1, product: windows-server-2025, kb: KB5050009, eligible: true}
+  - {call: patch-service PUT /api/v1/fleets/windowed/entitlements, since: 6, body: {jws: '${signed}'}}
+  - {call: patch-service PUT /api/v1/fleets/windowed/holds/backup, since: 6, body: {reason: backup}}
+  - {call: patch-service PUT /api/v1/fleets/windowed/clock, since: 6, body: {factor: 60}}
+  - {call: patch-service GET /api/v1/fleets/windowed/rollouts/2025-02-windows-server-2025, since: 6, until: {/status: 200}}
+  - {call: patch-service PUT /api/v1/fleets/windowed/clock, since: 6, body: {factor: 0}}
+
+  # the expedite of an exploited CVE passes a freeze: one node has its hotpatch command, and the pilot that needs a restart waits
+  - {call: licensing-service PUT /api/v1/fleets/expedited, since: 6, body: {clock: {at: 2025-02-11T17:00:00Z, factor: 0}}}
+  - call: licensing-service PUT /api/v1/fleets/expedited/machines
+    since: 6
+    body:
+      - {machine: test-1, facts: {product: windows-server-2025, edition: standard, platform: on-premises, osBuild: released, installOption: desktop,
+         firmware: uefi-secure-boot, vbs: running, hotPatchTable: 'on', arc: connected, subscription: active, licence: enabled, optIn: true,
+         updateSource: windows-update, cores: 8, kb: KB5050009, roles: []}}
+      - {machine: sql-1, facts: {product: windows-server-2025, edition: standard, platform: on-premises, osBuild: released, installOption: desktop,
+         firmware: uefi-secure-boot, vbs: running, hotPatchTable: 'on', arc: connected, subscription: active, licence: enabled, optIn: true,
+         updateSource: windows-update, cores: 8, kb: KB5050009, roles: []}}
+      - {machine: sql-2, facts: {product: windows-server-2025, edition: standard, platform: on-premises, osBuild: released, installOption: desktop,
+         firmware: uefi-secure-boot, vbs: running, hotPatchTable: 'on', arc: connected, subscription: active, licence: enabled, optIn: true,
+         updateSource: windows-update, cores: 8, kb: KB5050009, roles: []}}
+      - {machine: test-2, facts: {product: windows-server-2025, vbs: 'off'}}
+  - {call: licensing-service POST /api/v1/fleets/expedited/entitlements, since: 6, body: {page: {limit: 1000}}, keep: {signed: /body/jws}}
+  - {call: patch-service PUT /api/v1/fixed-cves, since: 6, body: [{product: windows-server-2025, kb: KB5052105, cves: [CVE-2099-0001]}, {product: windows-server-2025, kb: KB5051987, cves: [CVE-2099-0001]}]}
+  - {call: patch-service PUT /api/v1/exploited-cves, since: 6, body: [{cve: CVE-2099-0001, dateAdded: 2025-02-11}]}
+  - call: patch-service PUT /api/v1/fleets/expedited
+    since: 6
+    body:
+      strategy: HOTPATCH
+      clock: {at: 2025-02-11T19:00:00Z, factor: 0}
+      policy:
+        rings: [{name: test, machines: ['test-*'], soakMinutes: 1440}, {name: broad, sharePercent: 100}]
+        freezes: [{name: audit, from: 2025-02-11, to: 2025-02-14}]
+  - {call: patch-service PUT /api/v1/fleets/expedited/clusters, since: 6, body: [{cluster: sql, witness: cloud, nodes: [sql-1, sql-2]}]}
+  - call: patch-service PUT /api/v1/fleets/expedited/machines
+    since: 6
+    body:
+      - {machine: sql-1, product: windows-server-2025, kb: KB5050009, eligible: true, cluster: sql}
+      - {machine: sql-2, product: windows-server-2025, kb: KB5050009, eligible: true, cluster: sql}
+      - {machine: test-1, product: windows-server-2025, kb: KB5050009, eligible: true}
+      - {machine: test-2, product: windows-server-2025, kb: KB5050009}
+  - {call: patch-service PUT /api/v1/fleets/expedited/entitlements, since: 6, body: {jws: '${signed}'}}
+  - {call: patch-service PUT /api/v1/fleets/expedited/clock, since: 6, body: {factor: 60}}
+  - {call: patch-service GET /api/v1/fleets/expedited/rollouts/2025-02-windows-server-2025, since: 6, until: {/status: 200}}
+  - {run: rollout expedite expedited CVE-2099-0001 --soak 1m --pass-freeze --reason exploited --yes, since: 6}
+  - {call: 'patch-service GET /api/v1/fleets/expedited/changes?machine=test-1', since: 6, until: {/body/items/0: '*'}, keep: {id: /body/items/0/id}}
+  - call: patch-service POST /api/v1/fleets/expedited/reports
+    since: 6
+    body: '[{"machine": "test-1", "seq": 1, "command": ${id}, "kb": "KB5052105", "outcome": "INSTALLED", "vbs": "running"}]'
+  - {call: 'patch-service GET /api/v1/fleets/expedited/changes?machine=sql-1', since: 6, until: {/body/items/0: '*'}}
+  - {call: patch-service PUT /api/v1/fleets/expedited/clock, since: 6, body: {factor: 0}}
+
+  # an acknowledged month, an offered update that the catalogue lacks, and a held request that passes a freeze
+  - call: patch-service PUT /api/v1/fleets/acknowledged
+    since: 6
+    body: {strategy: CUMULATIVE, clock: {at: 2025-02-11T19:00:00Z, factor: 0}, policy: {freezes: [{name: audit, from: 2025-02-11, to: 2025-02-14}]}}
+  - {call: patch-service PUT /api/v1/fleets/acknowledged/machines, since: 6, body: [{machine: app-1, product: windows-server-2025, kb: KB5050009}]}
+  - {call: patch-service PUT /api/v1/fleets/acknowledged/clock, since: 6, body: {factor: 60}}
+  - {call: patch-service GET /api/v1/fleets/acknowledged/rollouts/2025-02-windows-server-2025, since: 6, until: {/status: 200}}
+  - {call: 'patch-service POST /api/v1/fleets/acknowledged/months/2025-02/acknowledge?reason=unused', since: 6}
+  - call: patch-service PUT /api/v1/fleets/acknowledged/machines/app-1/offered-updates
+    since: 6
+    body: {restartPending: false, updates: [{kb: KB9100005, title: Security Update, classification: SECURITY, product: WINDOWS, mayRestart: true}]}
+  - {call: patch-service PUT /api/v1/fleets/acknowledged/holds/backup, since: 6, body: {machine: app-1, reason: backup}}
+  - {call: patch-service PUT /api/v1/fleets/acknowledged/requests/driver, since: 6, body: {action: RESTART, targets: [app-1], passFreeze: true, expiresInMinutes: 1440}}
+  - {call: patch-service PUT /api/v1/fleets/acknowledged/clock, since: 6, body: {factor: 0}}
+
   # node-simulator: nodes with faults of their own
   - call: node-simulator PUT /api/v1/fleets/troubled
     since: 5
@@ -719,6 +888,32 @@ check:
   - {call: patch-service GET /api/v1/fleets/undoing-cumulative/blocks, since: 5}
   - {call: patch-service GET /api/v1/fleets/undoing-cumulative/changes, since: 5, headers: {Hotfleet-Capabilities: 'uninstall, uninstall-cumulative'}}
   - {call: patch-service GET /api/v1/fleets/faulty/machines/test-1/updates, since: 5}
+
+  - {call: node-simulator GET /api/v1/scenarios/scenario, since: 6}
+  - {call: node-simulator GET /api/v1/fleets/scenario/nodes/sql-2/timeline, since: 6}
+  - {call: patch-service GET /api/v1/fleets/scenario/clock, since: 6}
+  - {call: licensing-service GET /api/v1/fleets/scenario/clock, since: 6}
+  - {call: patch-service GET /api/v1/fleets/scenario/clusters/sql, since: 6}
+  - {call: patch-service GET /api/v1/fleets/outages/clusters/sql, since: 6}
+  - {call: patch-service GET /api/v1/fleets/outages/groups, since: 6}
+  - {call: patch-service GET /api/v1/fleets/outages/summary, since: 6, ignore: [/body/months]}
+  - call: patch-service GET /api/v1/fleets/suspected/rollouts/2025-02-windows-server-2025
+    since: 6
+    ignore: [/body/reason, /body/message, /body/waitingFor/reason, /body/waitingFor/message, /body/updates]
+  - call: patch-service GET /api/v1/fleets/suspected/rollouts/2025-03-windows-server-2025
+    since: 6
+    ignore: [/body/reason, /body/message, /body/waitingFor/reason, /body/waitingFor/message, /body/updates]
+  - {call: patch-service GET /api/v1/fleets/suspected/changes, since: 6}
+  - {call: patch-service GET /api/v1/fleets/windowed/policy, since: 6}
+  - {call: patch-service GET /api/v1/fleets/windowed/changes, since: 6}
+  - call: patch-service GET /api/v1/fleets/expedited/rollouts/2025-02-windows-server-2025
+    since: 6
+    ignore: [/body/reason, /body/message, /body/waitingFor/reason, /body/waitingFor/message, /body/updates]
+  - {call: patch-service GET /api/v1/fleets/expedited/changes, since: 6}
+  - {call: patch-service GET /api/v1/fixed-cves, since: 6, growing: [/body/items]}
+  - {call: patch-service GET /api/v1/exploited-cves, since: 6, growing: [/body/items]}
+  - {call: patch-service GET /api/v1/unknown-releases/KB9100005, since: 6, ignore: [/body/choices]}
+  - {call: patch-service GET /api/v1/fleets/acknowledged/requests/driver, since: 6, ignore: ['/body/machines[]/code', '/body/machines[]/reason', '/body/machines[]/message']}
 
   - {call: 'node-simulator GET /api/v1/fleets/faulty/nodes/test-1?at=2025-02-11T18:30:00Z', since: 5}
   - {call: 'node-simulator GET /api/v1/fleets/faulty/nodes/web-2?at=2025-02-11T18:30:00Z', since: 5}

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /// Records a release from its own build. `testing/releases/record` runs it.
 public final class ReleaseRecorder {
     private static final ObjectMapper JSON = new JsonMapper();
-    private static final int FILE_BYTES_MAX = 1_000_000;
+    private static final int FILE_BYTES_MAX = 2_000_000;
     private static final int ARCHIVE_BYTES_MAX = 5_000_000;
 
     private final Release release;

@@ -17,12 +17,14 @@ final class Responses {
     /// Programs branch on these values, so they are part of a response's shape.
     private static final Set<String> DECISIVE = Set.of("/status", "/mediaType", "/body/type", "/body/errors[]/pointer");
     /// Sentences for people.
-    private static final Pattern WORDING = Pattern.compile(".*/(title|detail|held|note|warnings|text)");
+    private static final Pattern WORDING =
+            Pattern.compile(".*/(title|detail|held|note|warnings|text|actions\\[]/(label|purpose))");
 
     /// What follows the shipped release data, which every build may extend.
     private static final String CATALOGUE_DIGEST = "/body/catalogue";
 
-    private static final String CATALOGUE_MONTHS = "/body/months";
+    /// A later build may know more months, and offer more actions.
+    private static final Set<String> ALWAYS_GROWING = Set.of("/body/months", "/body/actions");
 
     private Responses() {}
 
@@ -83,7 +85,7 @@ final class Responses {
         if (recorded.isObject()) {
             recorded.forEachEntry((field, value) ->
                     changes.addAll(changed(path + "/" + field, value, today.path(field), ignored, growing)));
-        } else if (recorded.isArray() && (growing.contains(path) || path.equals(CATALOGUE_MONTHS))) {
+        } else if (recorded.isArray() && (growing.contains(path) || ALWAYS_GROWING.contains(path))) {
             recorded.valueStream()
                     .filter(item -> today.valueStream()
                             .noneMatch(other -> changed(path + "[]", item, other, ignored, growing)

@@ -15,6 +15,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.parallel.Execution;
@@ -37,9 +38,14 @@ class StoredDataTest {
     }
 
     @AfterEach
-    void stop() throws IOException {
-        STACK.run("down");
+    void stopListening() throws IOException {
         receiver.close();
+    }
+
+    /// Restoring a release stops the stack of the one before it.
+    @AfterAll
+    static void stop() {
+        STACK.run("down");
     }
 
     @ParameterizedTest
@@ -65,6 +71,9 @@ class StoredDataTest {
         }
         if (release.format() >= 5) {
             new ScheduledFleets(client).finish();
+        }
+        if (release.format() >= 6) {
+            new EmergencyFleets(client).finish();
         }
         finishRollouts(client);
         assertThat(STACK.home().resolve("log/licensing-service.log")).content().contains("\"service\":\"renamed\"");
