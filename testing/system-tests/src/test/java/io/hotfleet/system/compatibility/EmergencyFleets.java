@@ -37,8 +37,7 @@ record EmergencyFleets(Client client) {
                 .containsOnly(404));
     }
 
-    /// Each report is a loss only together with a stored outage: one that has ended at 02:10, or one that is still
-    // open.
+    /// Each report causes a loss only with a stored outage: one that ended at 02:10, or one that is still open.
     private static void countLateOutages(StoredFleet fleet) {
         assertLosses(fleet, 1);
 
