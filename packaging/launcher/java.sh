@@ -35,6 +35,10 @@ use_utf8_locale() {
   esac
 }
 
+has_terminal() { # on standard error
+  [ -t 2 ] && [ "${TERM:-dumb}" != dumb ]
+}
+
 is_short_run() { # arguments of the command; true if it only calls the services, or reads files of less than 1 MiB in all
   case ${1:-} in
     apply | fleet | machine | rollout | hold | release) return 0 ;;
@@ -84,25 +88,27 @@ set_launcher() { # Java's folder, Hotfleet's folder, start cache or '', argument
   if [ -s "$3" ] && ! [[ $chosen =~ -Xshare|-XX:(AOT|Shared) ]]; then
     launcher+=("${CACHED_OPTIONS[@]}" "-XX:AOTCache=$3")
   fi
-  if [ -t 2 ] && [ "${TERM:-dumb}" != dumb ]; then
+  if has_terminal; then
     launcher+=(-Dhotfleet.terminal=true)
   fi
   read -r -a options <<<"${HOTFLEET_JAVA_OPTIONS:-}"
   launcher+=("${options[@]}")
 }
 
-# The ahead-of-time cache shortens the command's start. An empty cache records a training that failed.
+# The ahead-of-time cache shortens the command's start. An empty cache records a training that failed. The cache gets
+# the time at which the training began, so that it is out of date if the jar was replaced meanwhile.
 make_start_cache() { # Java's folder, Hotfleet's folder, jar, cache, log
   local home="$4.$$.home" fresh="$4.$$.new" status=0
+  : >"$fresh.began"
   HOTFLEET_HOME=$home HOTFLEET_DATABASE_URL='' "$1/bin/java" "${JAVA_OPTIONS[@]}" "${CACHED_OPTIONS[@]}" \
     "${COLLECTOR_OPTIONS[@]}" "${COMPILER_OPTIONS[@]}" "-XX:AOTCacheOutput=$fresh" "-Dhotfleet.checkout=$2" \
     -cp "$3" io.hotfleet.cli.command.CacheTraining </dev/null >"$5" 2>&1 || status=$?
-  rm -rf "$home" "$fresh.config"
+  [ "$status" = 0 ] || rm -f "$fresh"
+  touch -r "$fresh.began" "$fresh"
+  rm -rf "$home" "$fresh.config" "$fresh.began"
+  case $status in 130 | 143) rm -f "$fresh" ;; esac
   exit_if_interrupted "$status"
-  if [ "$status" != 0 ] || [ ! -s "$fresh" ]; then
+  [ -s "$fresh" ] ||
     printf 'hotfleet: the start cache could not be made, so commands start more slowly; see %s\n' "$5" >&2
-    rm -f "$fresh"
-    : >"$fresh"
-  fi
   mv -f "$fresh" "$4"
 }

@@ -7,13 +7,10 @@ import io.hotfleet.rehearsal.DemoFleet;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Service;
 import io.hotfleet.stack.access.SignInLink;
-import io.hotfleet.stack.process.PortPlan;
 import io.hotfleet.stack.supervisor.RunningStack;
 import io.hotfleet.stack.supervisor.StackStatus;
 import io.hotfleet.stack.terminal.Messages;
 import java.io.IOException;
-import java.util.Map;
-import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -49,7 +46,7 @@ final class DemoCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Home home = Home.current();
-        StackStatus status = pinnedStack(quiet.on());
+        StackStatus status = RunningStack.pin(true, quiet.on());
         try (Connection connection = Connection.local(home)) {
             Demo demo = new Demo(connection);
             demo.start();
@@ -68,16 +65,6 @@ final class DemoCommand implements Callable<Integer> {
             }
         }
         return 0;
-    }
-
-    /// Starts the local stack with its console if needed, and leaves it running.
-    static StackStatus pinnedStack(boolean quiet) {
-        boolean running = Connection.isUp(Home.current());
-        return RunningStack.useWithConsole(
-                () -> running ? PortPlan.anyFree() : PortPlan.of(OptionalInt.empty(), Map.of()), quiet, lease -> {
-                    lease.pin();
-                    return lease.status();
-                });
     }
 
     /// Does nothing without a desktop, where `xdg-open` would start a text browser in this terminal.

@@ -15,7 +15,7 @@ import io.hotfleet.stack.supervisor.RunningStack;
 import io.hotfleet.stack.supervisor.StackLease;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
+import java.time.Instant;
 import java.time.YearMonth;
 import java.util.Arrays;
 import java.util.List;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Command;
         name = "learn",
         mixinStandardHelpOptions = true,
         description =
-                "Create the services' start caches from one rehearsal. Runs automatically after their first build.")
+                "Create the services' start caches from one rehearsal. Runs in the background after the first 'up'.")
 final class LearnCommand implements Callable<Integer> {
     private static final RehearsalRequest.Period PERIOD =
             new RehearsalRequest.Period(YearMonth.of(2025, 1), YearMonth.of(2025, 12));
@@ -44,6 +44,7 @@ final class LearnCommand implements Callable<Integer> {
                     "learn works only in a source checkout; hotfleet up creates an installation's start caches");
         }
         Files.createDirectories(ServiceJvm.caches(home.prepare()));
+        Instant began = Instant.now();
         RunningStack.useWithConsole(PortPlan::anyFree, false, lease -> {
             rehearse(
                     lease,
@@ -52,10 +53,9 @@ final class LearnCommand implements Callable<Integer> {
             SEEN.forEach(lease.client(Service.CONSOLE)::answers);
             return 0;
         });
-        Arrays.stream(Service.values()).parallel().forEach(service -> {
-            Path log = home.log(service.module() + "-cache");
-            new ServiceJvm(service.module(), service.jar(home.checkout())).makeCache(log);
-        });
+        Arrays.stream(Service.values()).parallel().forEach(service -> new ServiceJvm(
+                        service.module(), service.jar(home.checkout()))
+                .makeCache(home, began));
         return 0;
     }
 

@@ -12,6 +12,7 @@ import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.stack.Service;
 import io.hotfleet.stack.client.InputFile;
 import io.hotfleet.stack.client.Simulator;
+import io.hotfleet.stack.supervisor.RunningStack;
 import io.hotfleet.stack.supervisor.StackStatus;
 import io.hotfleet.stack.terminal.Messages;
 import java.util.EnumSet;
@@ -36,7 +37,7 @@ import picocli.CommandLine.Parameters;
             "A scenario is a fleet file with a 'scenario' section. The exit code is 1 if an expectation fails or an"
                     + " event never happens. A new run replaces the scenario's earlier one, but never another fleet.",
             "",
-            "Without --server, the local stack is started if needed. It keeps running until 'hotfleet down'.",
+            "Without --server, the three local services are started if needed. They keep running until 'hotfleet down'.",
             "",
             "Example: hotfleet simulate examples/scenarios/node-fails-with-witness.yaml"
         })
@@ -94,10 +95,16 @@ final class SimulateCommand implements Callable<Integer> {
     private StackStatus localStack(List<InputFile> inputs) {
         Scenario.of(FleetReader.forLiveFleet(
                 LocalFiles.sources(inputs), LocalVendorData.current(), fleet -> Policy.DEFAULT));
-        return DemoCommand.pinnedStack(quiet.on());
+        return RunningStack.pin(false, quiet.on());
     }
 
     private static void printConsoleLink(StackStatus stack, String fleet) {
+        if (stack.members().stream().noneMatch(member -> member.name().equals(Service.CONSOLE.module()))) {
+            Messages.print(
+                    "'hotfleet up' adds the console, which shows the timeline in the fleet %s; 'hotfleet down' stops the services"
+                            .formatted(fleet));
+            return;
+        }
         Messages.print(
                 "the console shows the timeline at %s/fleets/%s/scenario; 'hotfleet up' prints a sign-in link, and 'hotfleet down' stops the stack"
                         .formatted(stack.publicUrl(Service.CONSOLE), JsonApi.encode(fleet)));

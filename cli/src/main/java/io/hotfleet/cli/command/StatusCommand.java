@@ -73,5 +73,15 @@ final class StatusCommand implements Callable<Integer> {
                 "supervisor             process %d, %s%n",
                 status.supervisorPid(),
                 status.stays() ? "runs until hotfleet down" : "stops when the last command that uses it exits");
+        if (status.training() != null) {
+            print(status.training());
+        }
+    }
+
+    private static void print(StackStatus.Training training) {
+        String state = training.state().equals(StackStatus.Training.RUNNING)
+                ? "process %d is creating start caches at the lowest priority".formatted(training.pid())
+                : "failed, so the services start more slowly; it runs again after the next start";
+        System.out.printf("training               %s; see %s%n", state, training.log());
     }
 }

@@ -25,13 +25,19 @@ public enum Setting {
     HOTFLEET_TOKEN(""),
     /// `off` suppresses the warning that the catalogue is out of date.
     HOTFLEET_CATALOGUE_WARNING(""),
-    /// `1` makes the services write their start caches. `hotfleet learn` sets it.
+    /// `0` turns the training of the services' start caches in the background off. Hotfleet sets `1` for the stack that
+    /// trains them.
     HOTFLEET_LEARN("");
 
     private final String fallback;
 
     Setting(String fallback) {
         this.fallback = fallback;
+    }
+
+    /// Whether this process belongs to a stack that trains the start caches.
+    public static boolean isLearning() {
+        return HOTFLEET_LEARN.value().equals(Optional.of("1"));
     }
 
     /// What holds where the environment says nothing; empty for nothing.

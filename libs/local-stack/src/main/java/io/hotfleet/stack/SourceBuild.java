@@ -2,6 +2,7 @@ package io.hotfleet.stack;
 
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
@@ -12,9 +13,16 @@ import org.jspecify.annotations.NullMarked;
 /// Without that property (`HOTFLEET_NO_BUILD=1`, tests, the supervisor) the existing packages are used as they are.
 @NullMarked
 public enum SourceBuild {
-    /// The services, the console and PostgreSQL.
+    /// The whole stack with its start caches.
     SERVICES,
+    /// The whole stack. Its supervisor trains the start caches in the background.
+    STACK,
+    /// The three services and PostgreSQL.
+    BACKEND,
     POSTGRES;
+
+    /// The launcher's variable that turns every build off.
+    public static final String NO_BUILD = "HOTFLEET_NO_BUILD";
 
     private static final String LAUNCHER = "hotfleet.launcher";
 
@@ -28,17 +36,25 @@ public enum SourceBuild {
         }
     }
 
+    /// Whether the user wants a checkout to stay as it is.
+    public static boolean isDisabled() {
+        return "1".equals(System.getenv(NO_BUILD));
+    }
+
     void update(String launcher) {
-        String part = name().toLowerCase(Locale.ROOT);
+        List<String> parts = this == STACK ? List.of("backend", "frontend") : List.of(name().toLowerCase(Locale.ROOT));
+        List<String> command = new ArrayList<>(List.of(launcher, "build"));
+        command.addAll(parts);
         try {
-            Process build = new ProcessBuilder(launcher, "build", part)
+            Process build = new ProcessBuilder(command)
                     .redirectOutput(Redirect.DISCARD)
                     .redirectError(Redirect.INHERIT)
                     .start();
             build.getOutputStream().close();
             int exitCode = await(build);
             if (exitCode != 0) {
-                throw Failure.of("./hotfleet build %s failed with exit code %d".formatted(part, exitCode));
+                throw Failure.of(
+                        "./hotfleet build %s failed with exit code %d".formatted(String.join(" ", parts), exitCode));
             }
         } catch (IOException e) {
             throw Failure.of("cannot run " + launcher, e);

@@ -6,7 +6,6 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -37,9 +36,7 @@ public final class Child {
     public static Child start(Launch launch) {
         try {
             LogFiles.begin(launch.log());
-            List<String> command = new ArrayList<>(List.of("setsid"));
-            command.addAll(launch.command());
-            ProcessBuilder builder = new ProcessBuilder(command)
+            ProcessBuilder builder = new ProcessBuilder(Sessions.separate(launch.command()))
                     .redirectInput(Redirect.from(Path.of("/dev/null").toFile()))
                     .redirectErrorStream(true)
                     .redirectOutput(Redirect.appendTo(launch.log().toFile()));

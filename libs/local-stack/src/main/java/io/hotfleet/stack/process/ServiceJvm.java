@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -70,24 +72,29 @@ public record ServiceJvm(String module, Path jar) {
     }
 
     /// To run it and write down at its end what it has learnt.
-    public List<String> learning() {
-        return java("-XX:AOTMode=record", "-XX:AOTConfiguration=" + notes());
+    public List<String> learning(Home training) {
+        return java("-XX:AOTMode=record", "-XX:AOTConfiguration=" + notes(training));
     }
 
     /// Makes the cache of what a run has written down.
     ///
+    /// @param began when the run began, which becomes the cache's time, so that a rebuild meanwhile outdates it
     /// @throws Failure if there is none, or it cannot be used
-    public void makeCache(Path log) {
-        Path fresh = Path.of(cache() + ".new");
+    public void makeCache(Home training, Instant began) {
+        Path notes = notes(training);
+        Path made = caches(training).resolve(module + ".new");
+        // In a checkout, the cache may be on another file system, and another home may be training too.
+        Path beside = Path.of(cache(training) + "." + ProcessHandle.current().pid());
         try {
             new Program(
                             "creating the start-up cache of " + jar,
-                            java("-XX:AOTMode=create", "-XX:AOTConfiguration=" + notes(), "-XX:AOTCache=" + fresh),
+                            java("-XX:AOTMode=create", "-XX:AOTConfiguration=" + notes, "-XX:AOTCache=" + made),
                             System.getenv(),
-                            log)
+                            training.log(module + "-cache"))
                     .run(unused -> {});
-            Files.move(fresh, cache(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            Files.deleteIfExists(notes());
+            Files.setLastModifiedTime(Files.move(made, beside), FileTime.from(began));
+            Files.move(beside, cache(training), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.deleteIfExists(notes);
         } catch (IOException e) {
             throw Failure.of("cannot create the start-up cache of " + jar, e);
         }
@@ -116,8 +123,8 @@ public record ServiceJvm(String module, Path jar) {
         }
     }
 
-    private Path notes() {
-        return Path.of(cache() + ".notes");
+    private Path notes(Home training) {
+        return caches(training).resolve(module + ".notes");
     }
 
     private List<String> java(String... more) {

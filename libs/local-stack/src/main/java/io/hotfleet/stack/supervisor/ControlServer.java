@@ -41,21 +41,25 @@ final class ControlServer implements AutoCloseable {
     private final Leases leases;
     private final Members members;
     private final EventLog events;
+    private final StartCaches caches;
 
-    private ControlServer(HttpServer http, String secret, Leases leases, Members members, EventLog events) {
+    private ControlServer(
+            HttpServer http, String secret, Leases leases, Members members, EventLog events, StartCaches caches) {
         this.http = http;
         this.secret = secret;
         this.leases = leases;
         this.members = members;
         this.events = events;
+        this.caches = caches;
     }
 
-    static ControlServer start(Leases leases, Members members, EventLog events) throws IOException {
+    static ControlServer start(Leases leases, Members members, EventLog events, StartCaches caches) throws IOException {
         byte[] secret = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(secret);
         HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
         http.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        ControlServer server = new ControlServer(http, HexFormat.of().formatHex(secret), leases, members, events);
+        ControlServer server =
+                new ControlServer(http, HexFormat.of().formatHex(secret), leases, members, events, caches);
         server.route("/lease", server::lease);
         server.route(
                 "/release",
@@ -108,7 +112,8 @@ final class ControlServer implements AutoCloseable {
                         ProcessHandle.current().pid(),
                         members.status(),
                         members.problems().list(),
-                        members.problems().get(Problems.Topic.SETTINGS).orElse(null)));
+                        members.problems().get(Problems.Topic.SETTINGS).orElse(null),
+                        caches.status()));
     }
 
     private void lease(HttpExchange exchange) throws IOException {

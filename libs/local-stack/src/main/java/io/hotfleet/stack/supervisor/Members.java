@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// PostgreSQL, the three services, and the console where somebody wants to look.
@@ -125,6 +126,9 @@ final class Members {
                                 .of(service, accounts.get(service), this::tell)));
                 started.add(service);
             }
+        }
+        if (!started.isEmpty()) {
+            tell("starting " + started.stream().map(Service::module).collect(Collectors.joining(", ")));
         }
         for (Service service : services) {
             // without its database a service waits for ever, and that may end as late as now
@@ -280,6 +284,7 @@ final class Members {
         if (!runs(PostgresServer.NAME)) {
             DataVersion.adopt(home, this::warn);
             long start = System.nanoTime();
+            tell("starting PostgreSQL");
             postgres = PostgresServer.prepare(home, records, ports.database(), this::tell);
             adopt(PostgresServer.NAME, postgres.start(this::tell));
             progress(

@@ -4,7 +4,10 @@ import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Installation;
 import io.hotfleet.stack.process.PortPlan;
+import io.hotfleet.stack.server.ServerSettings;
 import io.hotfleet.stack.terminal.Messages;
+import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -27,6 +30,23 @@ public final class RunningStack {
     /// @param ports asked again when somebody took one of them before the stack could
     public static <T> T useWithConsole(Supplier<PortPlan> ports, boolean quiet, Function<StackLease, T> work) {
         return use(ports, true, quiet, work);
+    }
+
+    /// Starts the stack if needed, on its usual ports, and leaves it running.
+    ///
+    /// @param console without it, only the three services start, unless this home folder is a server's: that needs
+    ///     its address and its backups whenever it runs
+    public static StackStatus pin(boolean console, boolean quiet) {
+        Home home = Home.current();
+        boolean running =
+                SupervisorClient.find(home).flatMap(SupervisorClient::status).isPresent();
+        boolean server =
+                SystemdUnit.of(home).ownsStack() || !ServerSettings.read(home).equals(ServerSettings.NONE);
+        Supplier<PortPlan> ports = () -> running ? PortPlan.anyFree() : PortPlan.of(OptionalInt.empty(), Map.of());
+        return use(ports, console || server, quiet, lease -> {
+            lease.pin();
+            return lease.status();
+        });
     }
 
     private static <T> T use(Supplier<PortPlan> ports, boolean console, boolean quiet, Function<StackLease, T> work) {

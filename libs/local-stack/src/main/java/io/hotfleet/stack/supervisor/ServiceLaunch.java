@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /// The command line and the environment of a service. Passwords go by environment: a command line can be read by every
@@ -30,7 +29,7 @@ import java.util.function.Consumer;
 record ServiceLaunch(Home home, PortPlan ports, Path records, ServerEnvironment server) {
     private static final List<String> INHERITED = List.of("PATH", "HOME", "TMPDIR", "JAVA_TOOL_OPTIONS");
     private static final String FOR_AZURE = "(HOTFLEET_)?AZURE_.*|IDENTITY_(ENDPOINT|HEADER)|REQUESTS_CA_BUNDLE";
-    private static final boolean LEARNING = Setting.HOTFLEET_LEARN.value().equals(Optional.of("1"));
+    private static final boolean LEARNING = Setting.isLearning();
 
     /// When a service that was asked to end is killed; one that learns writes down what.
     static final WaitLimits END =
@@ -50,7 +49,7 @@ record ServiceLaunch(Home home, PortPlan ports, Path records, ServerEnvironment 
 
     private List<String> command(Service service, Consumer<String> tell) {
         if (LEARNING) {
-            return new ServiceJvm(service.module(), service.jar(home.checkout())).learning();
+            return new ServiceJvm(service.module(), service.jar(home.checkout())).learning(home);
         }
         ServiceProgram program = ServiceProgram.of(service.module(), service.jar(home.checkout()));
         if (!program.note().isEmpty()) {

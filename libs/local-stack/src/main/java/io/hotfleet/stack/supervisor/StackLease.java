@@ -58,9 +58,10 @@ public final class StackLease implements AutoCloseable {
     /// @param progress is told what is being started, line by line
     public static StackLease take(Home home, PortPlan ports, boolean console, Consumer<String> progress) {
         // A command that merely uses a running stack does not rebuild the jars from under it.
-        if (console
-                || SupervisorClient.find(home).map(SupervisorClient::outdated).orElse(true)) {
-            SourceBuild.SERVICES.update();
+        if (console) {
+            SourceBuild.STACK.update();
+        } else if (SupervisorClient.find(home).map(SupervisorClient::outdated).orElse(true)) {
+            SourceBuild.BACKEND.update();
         }
         try {
             for (int tries = 0; tries < TRIES_MAX; tries++) {

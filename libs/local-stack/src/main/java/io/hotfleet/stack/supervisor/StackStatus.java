@@ -11,13 +11,15 @@ import java.util.List;
 /// @param stays started by `up`, so it does not end with its last lease
 /// @param problems what needs an administrator's attention, such as a failed backup
 /// @param rejectedSettings the one of those problems that concerns `settings.properties`, or null
+/// @param training null unless the training of the start caches is running or has failed
 public record StackStatus(
         boolean stays,
         int leases,
         @JsonAlias("keeperPid") long supervisorPid,
         List<Member> members,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> problems,
-        @JsonInclude(JsonInclude.Include.NON_NULL) String rejectedSettings) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) String rejectedSettings,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Training training) {
     public StackStatus {
         problems = problems == null ? List.of() : problems;
     }
@@ -36,6 +38,14 @@ public record StackStatus(
         public boolean healthy() {
             return state.equals(READY) || state.equals(EXTERNAL);
         }
+    }
+
+    /// The training is no member and no problem, because the stack works without its result.
+    ///
+    /// @param pid 0 after it has failed
+    public record Training(String state, long pid, String log) {
+        public static final String RUNNING = "running";
+        public static final String FAILED = "failed";
     }
 
     public String url(Service service) {

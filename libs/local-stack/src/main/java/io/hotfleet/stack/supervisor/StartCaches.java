@@ -5,13 +5,16 @@ import io.hotfleet.stack.Home;
 import io.hotfleet.stack.Installation;
 import io.hotfleet.stack.Service;
 import io.hotfleet.stack.Setting;
+import io.hotfleet.stack.SourceBuild;
 import io.hotfleet.stack.postgres.Folders;
 import io.hotfleet.stack.process.Activity;
 import io.hotfleet.stack.process.Child;
 import io.hotfleet.stack.process.ProcessMark;
 import io.hotfleet.stack.process.ProgressWait;
 import io.hotfleet.stack.process.ServiceJvm;
+import io.hotfleet.stack.process.Sessions;
 import io.hotfleet.stack.server.FreeSpace;
+import io.hotfleet.stack.supervisor.StackStatus.Training;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Creates the services' start caches for an installed copy, in the background and at the lowest priority.
+/// Creates the services' start caches in the background and at the lowest priority.
 ///
 /// A cache fits only the files and the Java runtime that it was made with, so packages cannot include one. It is made
 /// by `hotfleet learn` on a temporary stack, which has none of this stack's data or settings.
@@ -35,6 +38,9 @@ final class StartCaches {
     private final Path records;
     private boolean attempted;
     private @Nullable Child learner;
+
+    /// Read without the lock, so that `status` never waits for the training's clean-up.
+    private volatile @Nullable Training training;
 
     StartCaches(Home home, Path records) {
         this.home = home;
@@ -60,22 +66,34 @@ final class StartCaches {
         learner = Child.start(new Child.Launch(
                 "learn",
                 records.resolve("1-learn"),
-                List.of(
-                        "nice",
-                        "-n",
-                        "19",
-                        home.checkout().resolve(Installation.LAUNCHER).toString(),
-                        "learn"),
-                Map.of(
-                        "PATH",
-                        System.getenv().getOrDefault("PATH", "/usr/bin:/bin"),
-                        Setting.HOTFLEET_HOME.name(),
-                        temporary.folder().toString(),
-                        Setting.HOTFLEET_LEARN.name(),
-                        "1"),
+                Sessions.yielding(List.of(launcher().toString(), "learn")),
+                environment(),
                 "TERM",
                 home.log("learn")));
+        training = new Training(
+                Training.RUNNING, learner.mark().pid(), home.log("learn").toString());
         learner.onExit(this::finish);
+    }
+
+    /// Null unless the training is running or has failed.
+    @Nullable
+    Training status() {
+        return training;
+    }
+
+    private Map<String, String> environment() {
+        return Map.ofEntries(
+                Map.entry("PATH", System.getenv().getOrDefault("PATH", "/usr/bin:/bin")),
+                Map.entry("JAVA_HOME", System.getProperty("java.home")),
+                Map.entry(SourceBuild.NO_BUILD, "1"),
+                Map.entry(Setting.HOTFLEET_HOME.name(), temporary.folder().toString()),
+                // On a busy machine, a process that yields looks idle.
+                Map.entry(Setting.HOTFLEET_IDLE_SECONDS.name(), Setting.HOTFLEET_WAIT_SECONDS.fallback()),
+                Map.entry(Setting.HOTFLEET_LEARN.name(), "1"));
+    }
+
+    private Path launcher() {
+        return home.checkout().resolve(Installation.isAt(home.checkout()) ? Installation.LAUNCHER : "hotfleet");
     }
 
     /// A JVM that learns takes long to stop, so these are killed. PostgreSQL is then stopped as an orphan.
@@ -87,6 +105,7 @@ final class StartCaches {
                     .filter(process -> process.info().command().orElse("").endsWith("/java"))
                     .flatMap(process -> ProcessMark.of(process.pid()).stream())
                     .toList();
+            Sessions.stopYielding(learner.mark());
             learner.mark().kill();
             jvms.forEach(ProcessMark::kill);
             new ProgressWait("hotfleet learn to exit", Activity.UNSEEN)
@@ -99,10 +118,12 @@ final class StartCaches {
         if (learner == null) {
             return;
         }
+        Training outcome = new Training(Training.FAILED, 0, home.log("learn").toString());
         try {
             learner.forget();
             if (areComplete(temporary)) {
                 Files.move(ServiceJvm.caches(temporary), ServiceJvm.caches(home));
+                outcome = null;
                 Problems.log("created the services' start caches");
             }
             deleteTemporaryHome();
@@ -110,13 +131,15 @@ final class StartCaches {
             Problems.log("cannot create the start caches: " + e);
         } finally {
             learner = null;
+            training = outcome;
         }
     }
 
     private boolean areMissing() {
-        return Installation.isAt(home.checkout())
+        return (Installation.isAt(home.checkout()) || !SourceBuild.isDisabled())
                 && Setting.HOTFLEET_LEARN.value().isEmpty()
-                && Files.exists(Service.PATCH.jar(home.checkout()))
+                && Files.exists(launcher())
+                && Stream.of(Service.values()).allMatch(service -> Files.exists(service.jar(home.checkout())))
                 && !areComplete(home);
     }
 

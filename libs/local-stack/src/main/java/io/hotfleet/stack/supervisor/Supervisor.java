@@ -63,10 +63,11 @@ public final class Supervisor {
         EventLog events = new EventLog();
         Members members = new Members(home, ports, records, events);
         Leases leases = new Leases(members::ensureReady, events, stop::countDown);
-        try (ControlServer control = ControlServer.start(leases, members, events)) {
+        StartCaches caches = new StartCaches(home, records);
+        try (ControlServer control = ControlServer.start(leases, members, events, caches)) {
             Runtime.getRuntime().addShutdownHook(new Thread(this::stopAndWait));
             new SupervisorState(self, control.port(), control.secret()).write(home);
-            Upkeep upkeep = new Upkeep(home, members, leases, records);
+            Upkeep upkeep = new Upkeep(home, members, leases, caches);
             upkeep.start();
             if (stop.await(FIRST_LEASE_MAX.toMillis(), TimeUnit.MILLISECONDS) || !leases.unused()) {
                 stop.await();
@@ -75,7 +76,9 @@ public final class Supervisor {
             events.add(Kind.STOPPING, "the stack is being stopped");
             Files.deleteIfExists(home.state());
             upkeep.stop();
+            Thread cancellation = Thread.ofPlatform().start(caches::cancel);
             members.stop();
+            cancellation.join();
             Problems.log("stopped");
             Files.deleteIfExists(records);
         }

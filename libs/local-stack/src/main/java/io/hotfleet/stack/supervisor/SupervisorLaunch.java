@@ -9,6 +9,7 @@ import io.hotfleet.stack.process.ProcessActivity;
 import io.hotfleet.stack.process.Program;
 import io.hotfleet.stack.process.ProgressWait;
 import io.hotfleet.stack.process.ServiceJvm;
+import io.hotfleet.stack.process.Sessions;
 import io.hotfleet.stack.process.WaitLimits;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -52,7 +53,6 @@ final class SupervisorLaunch {
     private static Process launch(Home home, PortPlan ports) {
         // memory: unpacking PostgreSQL needs more than running does
         List<String> command = List.of(
-                "setsid",
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
                 "-XX:+UseSerialGC",
@@ -65,7 +65,7 @@ final class SupervisorLaunch {
                 ports.text());
         try {
             LogFiles.resume(home.log("supervisor"));
-            ProcessBuilder builder = new ProcessBuilder(command)
+            ProcessBuilder builder = new ProcessBuilder(Sessions.separate(command))
                     .directory(home.folder().toFile())
                     .redirectInput(Redirect.from(Path.of("/dev/null").toFile()))
                     .redirectErrorStream(true)

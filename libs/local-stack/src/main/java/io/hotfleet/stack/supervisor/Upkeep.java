@@ -6,7 +6,6 @@ import io.hotfleet.stack.process.LogFiles;
 import io.hotfleet.stack.server.BackupSchedule;
 import io.hotfleet.stack.supervisor.Problems.Topic;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -30,11 +29,11 @@ final class Upkeep {
     private Optional<BackupSchedule> failedSchedule = Optional.empty();
     private long failedNanos;
 
-    Upkeep(Home home, Members members, Leases leases, Path records) {
+    Upkeep(Home home, Members members, Leases leases, StartCaches caches) {
         this.home = home;
         this.members = members;
         this.leases = leases;
-        this.caches = new StartCaches(home, records);
+        this.caches = caches;
     }
 
     void start() {
@@ -52,7 +51,6 @@ final class Upkeep {
 
     void stop() {
         jobs.shutdown();
-        caches.cancel();
     }
 
     /// A stack that is not pinned ends with its command instead, as does that of `up --foreground`.

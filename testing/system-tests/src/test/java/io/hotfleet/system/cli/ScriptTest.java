@@ -1,6 +1,7 @@
 package io.hotfleet.system.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -29,11 +31,15 @@ class ScriptTest {
     private static final String SERVICES =
             "licensing-service,patch-service,node-simulator,console,gateway,libs/local-stack";
 
+    private static final String CACHE = "cli/target/cli-25.aot";
+
     /// Logs its arguments, and makes the packages of the modules after `-pl`.
     private static final String MAVEN = """
             [ "$1" = -v ] && echo 'Apache Maven 3.9.9' && exit
             echo "$@" >>maven.log
             for module in $(echo "$4" | tr , ' '); do
+              echo "[INFO] Building domain 1.0 [1/2]"
+              echo "[INFO] Building ${module##*/} 1.0 [2/2]"
               mkdir -p "$module/target/quarkus-app" "$module/target/postgres"
               touch "$module/target/${module##*/}.jar" "$module/target/quarkus-app/quarkus-run.jar"
             done""";
@@ -121,6 +127,7 @@ class ScriptTest {
     @ValueSource(strings = {"check fleet.yaml", "rehearse fleet.yaml", "import releases.json", "--help", "status"})
     void aCommandBuildsOnlyTheCliAndOnlyOnce(String command) throws Exception {
         run(false, command);
+        awaitTraining();
         Ended second = run(false, command);
 
         assertThat(log("maven")).singleElement().asString().contains("-pl cli -am", "-Dcli-only");
@@ -129,6 +136,55 @@ class ScriptTest {
                 .contains("-XX:AOTCache=", "-Dhotfleet.launcher=" + checkout.resolve("hotfleet"))
                 .endsWith("cli.jar " + command);
         assertThat(second).isEqualTo(new Ended(0, ""));
+    }
+
+    @Test
+    void aCommandDoesNotWaitForItsCacheWhoseTrainingYields() throws Exception {
+        program("jdk/bin/java", """
+                case $* in *AOTCacheOutput*)
+                  { nice; cat /proc/self/autogroup; } >"$JAVA_HOME/../priority.log"
+                  until [ -e "$JAVA_HOME/../proceed" ] || [ ! -d "$JAVA_HOME" ]; do sleep 0.1; done
+                esac
+                """ + JAVA);
+
+        Ended ended = run(false, "check fleet.yaml");
+        List<String> beforeTheCache = log("java");
+        Files.createFile(checkout.resolve("proceed"));
+        awaitTraining();
+
+        assertThat(ended.status()).isZero();
+        assertThat(beforeTheCache).singleElement().asString().endsWith("cli.jar check fleet.yaml");
+        assertThat(log("priority")).first().isEqualTo("19");
+        assertThat(log("priority")).last().asString().matches("(/autogroup-\\d+ nice )?19");
+    }
+
+    @Test
+    void theFirstScenarioBuildsTheThreeServicesAndTrainsNothing() throws Exception {
+        run(false, "simulate scenario.yaml");
+        // as the command does before it starts the services
+        Ended backend = run(false, "build backend");
+        run(false, "down");
+
+        assertThat(built()).containsExactly("cli", "licensing-service,patch-service,node-simulator,libs/local-stack");
+        assertThat(log("java")).hasSize(2).noneMatch(line -> line.contains("AOT"));
+        assertThat(checkout.resolve("target/train.lock")).doesNotExist();
+        assertThat(backend.err())
+                .containsSubsequence("building patch-service (module 2 of 2)", "building node-simulator (module")
+                .doesNotContain("domain");
+    }
+
+    @Test
+    void aCacheIsNotUsedIfTheJarWasRebuiltDuringItsTraining() throws Exception {
+        // Some file systems count only whole seconds.
+        program(
+                "jdk/bin/java",
+                "case $* in *AOTCacheOutput*) sleep 1; touch \"$JAVA_HOME/../cli/target/cli.jar\"; esac\n" + JAVA);
+
+        run(false, "build cli");
+        run(true, "--version");
+
+        assertThat(checkout.resolve(CACHE)).isNotEmptyFile();
+        assertThat(log("java").getLast()).doesNotContain("AOTCache");
     }
 
     @Test
@@ -143,7 +199,7 @@ class ScriptTest {
     void theServicesAreTrainedAfterTheirFirstBuild() throws Exception {
         run(false, "build");
 
-        assertThat(built()).containsExactly("cli", SERVICES);
+        assertThat(built()).containsExactly("cli," + SERVICES);
         // a build from within the training would wait for the lock of the build that started it
         assertThat(log("java").getLast()).endsWith(" learn").doesNotContain("hotfleet.launcher");
     }
@@ -159,8 +215,8 @@ class ScriptTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "core/domain | cli licensing-service,patch-service,node-simulator",
-                "core/rehearsal | cli node-simulator",
+                "core/domain | cli,licensing-service,patch-service,node-simulator",
+                "core/rehearsal | cli,node-simulator",
                 "libs/local-stack | cli",
                 "libs/postgres | licensing-service,patch-service,node-simulator",
                 "console | console"
@@ -173,7 +229,7 @@ class ScriptTest {
         Files.writeString(checkout.resolve(module).resolve("src/main/Source.java"), "edited");
         run(false, "build");
 
-        assertThat(built()).containsExactly(rebuilt.split(" "));
+        assertThat(built()).containsExactly(rebuilt);
     }
 
     @Test
@@ -186,6 +242,8 @@ class ScriptTest {
         assertThat(log("java").getLast()).doesNotContain("AOTCache", "hotfleet.launcher");
 
         run(false, "--version");
+        awaitTraining();
+        run(false, "--version");
         assertThat(log("java").getLast()).contains("-XX:AOTCache=", "-XX:-AOTAdapterCaching");
         assertThat(built()).containsExactly("cli");
     }
@@ -194,7 +252,7 @@ class ScriptTest {
     void aFailedTrainingIsReportedOnceAndTheCommandRuns() throws Exception {
         program("jdk/bin/java", "case $* in *AOTCache*) exit 1 ;; esac");
 
-        Ended first = run(false, "--version");
+        Ended first = run(false, "build cli");
         Ended second = run(false, "--version");
 
         assertThat(first.status()).isZero();
@@ -204,6 +262,7 @@ class ScriptTest {
 
     @Test
     void javaOptionsComeLastAndReplaceWhatConflictsWithThem() throws Exception {
+        run(false, "build cli");
         run(false, "--version");
         String defaults = log("java").getLast();
         run(false, "--version", "-Xmx3g -XX:+UseG1GC -Xshare:off");
@@ -216,6 +275,7 @@ class ScriptTest {
 
     @Test
     void onlyQuestionsAboutSmallFilesRunWithoutTheOptimisingCompiler() throws Exception {
+        run(false, "build cli");
         Path small = Files.write(checkout.resolve("small.csv"), new byte[600_000]);
 
         run(false, "check " + small);
@@ -228,6 +288,7 @@ class ScriptTest {
 
     @Test
     void onlyRehearsalsOfLargeFilesGetFurtherCompilerThreads() throws Exception {
+        run(false, "build cli");
         run(false, "rehearse " + Files.write(checkout.resolve("small.csv"), new byte[2_000]));
         assertThat(log("java").getLast()).doesNotContain("CICompilerCount");
 
@@ -240,7 +301,7 @@ class ScriptTest {
         Ended ended = run(false, "build docs");
 
         assertThat(ended.status()).isEqualTo(2);
-        assertThat(ended.err()).contains("'docs'", "cli services postgres");
+        assertThat(ended.err()).contains("'docs'", "cli services backend frontend postgres");
     }
 
     @Test
@@ -301,6 +362,13 @@ class ScriptTest {
                 Files.setLastModifiedTime(file, FileTime.from(modified.minusSeconds(3_600)));
             }
         }
+    }
+
+    /// Waits for the training that a command has started in the background.
+    private void awaitTraining() {
+        await().atMost(Duration.ofMinutes(5))
+                .until(() -> checkout.resolve(CACHE).toFile().lastModified()
+                        >= checkout.resolve("cli/target/cli.jar").toFile().lastModified());
     }
 
     private List<String> log(String program) throws IOException {

@@ -81,7 +81,8 @@ public record OwnStack(Cli cli) {
     /// What a command wrote to standard error, apart from the progress of a start or a rehearsal.
     public static List<String> messages(Cli.Result result) {
         return result.err().stream()
-                .filter(line -> !line.matches("hotfleet: (.* on \\S+ \\([0-9.,]+ s\\)|[0-9]+ %.*|waiting for .*)"))
+                .filter(line ->
+                        !line.matches("hotfleet: (.* on \\S+ \\([0-9.,]+ s\\)|[0-9]+ %.*|(starting|waiting for) .*)"))
                 .toList();
     }
 
