@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154 # sourced by .ci/run, which defines quietly, omit, skip and the paths of the local tools
+# shellcheck shell=bash disable=SC2154 # sourced by .ci/run, which defines quietly, once, omit, skip and the paths of the local tools
 # Finds or installs the tools of the tests. Once its variable is set, a test that cannot use its tool fails.
 
 # Packages of conda-forge. Chromium, Prometheus and zsh have the versions of the machine's distribution.
@@ -27,7 +27,7 @@ is_root() {
 }
 
 has_browser() {
-  has chromium || has chromium-browser || has google-chrome
+  has chromium-headless-shell || has chromium || has chromium-browser || has google-chrome
 }
 
 # Installs a tool once for all checkouts, and again if the command has changed or was interrupted.
@@ -47,13 +47,16 @@ from_conda() { # name of its folder in the cache, arguments of micromamba
   cached "$1" micromamba create -q -y -p "$cache/$1" -c conda-forge "${@:2}"
 }
 
+can_use_apt() { # updates the lists of packages, once in a run
+  is_root && has apt-get && once apt-lists apt-get update -q
+}
+
 from_apt() { # COMMAND or COMMAND:PACKAGE...; installs those that are missing, if this user can
   local each packages=()
   for each in "$@"; do
     has "${each%:*}" || packages+=("${each#*:}")
   done
-  if [ ${#packages[@]} -gt 0 ] && is_root && has apt-get; then
-    quietly apt-get update -q
+  if [ ${#packages[@]} -gt 0 ] && can_use_apt; then
     DEBIAN_FRONTEND=noninteractive quietly apt-get install -q -y --no-install-recommends "${packages[@]}"
   fi
 }
@@ -71,19 +74,16 @@ use_program() { # variable, command, its package in conda-forge, what is omitted
   fi
 }
 
+# The tests prefer the headless shell to the full browser, which takes more processor time. Not every distribution has it.
 use_browser() {
+  if ! has chromium-headless-shell && can_use_apt && apt-cache show chromium-headless-shell >/dev/null 2>&1; then
+    from_apt chromium-headless-shell
+  fi
   has_browser || from_apt chromium
   if has_browser; then
     export HOTFLEET_REQUIRE_BROWSER=1
   else
     omit 'the browser tests: install Chromium'
-  fi
-}
-
-# The system tests prefer it to the full browser, which takes more processor time. Not every distribution has it.
-use_headless_shell() {
-  if apt-cache show chromium-headless-shell >/dev/null 2>&1; then
-    from_apt chromium-headless-shell
   fi
 }
 
@@ -118,7 +118,7 @@ use_kubernetes_clients() {
 }
 
 install_python() { # folder, file of requirements
-  python3 -m venv "$1" && "$1/bin/pip" install -q -r "$2"
+  python3 -m venv "$1" && "$1/bin/pip" install -q --no-compile -r "$2"
 }
 
 use_venv() { # variable, program in the environment, file of requirements, what is omitted without it
@@ -145,7 +145,9 @@ use_mkdocs() {
 use_oasdiff() {
   [ -z "${HOTFLEET_TEST_OASDIFF:-}" ] || return 0
   if has go; then
-    cached oasdiff env GOBIN="$cache/oasdiff" CGO_ENABLED=0 go install "$OASDIFF"
+    # It runs for seconds, so optimising it would take longer than it saves.
+    cached oasdiff env GOBIN="$cache/oasdiff" CGO_ENABLED=0 GOGC=400 \
+      go install '-gcflags=all=-N -l -dwarf=false' -ldflags=-w "$OASDIFF"
     export HOTFLEET_TEST_OASDIFF=$cache/oasdiff/oasdiff
   else
     omit 'the comparison with released OpenAPI documents: install Go, or set HOTFLEET_TEST_OASDIFF'

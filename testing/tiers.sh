@@ -60,11 +60,21 @@ run_tests() { # goal, options
   run_goal "$@" "${options[@]}"
 }
 
+# These tests need no packages. New jars would make Maven compile every module again in the next run, and would
+# invalidate the start caches. The later stages of .ci/run do need them, and so does a build without tests.
+run_default() { # options
+  if [ -n "${HOTFLEET_TEST_STAGE:-}" ] || [[ " $* " == *" -Dquick "* ]]; then
+    run_tests verify "$@"
+  else
+    run_tests test -Dsystem-tests.phase=test "$@"
+  fi
+}
+
 run_on_packages() { # options of the tier, then the user's
   if [ "${HOTFLEET_NO_BUILD:-}" != 1 ]; then
     run_goal package "$@" -Dquick || return
   fi
-  has_current_cache || train_cli
+  train_cli
   # The services' start caches pay off only in a run that starts many stacks.
   if ! [[ " $* " =~ \ -D(test=|groups=|parts=scenarios\ ) ]] && ! has_current_caches; then
     # The tests run the services without the optimising compiler, so they need no profiles for it.
@@ -148,7 +158,7 @@ run_tier() { # arguments of the command
     unit) run_tests test -Dtier=unit "$@" ;;
     system) run_on_packages -Dtier=system "$@" -T3 ;;
     long) run_long "$@" ;;
-    default) run_tests verify "$@" -T3 ;; # service tests often wait, so three modules keep two processors busy
+    default) run_default "$@" -T3 ;; # service tests often wait, so three modules keep two processors busy
   esac || status=$?
   exit_if_interrupted "$status"
   if [ "$tier" != lint ] && ! [[ " $* " =~ \ -D(quick|skipTests|maven.test.skip)(=true)?\  ]]; then

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("service")
 class PageInBrowserTest {
     private static final int TIMEOUT_SECONDS = 60;
-    private static final List<String> NAMES = List.of("chromium", "chromium-browser", "google-chrome");
+    private static final List<String> NAMES =
+            List.of("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome");
     private static final String ABSENT =
             "no Chromium on the PATH, so the page of a report is not opened in a browser (apt-get install chromium).";
     private static String browser;

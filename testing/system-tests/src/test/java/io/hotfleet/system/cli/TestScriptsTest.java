@@ -41,7 +41,7 @@ class TestScriptsTest {
         for (String file : List.of(".ci/run", ".ci/tools.sh", "testing/tiers.sh", "testing/summary.awk")) {
             write(file, Files.readString(Cli.ROOT.resolve(file)));
         }
-        write("bin/chromium", "");
+        write("bin/chromium-headless-shell", "");
         write("bin/mvn", """
                 #!/bin/sh
                 [ "$1" = -v ] && echo 'Apache Maven 3.9.9' && exit
@@ -113,8 +113,8 @@ class TestScriptsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void analysisBesideTheTestsDecidesItsStage(boolean passes) throws IOException {
-        commitSlowTests();
+    void testsAreCompiledWithTheAnalysisAndTheFormatDecidesOnlyItsStage(boolean passes) throws IOException {
+        mavenReports(PASSED, "");
         write(".ci/tools.sh", "from_apt() { :; }\nuse_browser() { :; }\nuse_program() { :; }\nuse_mkdocs() { :; }\n");
         write(
                 "bin/mvn",
@@ -128,7 +128,13 @@ class TestScriptsTest {
         assertThat(ended.status()).as(ended.output()).isEqualTo(passes ? 0 : 1);
         assertThat(ended.output()).containsPattern("lint +\\S+ +" + (passes ? "passed" : "FAILED"));
         assertThat(ended.output().contains("badly formatted")).isNotEqualTo(passes);
-        assertThat(checkout.resolve("maven-calls")).content().doesNotContain("spotless");
+        assertThat(ended.output()).containsPattern("default +\\S+ +passed, \\d+:\\d\\d of processor time");
+        assertThat(Files.readAllLines(checkout.resolve("maven-calls")))
+                .satisfiesExactly(
+                        tests -> assertThat(tests).contains("verify", "-Panalysis,!quick"),
+                        format -> assertThat(format).contains("spotless:check"),
+                        analysis ->
+                                assertThat(analysis).contains("test-compile").doesNotContain("quick"));
     }
 
     @Test
