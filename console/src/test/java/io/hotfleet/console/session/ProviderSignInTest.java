@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
 
+import com.sun.net.httpserver.HttpHandler;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
@@ -11,17 +12,56 @@ import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
-@WithTestResource(ProviderDouble.class)
+@WithTestResource(FailingProvider.class)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ProviderSignInTest {
     private final Map<String, String> cookies = new HashMap<>();
+
+    FailingProvider provider;
+
+    @BeforeEach
+    void theProviderWorks() {
+        provider.fault = null;
+    }
+
+    /// It comes first, because the console keeps the first valid discovery document.
+    @Test
+    @Order(1)
+    void everyFailureIsExplainedUntilTheProviderWorksAgain() {
+        for (HttpHandler fault : FailingProvider.FAULTS) {
+            provider.fault = fault;
+            for (RequestSpecification browser : List.of(
+                    newBrowser(),
+                    newBrowser().header("X-Requested-With", "JavaScript"),
+                    newBrowser().cookie("q_session", "earlier"),
+                    newBrowser().cookie("q_auth_1", "state").queryParam("state", "state"))) {
+                browser.get("/fleets")
+                        .then()
+                        .statusCode(503)
+                        .body(allOf(
+                                containsString("identity provider failed"), containsString("hotfleet token --link")));
+            }
+            newBrowser().cookie("q_session", "earlier").get("/sign-in").then().statusCode(401);
+            newBrowser().cookie(Session.NAME, "a.b.c").get("/help").then().statusCode(200);
+        }
+
+        provider.fault = null;
+
+        newBrowser().get("/fleets").then().statusCode(302).header("Location", containsString("/authorize?"));
+    }
 
     @Test
     void aUserWithTwoHundredGroupsArrivesAtTheLinkedPageAndSignsOut() {
@@ -121,6 +161,10 @@ class ProviderSignInTest {
     }
 
     /// @param code makes the authorisation code from the nonce
+    private static RequestSpecification newBrowser() {
+        return RestAssured.given().redirects().follow(false);
+    }
+
     private Response signIn(String page, UnaryOperator<String> code) {
         String provider = get(page).header("Location");
         return get(

@@ -3,6 +3,7 @@ package io.hotfleet.simulator.fleet.agent;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.fixtures.PlainRequests;
 import io.hotfleet.node.protocol.UpdateReport;
 import io.hotfleet.node.protocol.UpdateReport.Outcome;
 import io.hotfleet.postgres.Statements;
@@ -225,11 +226,7 @@ class SharedFleetTest {
     }
 
     private static void clock(String fleet, Instant to) {
-        given().contentType("application/json")
-                .body("{\"to\": \"" + to + "\"}")
-                .post("/api/v1/fleets/" + fleet + "/clock")
-                .then()
-                .statusCode(200);
+        PlainRequests.postJson("/api/v1/fleets/" + fleet + "/clock", "{\"to\": \"" + to + "\"}");
     }
 
     /// Something else happens after the commands were read.

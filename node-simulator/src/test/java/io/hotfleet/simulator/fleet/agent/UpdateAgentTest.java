@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
 
+import io.hotfleet.fixtures.PlainRequests;
 import io.hotfleet.node.protocol.UpdateReport;
 import io.hotfleet.node.protocol.UpdateReport.Outcome;
 import io.hotfleet.simulator.client.FakeFeed;
@@ -375,7 +376,7 @@ class UpdateAgentTest {
     private static void play(String fleet, int exchanges) {
         String now = given().get("/api/v1/fleets/" + fleet).path("now");
         for (int i = 1; i <= exchanges; i++) {
-            post("/api/v1/fleets/" + fleet + "/exchange", "").statusCode(200);
+            PlainRequests.postJson("/api/v1/fleets/" + fleet + "/exchange", "");
             clock(fleet, Instant.parse(now).plusSeconds((long) i * EXCHANGE_SECONDS));
         }
     }
@@ -409,7 +410,7 @@ class UpdateAgentTest {
     }
 
     private static void clock(String fleet, Instant to) {
-        post("/api/v1/fleets/" + fleet + "/clock", "{\"to\": \"" + to + "\"}").statusCode(200);
+        PlainRequests.postJson("/api/v1/fleets/" + fleet + "/clock", "{\"to\": \"" + to + "\"}");
     }
 
     private static ValidatableResponse put(String fleet, String body) {
