@@ -12,7 +12,6 @@ import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.Json;
 import io.hotfleet.system.stack.OwnStack;
 import io.hotfleet.system.stack.PublicStack;
-import io.hotfleet.system.stack.UnusedStacks;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -21,6 +20,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -28,17 +28,30 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 
 /// A stack whose keys may be replaced and whose trails may be forged, for the tests of this package. They call it
 /// through its gateway.
-final class AccessStack implements BeforeAllCallback {
-    static final Cli CLI = Cli.inTarget(UnusedStacks.ACCESS);
+public final class AccessStack implements BeforeAllCallback {
+    public static final Cli CLI = Cli.inTarget("access home");
     static final OwnStack STACK = new OwnStack(CLI);
 
     private static volatile PublicStack published;
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        context.getRoot()
-                .getStore(Namespace.create(AccessStack.class))
-                .computeIfAbsent("stack", _ -> new Up(), Up.class);
+        running(context);
+    }
+
+    /// Starts the stack unless an earlier class has.
+    public static PublicStack running(ExtensionContext context) {
+        store(context).computeIfAbsent("stack", _ -> new Up(), Up.class);
+        return published;
+    }
+
+    /// Stops the stack early. The next class that needs it gets a new one.
+    public static void discard(ExtensionContext context) {
+        Optional.ofNullable(store(context).remove("stack", Up.class)).ifPresent(Up::close);
+    }
+
+    private static ExtensionContext.Store store(ExtensionContext context) {
+        return context.getRoot().getStore(Namespace.create(AccessStack.class));
     }
 
     static HttpClient http() {
@@ -83,8 +96,9 @@ final class AccessStack implements BeforeAllCallback {
 
     private static final class Up implements AutoCloseable {
         private Up() {
-            published =
-                    PublicStack.start(CLI, Map.of("HOTFLEET_JAVA_OPTIONS", Cli.JAVA_OPTIONS + " " + Keycloak.SETTINGS));
+            // A 503 for too many generated rehearsals would be right, and would depend on the machine's speed.
+            String options = Cli.JAVA_OPTIONS + " -Dhotfleet.rehearsal.running-max=100 " + Keycloak.SETTINGS;
+            published = PublicStack.start(CLI, Map.of("HOTFLEET_JAVA_OPTIONS", options));
         }
 
         @Override

@@ -8,6 +8,7 @@ import io.hotfleet.stack.postgres.Folders;
 import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.Json;
+import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// `target/generated-requests`. A finding that `?role=0` was accepted is false, because query values are strings.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @BesideSharedStack
+@Order(SharedStack.SPOILS_ITS_STACK)
 @Tag("requests")
 @Tag("exhaustive")
 class HostileRequestsTest {

@@ -4,18 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.hotfleet.system.access.AccessStack;
 import io.hotfleet.system.stack.Cli;
-import io.hotfleet.system.stack.PublicStack;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.util.Map;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// A stack for tests that leave nonsense in its catalogue and fleets; it begins with those of `fleets.yaml`.
+/// The [AccessStack] with the fleets of `fleets.yaml`, for tests that leave nonsense in its catalogue and fleets.
 final class SampleStack implements BeforeAllCallback, AfterAllCallback {
-    final Cli cli = Cli.inTarget("hostile home");
+    final Cli cli = AccessStack.CLI;
     private Apis apis;
 
     Apis apis() {
@@ -24,9 +23,7 @@ final class SampleStack implements BeforeAllCallback, AfterAllCallback {
 
     @Override
     public void beforeAll(ExtensionContext context) throws IOException {
-        // a 503 for too many rehearsals would be right, and would depend on the machine's speed
-        apis = Apis.of(PublicStack.start(
-                cli, Map.of("HOTFLEET_JAVA_OPTIONS", Cli.JAVA_OPTIONS + " -Dhotfleet.rehearsal.running-max=100")));
+        apis = Apis.of(AccessStack.running(context));
         JsonNode fleets =
                 new YAMLMapper().readTree(Apis.RESOURCES.resolve("fleets.yaml").toFile());
         fleets.forEachEntry((service, bodies) -> bodies.forEachEntry((path, body) -> {
@@ -37,6 +34,6 @@ final class SampleStack implements BeforeAllCallback, AfterAllCallback {
 
     @Override
     public void afterAll(ExtensionContext context) {
-        assertThat(cli.run("down").exitCode()).isZero();
+        AccessStack.discard(context);
     }
 }

@@ -14,6 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// `CommandBlock` lists the remaining commands.
 class GettingStartedTest {
     @TempDir
+    private static Path home;
+
+    @TempDir
     private Path folder;
 
     @Test
@@ -39,9 +42,9 @@ class GettingStartedTest {
     }
 
     private List<String> follow(String page) throws IOException {
-        Cli cli = new Cli(folder.resolve("home"), null);
+        Cli cli = new Cli(home, null);
         return Tutorial.follow(page, folder, arguments -> {
-            Cli.Result result = cli.start(arguments).await();
+            Cli.Result result = cli.run(arguments);
             assertThat(result.exitCode())
                     .as("%s: %s", List.of(arguments), result.err())
                     .isZero();

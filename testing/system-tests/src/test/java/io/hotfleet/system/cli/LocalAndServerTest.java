@@ -192,9 +192,8 @@ class LocalAndServerTest {
     private static Cli.Result run(
             Map<String, String> environment, List<String> command, Path output, String[] formats) {
         Stream<String> options = Stream.of(formats).map(format -> "--" + format + "=" + output.resolve(format));
-        return SharedStack.CLI
-                .start(environment, Stream.concat(command.stream(), options).toArray(String[]::new))
-                .await();
+        return SharedStack.CLI.run(
+                environment, Stream.concat(command.stream(), options).toArray(String[]::new));
     }
 
     private static List<String> with(List<String> files, String... command) {

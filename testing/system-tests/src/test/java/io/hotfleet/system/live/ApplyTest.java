@@ -9,10 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Cli;
-import io.hotfleet.system.stack.CommandBlock;
 import io.hotfleet.system.stack.Json;
 import io.hotfleet.system.stack.OwnStack;
-import io.hotfleet.system.stack.Page;
 import io.hotfleet.system.stack.Tutorial;
 import java.io.IOException;
 import java.net.URI;
@@ -28,7 +26,6 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -40,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ApplyTest {
 
     @RegisterExtension
-    static final LiveStack STACK = new LiveStack("apply home");
+    static final LiveStack STACK = LiveStack.shared();
 
     private static final String PRODUCT = "-windows-server-2025";
 
@@ -67,14 +64,6 @@ class ApplyTest {
         STACK.api(PATCH).get("fleets").path("items").forEach(fleet -> new LiveFleet(
                         STACK, fleet.path("fleet").asText())
                 .delete());
-    }
-
-    @AfterAll
-    static void stopAsTheReadmeSays() {
-        Cli.Result result = STACK.cli().run(arguments(CommandBlock.DEMO.lines(2).getLast()));
-
-        assertThat(result.exitCode()).isZero();
-        assertThat(result.err()).contains("hotfleet: stopped");
     }
 
     @Test
@@ -573,11 +562,6 @@ class ApplyTest {
     private static JsonNode apply(String... arguments) {
         return Json.parse(succeed(Stream.concat(Stream.of("apply", "--json"), Stream.of(arguments))
                 .toArray(String[]::new)));
-    }
-
-    private static String[] arguments(String command) {
-        assertThat(command).startsWith("hotfleet ");
-        return Page.words(command).stream().skip(1).toArray(String[]::new);
     }
 
     private static String succeed(String... arguments) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @BesideSharedStack
 class BadHotpatchTest {
     @RegisterExtension
-    static final LiveStack STACK = new LiveStack("bad hotpatch");
+    static final LiveStack STACK = LiveStack.shared();
 
     private static final String BASELINE = "KB5126646";
     private static final String BAD = "KB5131077";

@@ -17,23 +17,42 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// A stack with the default settings for one test class, whose services can be suspended and restarted.
-final class LiveStack implements BeforeAllCallback, AfterAllCallback {
+/// The stack of the lane for live fleets and scenarios, whose services can be suspended and restarted.
+public final class LiveStack implements BeforeAllCallback, AfterAllCallback {
     static final String LICENSING = "licensing-service";
     static final String PATCH = "patch-service";
     static final String SIMULATOR = "node-simulator";
 
+    public static final Cli CLI = Cli.inTarget("live home");
+
     private final Cli cli;
+    private final boolean spoilt;
     private final Map<String, Api> apis = new HashMap<>();
     private final Map<String, Long> suspended = new HashMap<>();
 
-    LiveStack(String home) {
-        this.cli = Cli.inTarget(home);
+    private LiveStack(Cli cli, boolean spoilt) {
+        this.cli = cli;
+        this.spoilt = spoilt;
+    }
+
+    /// For a class that leaves nothing behind but its fleets.
+    static LiveStack shared() {
+        return new LiveStack(CLI, false);
+    }
+
+    /// For a class that changes the catalogue: see [SharedStack#SPOILS_ITS_STACK].
+    static LiveStack toSpoil() {
+        return new LiveStack(CLI, true);
+    }
+
+    /// A new stack for this class alone.
+    static LiveStack own(String home) {
+        return new LiveStack(Cli.inTarget(home), true);
     }
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        SharedStack.up(cli, Map.of());
+        SharedStack.upUntilTheEnd(cli, context);
         String token = SharedStack.token(cli);
         for (String service : new String[] {LICENSING, PATCH, SIMULATOR}) {
             apis.put(service, new Api(new OwnStack(cli).member(service).address(), token, null));
@@ -47,7 +66,11 @@ final class LiveStack implements BeforeAllCallback, AfterAllCallback {
     @Override
     public void afterAll(ExtensionContext context) {
         resumeAll();
-        assertThat(cli.run("down").exitCode()).isZero();
+        if (spoilt) {
+            SharedStack.discard(cli, context);
+        } else {
+            SharedStack.removeFleets(this::api);
+        }
     }
 
     Cli cli() {

@@ -9,7 +9,6 @@ import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -83,7 +82,7 @@ class RolloutThroughTheSuiteTest {
     }
 
     private static void succeed(String... arguments) {
-        Cli.Result result = SharedStack.CLI.start(arguments).await(Duration.ofMinutes(5));
+        Cli.Result result = SharedStack.CLI.run(arguments);
         assertThat(result.exitCode()).as("%s%s", result.out(), result.err()).isZero();
     }
 }

@@ -13,7 +13,6 @@ import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -151,7 +150,7 @@ class SimulatedMachineTest {
     }
 
     private static void succeed(String... arguments) {
-        Cli.Result result = SharedStack.CLI.start(arguments).await(Duration.ofMinutes(5));
+        Cli.Result result = SharedStack.CLI.run(arguments);
         assertThat(result.exitCode()).as("%s%s", result.out(), result.err()).isZero();
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("slow")
 class UnattendedFleetTest {
     @RegisterExtension
-    static final LiveStack STACK = new LiveStack("unattended");
+    static final LiveStack STACK = LiveStack.own("unattended");
 
     private static final String BASELINE = "KB5050009";
     private static final String HOTPATCH = "KB5052105";

@@ -8,6 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.system.live.Vendor.Update;
 import io.hotfleet.system.stack.BesideSharedStack;
+import io.hotfleet.system.stack.Cli;
+import io.hotfleet.system.stack.CommandBlock;
+import io.hotfleet.system.stack.Page;
+import io.hotfleet.system.stack.SharedStack;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.Month;
@@ -20,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -28,9 +34,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// The test is the vendor, whose releases are imported on their day, and the machines, which do what they are told.
 /// Nobody hands in entitlements. The year lies after the end of the shipped catalogue, wherever that is.
 @BesideSharedStack
+@Order(SharedStack.SPOILS_ITS_STACK)
 class YearInTheLifeTest {
     @RegisterExtension
-    static final LiveStack STACK = new LiveStack("year in the life");
+    static final LiveStack STACK = LiveStack.toSpoil();
 
     private static final List<String> SQL = List.of("sql-1", "sql-2", "sql-3");
     private static final List<String> FILES = List.of("files-1", "files-2");
@@ -57,6 +64,20 @@ class YearInTheLifeTest {
     private final Map<String, List<Update>> expected = new HashMap<>();
     private final Map<String, List<Update>> installed = new HashMap<>();
     private final Map<String, Integer> seqs = new HashMap<>();
+
+    /// The count of missed wake-ups that earlier classes have left.
+    private final double missedBefore = STACK.metric(PATCH, MISSED);
+
+    @AfterAll
+    static void stopAsTheReadmeSays() {
+        List<String> words = Page.words(CommandBlock.DEMO.lines(2).getLast());
+        assertThat(words).startsWith("hotfleet");
+
+        Cli.Result result = STACK.cli().run(words.stream().skip(1).toArray(String[]::new));
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.err()).contains("hotfleet: stopped");
+    }
 
     @Test
     void everyEligibleServerGetsEveryUpdateAndRestartsOncePerBaseline() {
@@ -173,7 +194,7 @@ class YearInTheLifeTest {
             assertThat(fleet.commands()).isNotEmpty();
         });
         // the counter begins again with the process
-        assertThat(STACK.metric(PATCH, MISSED)).isZero();
+        assertThat(STACK.metric(PATCH, MISSED)).isEqualTo(missedBefore);
 
         STACK.restart(PATCH);
 

@@ -12,8 +12,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import javax.lang.model.element.ExecutableElement;
@@ -43,6 +46,9 @@ final class Program {
     final Elements elements;
     final List<CompilationUnitTree> units;
 
+    /// The compiler searches every module for a name.
+    private final Map<String, Optional<TypeElement>> byName = new HashMap<>();
+
     private Program(String name, JavacTask task, List<CompilationUnitTree> units) {
         this.name = name;
         this.trees = Trees.instance(task);
@@ -66,7 +72,7 @@ final class Program {
                             null,
                             files,
                             said,
-                            List.of("-proc:none", "-Xlint:none", "-parameters"),
+                            List.of("-proc:none", "-Xlint:none", "-parameters", "--should-stop=ifNoError=ATTR"),
                             null,
                             files.getJavaFileObjectsFromPaths(sources));
             List<CompilationUnitTree> units = new ArrayList<>();
@@ -116,7 +122,8 @@ final class Program {
 
     /// Whether a type is, extends or implements one of that name; false where no such class is on the class path.
     boolean isA(TypeMirror type, String name) {
-        TypeElement wanted = elements.getTypeElement(name);
+        TypeElement wanted = byName.computeIfAbsent(name, _ -> Optional.ofNullable(elements.getTypeElement(name)))
+                .orElse(null);
         return wanted != null
                 && type.getKind() == TypeKind.DECLARED
                 && types.isSubtype(types.erasure(type), types.erasure(wanted.asType()));

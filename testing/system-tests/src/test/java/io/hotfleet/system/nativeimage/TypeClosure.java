@@ -1,7 +1,10 @@
 package io.hotfleet.system.nativeimage;
 
 import io.hotfleet.system.nativeimage.BodyCalls.Use;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -27,12 +30,15 @@ final class TypeClosure {
             Set.of(ElementKind.FIELD, ElementKind.RECORD_COMPONENT, ElementKind.ENUM_CONSTANT);
 
     private final Program program;
-    private final List<TypeElement> all;
+    private final Map<TypeElement, List<TypeElement>> subtypes = new HashMap<>();
     private final SequencedMap<String, String> reached = new TreeMap<>();
 
     private TypeClosure(Program program) {
         this.program = program;
-        this.all = program.allTypes().toList();
+        program.allTypes().forEach(below -> program.types.directSupertypes(below.asType()).stream()
+                .map(above -> Program.element((DeclaredType) above))
+                .forEach(above ->
+                        subtypes.computeIfAbsent(above, _ -> new ArrayList<>()).add(below)));
     }
 
     /// Binary names, each with the call or the type that it is needed by.
@@ -66,7 +72,7 @@ final class TypeClosure {
         reached.put(name, by);
         String through = type.getSimpleName() + " ← " + by;
         program.types.directSupertypes(type.asType()).forEach(above -> reach(above, through));
-        all.stream().filter(below -> isBelow(below, type)).forEach(below -> reach(below, through));
+        subtypes.getOrDefault(type, List.of()).forEach(below -> reach(below, through));
         named(type).forEach(used -> reach(used, through));
         for (Element member : type.getEnclosedElements()) {
             named(member).forEach(used -> reach(used, through));
@@ -80,11 +86,6 @@ final class TypeClosure {
     private static boolean isHiddenInAnEnum(TypeElement type, Element member) {
         return type.getKind() == ElementKind.ENUM
                 && Stream.of(type, member).flatMap(Signatures::annotations).noneMatch(name -> name.startsWith(JACKSON));
-    }
-
-    private boolean isBelow(TypeElement below, TypeElement above) {
-        return program.types.directSupertypes(below.asType()).stream()
-                .anyMatch(type -> Program.element((DeclaredType) type).equals(above));
     }
 
     private static boolean isData(Element member) {

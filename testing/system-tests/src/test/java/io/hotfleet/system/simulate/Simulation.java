@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.system.access.Api;
+import io.hotfleet.system.live.LiveStack;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.Json;
 import io.hotfleet.system.stack.OwnStack;
 import io.hotfleet.system.stack.SharedStack;
-import io.hotfleet.system.stack.UnusedStacks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,9 +18,9 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// `hotfleet simulate` on a stack that only this package uses, so that its runs do not delay the browser tests.
+/// `hotfleet simulate` on the stack of the live fleets, so that its runs do not delay the browser tests.
 final class Simulation implements BeforeAllCallback, AfterAllCallback {
-    static final Cli CLI = Cli.inTarget(UnusedStacks.SCENARIOS);
+    static final Cli CLI = LiveStack.CLI;
 
     private static volatile String token;
 

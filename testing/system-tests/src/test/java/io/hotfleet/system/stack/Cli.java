@@ -102,8 +102,13 @@ public record Cli(Path home, String databaseUrl, Path checkout) {
 
     /// May reuse a [ResidentCommand]. Use `start` to test the launcher or the process.
     public Result run(String... arguments) {
-        return ResidentCommand.run(this, arguments)
-                .orElseGet(() -> start(arguments).await());
+        return run(Map.of(), arguments);
+    }
+
+    /// @param environment more than every command gets
+    public Result run(Map<String, String> environment, String... arguments) {
+        return ResidentCommand.run(this, environment, arguments)
+                .orElseGet(() -> start(environment, arguments).await());
     }
 
     public Running start(String... arguments) {

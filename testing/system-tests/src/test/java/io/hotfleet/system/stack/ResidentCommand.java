@@ -3,9 +3,11 @@ package io.hotfleet.system.stack;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hotfleet.cli.command.CommandLineFactory;
+import io.hotfleet.stack.process.ServiceJvm;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.ObjectInputStream;
@@ -13,6 +15,7 @@ import java.io.ObjectOutputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /// A JVM that runs the packaged command again and again for one home folder. Most of a short command's processor time
 /// is the start of its JVM, and the system tier runs hundreds.
@@ -53,12 +57,17 @@ final class ResidentCommand {
             "token");
 
     private static final Set<String> LAUNCHED = ConcurrentHashMap.newKeySet();
-    private static final Map<Cli, ResidentCommand> IDLE = new ConcurrentHashMap<>();
+    private static final Map<Context, ResidentCommand> IDLE = new ConcurrentHashMap<>();
 
     private final Process process;
 
-    private ResidentCommand(Cli cli) {
-        ProcessBuilder builder = cli.withEnvironment(new ProcessBuilder(
+    /// What a process cannot change after its start.
+    private record Context(Cli cli, Map<String, String> environment) {}
+
+    private ResidentCommand(Context context) {
+        Cli cli = context.cli();
+        Path jar = cli.checkout().resolve("cli/target/cli.jar");
+        List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
@@ -66,12 +75,13 @@ final class ResidentCommand {
                 "-Xlog:disable",
                 "-Dslf4j.internal.verbosity=ERROR",
                 "-Dhotfleet.releases.mirror=" + ReleaseMirror.ADDRESS,
-                "-Dhotfleet.checkout=" + cli.checkout(),
-                "-cp",
-                cli.checkout().resolve("cli/target/cli.jar") + ":"
-                        + Path.of("target/test-classes").toAbsolutePath(),
-                Loop.class.getName()));
+                "-Dhotfleet.checkout=" + cli.checkout()));
+        command.addAll(cacheOptions(jar));
+        command.addAll(
+                List.of("-cp", jar + ":" + Path.of("target/test-classes").toAbsolutePath(), Loop.class.getName()));
+        ProcessBuilder builder = cli.withEnvironment(new ProcessBuilder(command));
         builder.environment().put("LC_ALL", "C.UTF-8");
+        builder.environment().putAll(context.environment());
         try {
             process = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
         } catch (IOException e) {
@@ -79,22 +89,44 @@ final class ResidentCommand {
         }
     }
 
+    /// The launcher's start cache, if it is current.
+    private static List<String> cacheOptions(Path jar) {
+        File cache = jar.resolveSibling("cli-%s.aot".formatted(System.getProperty("java.version")))
+                .toFile();
+        if (cache.length() == 0 || cache.lastModified() < jar.toFile().lastModified()) {
+            return List.of();
+        }
+        return Stream.concat(
+                        ServiceJvm.PORTABLE_CACHE.stream(),
+                        Stream.of("-XX:+UseCompactObjectHeaders", "-XX:AOTCache=" + cache))
+                .toList();
+    }
+
     /// Empty if the command must go through the launcher.
-    static Optional<Cli.Result> run(Cli cli, String... arguments) {
+    static Optional<Cli.Result> run(Cli cli, Map<String, String> environment, String... arguments) {
+        String line = String.join(" ", arguments);
+        boolean remote = line.contains("--server");
         if (arguments.length == 0
                 || !COMMANDS.contains(arguments[0])
                 || System.getProperty("release-stage") != null
                 || !cli.checkout().equals(Cli.ROOT)
-                || String.join(" ", arguments).matches("(?s).*--(ca-cert|server|kube).*")
-                || LAUNCHED.add(arguments[0])) {
+                || line.matches("(?s).*--(ca-cert|kube).*")
+                // A saved sign-in can name an authority, which the process would go on trusting.
+                || (remote && !environment.containsKey("HOTFLEET_TOKEN"))
+                || LAUNCHED.add(arguments[0] + (remote ? " --server" : ""))) {
             if (List.of(arguments).contains("down")) {
-                Optional.ofNullable(IDLE.remove(cli)).ifPresent(ResidentCommand::end);
+                IDLE.keySet().stream()
+                        .filter(context -> context.cli().equals(cli))
+                        .forEach(context ->
+                                Optional.ofNullable(IDLE.remove(context)).ifPresent(ResidentCommand::end));
             }
             return Optional.empty();
         }
-        ResidentCommand resident = Optional.ofNullable(IDLE.remove(cli)).orElseGet(() -> new ResidentCommand(cli));
+        Context context = new Context(cli, Map.copyOf(environment));
+        ResidentCommand resident =
+                Optional.ofNullable(IDLE.remove(context)).orElseGet(() -> new ResidentCommand(context));
         Cli.Result result = resident.execute(arguments);
-        if (IDLE.putIfAbsent(cli, resident) != null) {
+        if (IDLE.putIfAbsent(context, resident) != null) {
             resident.end();
         }
         return Optional.of(result);

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.system.access.Api;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -18,6 +20,10 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 public final class SharedStack implements BeforeAllCallback, AfterAllCallback {
 
     public static final Cli CLI = Cli.inTarget("shared home");
+
+    /// The order of a class that leaves the stack of its lane unfit for others, and therefore stops it. If a class
+    /// follows after all, it only pays for another start.
+    public static final int SPOILS_ITS_STACK = Order.DEFAULT + 1;
 
     private static final Map<String, String> URLS = new ConcurrentHashMap<>();
     private static final Map<Cli, String> TOKENS = new ConcurrentHashMap<>();
@@ -50,6 +56,14 @@ public final class SharedStack implements BeforeAllCallback, AfterAllCallback {
     /// Starts a stack unless an earlier class has, and stops it after the last class.
     public static void upUntilTheEnd(Cli cli, ExtensionContext context) {
         context.getRoot().getStore(Namespace.create(SharedStack.class)).computeIfAbsent(cli, Up::new, Up.class);
+    }
+
+    /// Stops a stack of [#upUntilTheEnd] early. The next class that needs it gets a new one.
+    public static void discard(Cli cli, ExtensionContext context) {
+        Optional.ofNullable(context.getRoot()
+                        .getStore(Namespace.create(SharedStack.class))
+                        .remove(cli, Up.class))
+                .ifPresent(Up::close);
     }
 
     /// Address of a service.

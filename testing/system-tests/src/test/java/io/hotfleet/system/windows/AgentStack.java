@@ -13,4 +13,9 @@ final class AgentStack implements BeforeAllCallback {
     public void beforeAll(ExtensionContext context) {
         SharedStack.upUntilTheEnd(CLI, context);
     }
+
+    static void discard(ExtensionContext context) {
+        SharedStack.discard(CLI, context);
+        WindowsFleet.forget(CLI);
+    }
 }

@@ -63,6 +63,11 @@ final class WindowsFleet implements AfterEachCallback {
         this.stack = stack;
     }
 
+    /// For a stack that has stopped, and may start again on other ports.
+    static void forget(Cli stack) {
+        APIS.remove(stack);
+    }
+
     /// Returns the first machine, without an agent.
     ///
     /// @param due [#BASELINE] or [#HOTPATCH]
