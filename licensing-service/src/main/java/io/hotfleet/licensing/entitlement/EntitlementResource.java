@@ -79,7 +79,7 @@ class EntitlementResource {
                     + " `validUntil` are those of a list that is signed now. No machine is read.")
     public Uni<Revision> revision(@PathParam("fleet") FleetId id) {
         return machines.snapshot(client -> fleets.require(client, id)
-                .flatMap(fleet -> Revision.of(client, fleet, fleet.start(validity.clock()), validity.until(fleet))));
+                .flatMap(fleet -> Revision.of(client, List.of(fleet), validity).map(List::getFirst)));
     }
 
     private Uni<Page<Machine>> page(SqlClient client, Fleet fleet, EntitlementRequest request) {

@@ -16,6 +16,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.NullMarked;
@@ -50,12 +51,8 @@ class RevisionListResource {
     }
 
     private Uni<List<FleetRevision>> revisions(SqlClient client, List<Fleet> live) {
-        List<Uni<FleetRevision>> each = live.stream()
-                .map(fleet -> Revision.of(client, fleet, fleet.start(validity.clock()), validity.until(fleet))
-                        .map(revision -> new FleetRevision(fleet.id(), revision)))
-                .toList();
-        return each.isEmpty()
-                ? Uni.createFrom().item(List.of())
-                : Uni.join().all(each).andFailFast();
+        return Revision.of(client, live, validity).map(revisions -> IntStream.range(0, live.size())
+                .mapToObj(i -> new FleetRevision(live.get(i).id(), revisions.get(i)))
+                .toList());
     }
 }
