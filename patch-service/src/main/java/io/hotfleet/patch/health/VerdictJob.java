@@ -58,6 +58,16 @@ final class VerdictJob implements SignalJudge {
     private static final Duration REST_MAX = Duration.ofMinutes(5);
     private static final Duration RETRY = Duration.ofSeconds(10);
 
+    private static final String WITH_SIGNALS = """
+            select f.id from live_fleet l join fleet f using (fleet)
+            cross join lateral (select from signal_day where fleet = l.fleet limit 1) s
+            where l.steps_until is null""";
+
+    /// It begins with the backlog, which is small, so that a fleet without new signals costs nothing.
+    private static final String WITH_BACKLOG = """
+            select (select id from fleet where fleet = b.fleet) from (select distinct fleet from signal_backlog) b
+            cross join lateral (select from live_fleet where fleet = b.fleet and steps_until is null offset 0) l""";
+
     private final LiveFleets fleets;
     private final Terms terms;
     private final Leadership leadership;
@@ -101,19 +111,15 @@ final class VerdictJob implements SignalJudge {
         Instant now = fleets.clock().instant();
         resting.values().removeIf(until -> !until.isAfter(now));
         if (!now.isBefore(sweepAt)) {
-            unswept.addAll(withRows("signal_day"));
+            unswept.addAll(ids(WITH_SIGNALS));
             sweepAt = now.plus(SWEEP);
         }
-        Set<FleetId> due = new LinkedHashSet<>(withRows("signal_backlog"));
+        Set<FleetId> due = new LinkedHashSet<>(ids(WITH_BACKLOG));
         due.addAll(unswept);
         due.forEach(id -> runner.accept(id, () -> attempt(term, id, unswept.remove(id))));
     }
 
-    private List<FleetId> withRows(String table) {
-        String query = """
-                select f.id from live_fleet l join fleet f using (fleet)
-                cross join lateral (select from %s where fleet = l.fleet limit 1) s
-                where l.steps_until is null""".formatted(table);
+    private List<FleetId> ids(String query) {
         return fleets.database().snapshotByKeys(sql -> sql.list(query, row -> new FleetId(row.getString(0))));
     }
 

@@ -1,9 +1,7 @@
 package io.hotfleet.patch.monthly;
 
 import io.hotfleet.patch.fleet.FleetNotFound;
-import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.leadership.Leadership;
-import io.hotfleet.postgres.Database;
 import io.hotfleet.rest.FleetId;
 import io.quarkus.logging.Log;
 import io.quarkus.runtime.StartupEvent;
@@ -11,7 +9,6 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 
 /// Stores each fleet's report when its month has ended, whether or not anybody requests it. Later imports and changes
@@ -21,11 +18,9 @@ final class MonthCloser {
     private static final int MONTHS_AT_ONCE_MAX = 12;
 
     private final Set<FleetId> failing = new HashSet<>();
-    private final Database database;
     private final MonthlyReports reports;
 
-    MonthCloser(Database database, MonthlyReports reports) {
-        this.database = database;
+    MonthCloser(MonthlyReports reports) {
         this.reports = reports;
     }
 
@@ -34,8 +29,7 @@ final class MonthCloser {
     }
 
     void pass() {
-        List<FleetId> ids = database.snapshot(sql -> LiveFleetTables.ids(sql, "", Integer.MAX_VALUE));
-        for (FleetId id : ids) {
+        for (FleetId id : reports.fleetsWithEndedMonths()) {
             try {
                 for (int closed = 0; closed < MONTHS_AT_ONCE_MAX && reports.closeNext(id); closed++) {
                     Log.infof("A monthly report of fleet %s is final", id);

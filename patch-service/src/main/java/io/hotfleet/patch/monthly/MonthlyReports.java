@@ -5,6 +5,7 @@ import io.hotfleet.assessment.monthly.PatchMonth;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.DepartedMachines;
 import io.hotfleet.patch.fleet.FleetNotFound;
+import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.planner.store.FleetRecords;
@@ -22,6 +23,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.YearMonth;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +42,11 @@ final class MonthlyReports {
     private static final Duration WAIT_MAX = Duration.ofMinutes(1);
     private static final String STORE =
             "insert into monthly_report (fleet, month, machines, content) values ($1, $2, $3, $4) on conflict do nothing";
+
+    private static final String STORED_MONTHS = """
+            select l.fleet, l.real_ms, l.fleet_ms, l.factor, l.heartbeat_seconds, l.reboot_timeout_seconds,
+              f.id, f.started, f.clock, (select count(*) from monthly_report where fleet = f.fleet)
+            from live_fleet l join fleet f using (fleet) order by f.id""";
 
     /// One report is computed at a time, which bounds the heap.
     private final Turns turns = new Turns(1, "Other reports are being computed. Try again later.");
@@ -61,18 +68,34 @@ final class MonthlyReports {
             in.sql()
                     .rows("select month, machines from monthly_report where fleet = $1", in.fleet())
                     .forEach(row -> closed.put(row.getString(0), row.getInteger(1)));
-            YearMonth current = PatchMonth.at(Minutes.instant(Math.max(in.row().started(), in.minute())))
-                    .month();
-            return Stream.iterate(
-                            PatchMonth.at(Minutes.instant(in.row().started())).month(),
-                            month -> !month.isAfter(current),
-                            month -> month.plusMonths(1))
+            return months(in.row().started(), in.minute())
                     .map(month -> new ReportedMonth(
                             month,
                             closed.containsKey(month.toString()),
                             closed.getOrDefault(month.toString(), in.row().machines())))
                     .toList();
         });
+    }
+
+    /// The fleets with a month that has ended and is not stored, found with one statement.
+    List<FleetId> fleetsWithEndedMonths() {
+        Instant real = fleets.clock().instant();
+        return fleets.database().snapshotByKeys(sql -> sql.rows(STORED_MONTHS)).stream()
+                .filter(row -> {
+                    long minute = LiveFleetTables.fleet(row).minute(real, row.getInteger(8));
+                    return months(row.getInteger(7), minute).count() - 1 > row.getLong(9);
+                })
+                .map(row -> new FleetId(row.getString(6)))
+                .toList();
+    }
+
+    private static Stream<YearMonth> months(long started, long minute) {
+        YearMonth current =
+                PatchMonth.at(Minutes.instant(Math.max(started, minute))).month();
+        return Stream.iterate(
+                PatchMonth.at(Minutes.instant(started)).month(),
+                month -> !month.isAfter(current),
+                month -> month.plusMonths(1));
     }
 
     /// The report as gzipped JSON.
