@@ -10,9 +10,10 @@ import java.util.SequencedMap;
 /// What is known of fleets, for as many machines as a limit allows. A fleet that nobody has asked for makes room for
 /// another; one in use does not, or the two would take turns in reading all their machines.
 final class KnownFleets {
-    static final long IN_USE_MS = 60_000;
+    /// Longer than the minute between two rounds of an idle fleet.
+    static final long IN_USE_MS = 90_000;
 
-    /// Beyond this number, only fleets in use are kept. The leader's sweep uses every live fleet.
+    /// Beyond this number, only fleets in use are kept. The leader uses every live fleet whose clock runs.
     static final int FLEETS_KEPT = 12;
 
     private final int machinesMax;

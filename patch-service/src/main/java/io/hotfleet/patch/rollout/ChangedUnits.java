@@ -14,9 +14,16 @@ import org.jspecify.annotations.NullMarked;
 @Singleton
 public final class ChangedUnits {
     private final Map<FleetId, BitSet> byFleet = new HashMap<>();
+    private final Map<FleetId, Long> rounds = new HashMap<>();
 
     synchronized void add(FleetId fleet, BitSet units) {
         byFleet.computeIfAbsent(fleet, _ -> new BitSet()).or(units);
+        rounds.merge(fleet, 1L, Long::sum);
+    }
+
+    /// Grows with each round in which something has happened in the fleet.
+    public synchronized long rounds(FleetId fleet) {
+        return rounds.getOrDefault(fleet, 0L);
     }
 
     /// Everything of a fleet since the last call.
@@ -31,5 +38,6 @@ public final class ChangedUnits {
 
     public synchronized void retain(Set<FleetId> fleets) {
         byFleet.keySet().retainAll(fleets);
+        rounds.keySet().retainAll(fleets);
     }
 }

@@ -6,7 +6,8 @@ import io.smallrye.config.WithDefault;
 /// How often live fleets have their turn, and how many.
 @ConfigMapping(prefix = "hotfleet.scheduler")
 interface ControllerConfig {
-    /// The real time between two rounds of the scheduler, in milliseconds.
+    /// The real time between two rounds of the scheduler, in milliseconds. After a minute in which nothing has happened
+    /// in any fleet, it is at least two seconds.
     @WithDefault("500")
     int tickMs();
 

@@ -12,6 +12,7 @@ import io.hotfleet.patch.fleet.StepTables;
 import io.hotfleet.patch.leadership.Leadership;
 import io.hotfleet.patch.leadership.TermEnded;
 import io.hotfleet.patch.leadership.Terms;
+import io.hotfleet.patch.rollout.RoundSchedule.Cause;
 import io.hotfleet.planner.action.Restore;
 import io.hotfleet.planner.round.FleetMemory;
 import io.hotfleet.planner.round.FleetRound;
@@ -124,7 +125,7 @@ public final class RolloutController {
     private boolean tick() {
         try {
             OptionalLong term = leadership.term();
-            if (term.isPresent()) {
+            if (term.isPresent() && schedule.isLookDue(clock.instant())) {
                 Timer.Sample sample = Timer.start();
                 reconcileDue(term.getAsLong()).thenRun(() -> sample.stop(duration));
             }
@@ -161,7 +162,7 @@ public final class RolloutController {
     public void reconcile(long term) {
         heartbeats.write();
         for (FleetId id : fleets.database().inTransaction(sql -> LiveFleetTables.ids(sql, "", Integer.MAX_VALUE))) {
-            reconcile(term, new RoundSchedule.Due(id, false), Duration.ZERO);
+            reconcile(term, new RoundSchedule.Due(id, Cause.NEWS), Duration.ZERO);
         }
     }
 
@@ -169,7 +170,7 @@ public final class RolloutController {
     private CompletableFuture<Void> submit(long term, RoundSchedule.Due due, int hurried) {
         return workers.submit(due.id(), () -> {
             if (reconcile(term, due, Database.LOCK_PATIENCE) && hurried < HURRIED_MAX) {
-                submit(term, new RoundSchedule.Due(due.id(), false), hurried + 1);
+                submit(term, new RoundSchedule.Due(due.id(), Cause.NEWS), hurried + 1);
             }
         });
     }
@@ -179,13 +180,15 @@ public final class RolloutController {
         FleetId id = due.id();
         watch.begun("fleet " + id);
         try {
-            Turn turn = fleets.round(id, sql -> terms.fence(sql, term), patience, in -> round(term, in));
+            Turn turn = fleets.round(id, sql -> terms.fence(sql, term), patience, in -> round(term, in, due.cause()));
             memories.put(id, new Remembered(term, turn.memory()));
-            boolean hasEffect = !turn.events().isEmpty() || !turn.result().equals(RoundResult.NOTHING);
+            boolean hasEffect = !turn.events().isEmpty()
+                    || !turn.result().equals(RoundResult.NOTHING)
+                    || (due.cause() == Cause.MINUTE && !turn.isQuiet());
             if (hasEffect) {
                 schedule.repeat(id);
             }
-            if (hasEffect || !due.isSweep()) {
+            if (hasEffect || due.cause() == Cause.NEWS) {
                 changedUnits.add(id, turn.memory().counts().uncounted());
             }
             sync.decided(id, turn.result());
@@ -208,22 +211,23 @@ public final class RolloutController {
         return false;
     }
 
-    private Turn round(long term, LiveTransaction fleet) {
+    private Turn round(long term, LiveTransaction fleet, Cause cause) {
         FleetId id = fleet.row().id();
         // nobody knows what a round has counted that was not committed: what is repeated begins anew
         Remembered before = memories.remove(id);
         FleetMemory memory = before != null && before.term() == term ? before.memory() : new FleetMemory();
         if (StepTables.end(fleet).isPresent()) {
             // A scenario's rounds belong to its steps.
-            return new Turn(List.of(), RoundResult.NOTHING, memory);
+            return new Turn(List.of(), RoundResult.NOTHING, memory, true);
         }
         if (entering.goesOn(fleet.fleet(), fleet.row().machines())) {
             schedule.repeat(id);
-            return new Turn(List.of(), RoundResult.NOTHING, memory);
+            return new Turn(List.of(), RoundResult.NOTHING, memory, true);
         }
         LiveContext in = PostgresLiveState.context(fleet, fleet.known());
         new Restore(fleet.holds(), in.minute()).settle();
-        return new FleetRound(in, memory).run(tick);
+        FleetRound round = new FleetRound(in, memory);
+        return cause == Cause.MINUTE ? round.runWithoutSweep(tick) : round.run(tick);
     }
 
     /// Logs only the first of consecutive failures, and a lock only if it lasts.

@@ -35,8 +35,10 @@ public final class FleetMemory {
     /// Raise it when a change of the planner's rules has to be applied to units that are asleep.
     private static final int RULES = 2;
 
-    private static final int SWEEP_UNITS = 200;
-    private static final Duration SWEEP_EVERY = Duration.ofSeconds(10);
+    /// One sweep reads this many units, and the next begins after [#SWEEP_EVERY] at the earliest.
+    public static final int SWEEP_UNITS = 200;
+
+    public static final Duration SWEEP_EVERY = Duration.ofSeconds(10);
 
     private final RolloutCounts counts = new RolloutCounts();
     private final UpdatePilots pilots = new UpdatePilots();

@@ -31,25 +31,38 @@ public record FleetRound(LiveContext in, FleetMemory memory) {
     private static final int ROUNDS_LATE_MAX = 4;
 
     /// @param events to be published after the commit
-    public record Turn(List<RolloutEvent> events, RoundResult result, FleetMemory memory) {}
+    /// @param isQuiet whether the round has neither changed a rollout nor looked at a unit, and so has left nothing
+    ///     for the next one to count
+    public record Turn(List<RolloutEvent> events, RoundResult result, FleetMemory memory, boolean isQuiet) {}
+
+    private enum Decides {
+        NOTHING,
+        DUE_UNITS,
+        DUE_AND_SWEPT_UNITS
+    }
 
     /// @param tick the real time between two rounds
     public Turn run(Duration tick) {
-        return run(tick, true);
+        return run(tick, Decides.DUE_AND_SWEPT_UNITS);
+    }
+
+    /// The same without the sweep, so that it reads no unit unless one has changed or is due.
+    public Turn runWithoutSweep(Duration tick) {
+        return run(tick, Decides.DUE_UNITS);
     }
 
     /// A round that leaves the units due, for a caller that decides them itself.
     public Turn advanceRollouts() {
-        return run(Duration.ZERO, false);
+        return run(Duration.ZERO, Decides.NOTHING);
     }
 
-    private Turn run(Duration tick, boolean decides) {
+    private Turn run(Duration tick, Decides decides) {
         long late = Math.max(1, in.live().clock().minutesIn(Duration.ofNanos(tick.toNanos() * ROUNDS_LATE_MAX)));
         Supplier<List<Rollout>> stored = in.state().rollouts().all();
         in.state().restraints().expire(in.real(), in.live().heartbeatSeconds() != null, in.minute());
         memory.wakeIfCatalogueChanged(in);
         if (memory.promotePilots(in, stored)) {
-            return new Turn(List.of(), new RoundResult(List.of(), List.of(), List.of(), true), memory);
+            return new Turn(List.of(), new RoundResult(List.of(), List.of(), List.of(), true), memory, false);
         }
         LiveRound round = new LiveRound(in, in.minute() - late, memory);
         boolean upToDate = round.learn();
@@ -58,8 +71,12 @@ public record FleetRound(LiveContext in, FleetMemory memory) {
         round.noteChanges();
         new RolloutLifecycle(in, memory, rollouts, upToDate).advance(adopted);
         RoundResult decided =
-                decides ? round.decide(rollouts.gates(), memory.sweep(in.topology(), in.real())) : RoundResult.NOTHING;
+                switch (decides) {
+                    case NOTHING -> RoundResult.NOTHING;
+                    case DUE_UNITS -> round.decide(rollouts.gates(), List.of());
+                    case DUE_AND_SWEPT_UNITS -> round.decide(rollouts.gates(), memory.sweep(in.topology(), in.real()));
+                };
         round.noteChanges();
-        return new Turn(rollouts.events(), decided, memory);
+        return new Turn(rollouts.events(), decided, memory, !rollouts.hasWritten() && !round.hasReadUnits());
     }
 }

@@ -58,6 +58,10 @@ final class LiveRound {
         units.numbers().forEach(memory.counts()::changed);
     }
 
+    boolean hasReadUnits() {
+        return !units.numbers().isEmpty();
+    }
+
     /// Units learn of what their nodes have reported since the last round, and of machines that went or came without a
     /// word. Returns whether that is all there is to learn.
     boolean learn() {

@@ -20,6 +20,7 @@ final class RoundRollouts {
     private final FleetMemory memory;
     private final Map<String, Rollout> byId;
     private final List<RolloutEvent> events = new ArrayList<>();
+    private boolean written;
 
     RoundRollouts(LiveContext in, FleetMemory memory, List<Rollout> stored) {
         this.in = in;
@@ -60,6 +61,11 @@ final class RoundRollouts {
         in.state().rollouts().write(rollout);
         memory.counts().written(rollout);
         add(rollout);
+        written = true;
+    }
+
+    boolean hasWritten() {
+        return written;
     }
 
     void announce(RolloutEvent event) {
