@@ -9,6 +9,8 @@ import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.leadership.Leadership;
 import io.hotfleet.patch.leadership.TermEnded;
 import io.hotfleet.patch.leadership.Terms;
+import io.hotfleet.patch.problem.FleetRevisions;
+import io.hotfleet.patch.problem.FleetRevisions.Revision;
 import io.hotfleet.patch.problem.ProblemLists;
 import io.hotfleet.patch.rollout.BulkEntry;
 import io.hotfleet.patch.rollout.ChangedUnits;
@@ -24,6 +26,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +35,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Keeps the census of every live fleet while this instance leads. It takes neither the fleet's lock nor a node's, so
 /// no report and no round waits for it. A fleet is read after a round in which something happened, and for its sweep.
+/// A sweep is skipped while the fleet's revision is that of the previous one ([FleetRevisions]).
 @Singleton
 public final class CensusJob {
     private static final Duration EVERY = Duration.ofSeconds(2);
@@ -39,7 +43,9 @@ public final class CensusJob {
     /// Per fleet and pass. In a burst of reports the census falls behind rather than taking more processor time.
     private static final int UNITS_MAX = 4_000;
 
-    private static final int PASSES_PER_SWEEP = 5;
+    /// With the tick of the round that comes first, a change shows within ten seconds.
+    private static final int PASSES_PER_SWEEP = 4;
+
     private static final int THREADS = 2;
 
     private final LiveFleets fleets;
@@ -47,14 +53,23 @@ public final class CensusJob {
     private final CensusTable table;
     private final Terms terms;
     private final ProblemLists problems;
+    private final FleetRevisions revisions;
     private final FleetWorkers workers = new FleetWorkers();
     private final Map<FleetId, Kept> censuses = new ConcurrentHashMap<>();
+    private final Map<FleetId, Revision> latest = new HashMap<>();
     private final Set<FleetId> failing = ConcurrentHashMap.newKeySet();
     private final BulkEntry entering = new BulkEntry();
     private long counting;
     private long passes;
 
-    CensusJob(LiveFleets fleets, ChangedUnits changes, CensusTable table, Terms terms, ProblemLists problems) {
+    CensusJob(
+            LiveFleets fleets,
+            ChangedUnits changes,
+            CensusTable table,
+            Terms terms,
+            ProblemLists problems,
+            FleetRevisions revisions) {
+        this.revisions = revisions;
         this.problems = problems;
         this.fleets = fleets;
         this.changes = changes;
@@ -64,8 +79,8 @@ public final class CensusJob {
 
     private record Counted(int fleet, FleetMap.Census census, List<Problem> problems) {}
 
-    /// @param sweep the number of its latest sweep
-    private record Kept(MachineCensus census, long term, long sweep, boolean isBehind) {}
+    /// @param swept the fleet's revision at its latest sweep
+    private record Kept(MachineCensus census, long term, Revision swept, boolean isBehind) {}
 
     void start(@Observes StartupEvent event, Leadership leadership) {
         workers.start("census", THREADS);
@@ -77,21 +92,22 @@ public final class CensusJob {
     }
 
     private boolean startDue(long term) {
-        for (FleetId id : beginPass(term)) {
-            // The fleets have their sweeps in different passes.
-            long sweep = (passes + Math.floorMod(id.hashCode(), PASSES_PER_SWEEP)) / PASSES_PER_SWEEP;
+        // The fleets have their sweeps in different passes.
+        latest.putAll(revisions.of(beginPass(term).stream()
+                .filter(id -> !latest.containsKey(id) || Math.floorMod(passes + id.hashCode(), PASSES_PER_SWEEP) == 0)
+                .toList()));
+        latest.forEach((id, revision) -> {
             Kept kept = censuses.get(id);
-            boolean isDue = kept == null || kept.isBehind() || kept.sweep() != sweep || changes.has(id);
-            if (isDue) {
-                workers.offer(id, () -> attempt(term, id, sweep));
+            if (kept == null || kept.isBehind() || !kept.swept().equals(revision) || changes.has(id)) {
+                workers.offer(id, () -> attempt(term, id, revision));
             }
-        }
+        });
         return false;
     }
 
     /// One pass over all fleets, on the caller's thread.
     public void count(long term, int unitsMax) {
-        beginPass(term).forEach(id -> count(term, id, passes / PASSES_PER_SWEEP, unitsMax));
+        revisions.of(beginPass(term)).forEach((id, revision) -> count(term, id, revision, unitsMax));
     }
 
     private List<FleetId> beginPass(long term) {
@@ -104,14 +120,15 @@ public final class CensusJob {
         List<FleetId> ids = fleets.database().inTransaction(sql -> LiveFleetTables.ids(sql, "", Integer.MAX_VALUE));
         Set<FleetId> live = Set.copyOf(ids);
         censuses.keySet().retainAll(live);
+        latest.keySet().retainAll(live);
         failing.retainAll(live);
         changes.retain(live);
         return ids;
     }
 
-    private void attempt(long term, FleetId id, long sweep) {
+    private void attempt(long term, FleetId id, Revision revision) {
         try {
-            count(term, id, sweep, UNITS_MAX);
+            count(term, id, revision, UNITS_MAX);
             failing.remove(id);
         } catch (TermEnded e) {
             Log.debugf(e, "The census of fleet %s was discarded", id);
@@ -122,11 +139,11 @@ public final class CensusJob {
         }
     }
 
-    private void count(long term, FleetId id, long sweep, int unitsMax) {
+    private void count(long term, FleetId id, Revision revision, int unitsMax) {
         // Before the snapshot, which therefore contains these changes.
         BitSet changed = changes.take(id);
         try {
-            fleets.read(id, in -> read(in, changed, term, sweep, unitsMax))
+            fleets.read(id, in -> read(in, changed, term, revision, unitsMax))
                     .ifPresent(counted -> store(term, id, counted));
         } catch (FleetNotFound deleted) {
             Log.debugf("Fleet %s was deleted while it was counted", id);
@@ -137,19 +154,19 @@ public final class CensusJob {
     }
 
     /// Empty if there is nothing new to store.
-    private Optional<Counted> read(LiveTransaction in, BitSet changed, long term, long sweep, int unitsMax) {
+    private Optional<Counted> read(LiveTransaction in, BitSet changed, long term, Revision revision, int unitsMax) {
         FleetId id = in.row().id();
         // It is put back only at the end, so a transaction that is retried does not lose the units that it had taken.
         Kept kept = Optional.ofNullable(censuses.remove(id))
                 .filter(one -> one.term() == term)
-                .orElseGet(() -> new Kept(new MachineCensus(), term, sweep, true));
+                .orElseGet(() -> new Kept(new MachineCensus(), term, revision, true));
         MachineCensus census = kept.census();
         census.changed(changed);
         Optional<Counted> fresh = Optional.empty();
         boolean isEntering = entering.goesOn(in.fleet(), in.row().machines());
         if (!isEntering) {
             LiveContext context = PostgresLiveState.context(in, in.known());
-            if (sweep != kept.sweep()) {
+            if (!revision.equals(kept.swept())) {
                 census.sweep(context.topology());
             }
             List<Rollout> rollouts = context.state().rollouts().all().get();
@@ -161,7 +178,7 @@ public final class CensusJob {
                                 || !problems.isStored(in, now.problems()));
             }
         }
-        censuses.put(id, new Kept(census, term, sweep, isEntering || census.isBehind()));
+        censuses.put(id, new Kept(census, term, revision, isEntering || census.isBehind()));
         return fresh;
     }
 

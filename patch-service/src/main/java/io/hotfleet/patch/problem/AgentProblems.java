@@ -37,7 +37,7 @@ public final class AgentProblems {
             where m.fleet = $1 and m.name = any($2) and r.detail is not null""";
 
     /// A clone reports hourly.
-    private static final Duration CLONE_GONE = Duration.ofHours(3);
+    static final Duration CLONE_GONE = Duration.ofHours(3);
 
     private static final Problem SELF_TEST =
             Problem.of(ProblemKind.SELF_TEST, "", ProblemText.CAUSE_SELF_TEST.of(), ProblemText.DO_READ_SELF_TEST.of());

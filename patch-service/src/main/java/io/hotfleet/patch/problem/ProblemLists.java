@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 public final class ProblemLists {
     static final int DERIVED_MACHINES_MAX = 500;
 
-    private static final Duration CONFIRMED_EVERY = Duration.ofMinutes(5);
+    static final Duration CONFIRMED_EVERY = Duration.ofMinutes(5);
     private static final Duration STALE_AFTER = Duration.ofMinutes(15);
     private static final String READ =
             "select problems, problems_at from census where fleet = $1 and problems is not null";

@@ -8,6 +8,7 @@ import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.state.LiveContext;
+import io.hotfleet.postgres.Transaction;
 import io.quarkus.logging.Log;
 import jakarta.inject.Singleton;
 import java.io.IOException;
@@ -25,8 +26,12 @@ import java.util.Properties;
 record ServerProblems(MonitoringConfig config, ImportFailures imports) implements ProblemSource {
     @Override
     public List<Problem> of(LiveTransaction in, LiveContext context, List<Rollout> rollouts) {
+        return current(in.sql());
+    }
+
+    List<Problem> current(Transaction sql) {
         List<Problem> found = new ArrayList<>(ofSupervisor());
-        imports.current(in.sql()).forEach((source, reason) -> {
+        imports.current(sql).forEach((source, reason) -> {
             ProblemText cause =
                     switch (source) {
                         case RELEASES -> ProblemText.CAUSE_RELEASES_NOT_IMPORTED;

@@ -15,6 +15,7 @@ import io.hotfleet.postgres.DataDisk;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The problems that need the service's disk, its message targets or the stored counts of rollouts.
 @Singleton
@@ -22,13 +23,7 @@ record ServiceProblems(DataDisk disk) implements ProblemSource {
     @Override
     public List<Problem> of(LiveTransaction in, LiveContext context, List<Rollout> rollouts) {
         List<Problem> found = new ArrayList<>(FailingTargets.of(in));
-        if (disk.isLow()) {
-            found.add(Problem.of(
-                    ProblemKind.DISK_LOW,
-                    "",
-                    ProblemText.CAUSE_DISK_LOW.of(disk.freeBytes().orElse(0) >> 20),
-                    ProblemText.DO_FREE_SPACE.of()));
-        }
+        ofDisk().ifPresent(found::add);
         for (Rollout rollout : context.policy().hasDeadline() ? rollouts : List.<Rollout>of()) {
             if (!rollout.state().ended() || rollout.isCurrent(context.plan(), in.minute())) {
                 context.state()
@@ -44,6 +39,16 @@ record ServiceProblems(DataDisk disk) implements ProblemSource {
             }
         }
         return found;
+    }
+
+    Optional<Problem> ofDisk() {
+        return disk.isLow()
+                ? Optional.of(Problem.of(
+                        ProblemKind.DISK_LOW,
+                        "",
+                        ProblemText.CAUSE_DISK_LOW.of(disk.freeBytes().orElse(0) >> 20),
+                        ProblemText.DO_FREE_SPACE.of()))
+                : Optional.empty();
     }
 
     private static Problem late(RolloutDeadline deadline) {

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 @Singleton
 record UnknownReleaseProblems(ImportFailures imports) implements ProblemSource {
     /// A triggered import begins within an hour. One that hangs must not hide the release.
-    private static final Duration IMPORT_AWAITED = Duration.ofMinutes(90);
+    static final Duration IMPORT_AWAITED = Duration.ofMinutes(90);
 
     @Override
     public List<Problem> of(LiveTransaction in, LiveContext context, List<Rollout> rollouts) {

@@ -13,7 +13,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @Singleton
 final class MessageJob {
-    private static final Duration EVERY = Duration.ofSeconds(10);
+    /// With the tick of the round that comes first, a change is noticed within ten seconds.
+    private static final Duration EVERY = Duration.ofSeconds(8);
+
     private static final int THREADS = 2;
 
     private final FleetWorkers workers = new FleetWorkers();

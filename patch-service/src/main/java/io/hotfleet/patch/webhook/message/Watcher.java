@@ -6,6 +6,8 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.FleetNotFound;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.LiveTransaction;
+import io.hotfleet.patch.problem.FleetRevisions;
+import io.hotfleet.patch.problem.FleetRevisions.Revision;
 import io.hotfleet.patch.problem.ProblemLists;
 import io.hotfleet.patch.webhook.message.TargetTables.StoredTarget;
 import io.hotfleet.planner.problem.Announcements;
@@ -16,23 +18,20 @@ import io.vertx.sqlclient.Row;
 import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-/// Puts messages into the outbox. A fleet without targets is not read.
+/// Puts messages into the outbox. A fleet without targets is not read, and the others only when their revision has
+/// changed ([FleetRevisions]). Whether a message is due is decided in every pass, because that depends on real time.
 @Singleton
-public record Watcher(
-        LiveFleets fleets,
-        Composer composer,
-        Restarts restarts,
-        DeadlineTopics deadlines,
-        ProblemLists problems,
-        MessageConfig config,
-        ObjectMapper json) {
+public final class Watcher {
     private static final String WATCHED = """
             select f.id, l.simulated, f.fleet, exists (select from message_target t where t.fleet = f.fleet and error = $1)
             from fleet f join live_fleet l using (fleet)
@@ -44,10 +43,39 @@ public record Watcher(
     private static final String CLEAR_FAULT =
             "update message_target set error = null, failing_since = null where fleet = $1 and error = $2";
 
+    private final LiveFleets fleets;
+    private final Composer composer;
+    private final Restarts restarts;
+    private final DeadlineTopics deadlines;
+    private final ProblemLists problems;
+    private final FleetRevisions revisions;
+    private final MessageConfig config;
+    private final ObjectMapper json;
+    private final Map<FleetId, Reading> readings = new ConcurrentHashMap<>();
+
+    Watcher(
+            LiveFleets fleets,
+            Composer composer,
+            Restarts restarts,
+            DeadlineTopics deadlines,
+            ProblemLists problems,
+            FleetRevisions revisions,
+            MessageConfig config,
+            ObjectMapper json) {
+        this.fleets = fleets;
+        this.composer = composer;
+        this.restarts = restarts;
+        this.deadlines = deadlines;
+        this.problems = problems;
+        this.revisions = revisions;
+        this.config = config;
+        this.json = json;
+    }
+
     /// A fleet as of one moment.
     private record Reading(
             int fleet,
-            Instant real,
+            Revision revision,
             Instant fleetTime,
             Situation situation,
             DeadlineTopics.Basis deadlines,
@@ -59,15 +87,24 @@ public record Watcher(
     }
 
     void watch(BiConsumer<FleetId, Runnable> runner) {
-        for (Row row : fleets.database().byKeys(sql -> sql.rows(WATCHED, FAULT))) {
-            runner.accept(new FleetId(row.getString(0)), () -> attempt(row));
-        }
+        Map<FleetId, Row> watched = new HashMap<>();
+        fleets.database()
+                .byKeys(sql -> sql.rows(WATCHED, FAULT))
+                .forEach(row -> watched.put(new FleetId(row.getString(0)), row));
+        readings.keySet().retainAll(watched.keySet());
+        Map<FleetId, Revision> current = revisions.of(watched.keySet());
+        watched.forEach((id, row) -> {
+            Revision revision = current.get(id);
+            if (revision != null) {
+                runner.accept(id, () -> attempt(row, revision));
+            }
+        });
     }
 
     /// A fault in one fleet shows on its targets, and does not keep the others from their messages.
-    private void attempt(Row row) {
+    private void attempt(Row row, Revision revision) {
         try {
-            watch(new FleetId(row.getString(0)), row.getBoolean(1));
+            watch(new FleetId(row.getString(0)), row.getBoolean(1), revision);
             if (row.getBoolean(3)) {
                 fleets.database().byKeys(sql -> sql.rows(CLEAR_FAULT, row.getInteger(2), FAULT));
             }
@@ -79,8 +116,12 @@ public record Watcher(
         }
     }
 
-    private void watch(FleetId fleet, boolean simulated) {
-        Reading reading = fleets.read(fleet, this::read);
+    private void watch(FleetId fleet, boolean simulated, Revision revision) {
+        Reading last = readings.get(fleet);
+        Reading reading =
+                last != null && last.revision().equals(revision) ? last : fleets.read(fleet, in -> read(in, revision));
+        readings.put(fleet, reading);
+        Instant real = fleets.clock().instant().truncatedTo(ChronoUnit.MILLIS);
         reading.targets().forEach((target, memory) -> {
             MessageTarget view = target.view();
             List<Topic> topics =
@@ -95,24 +136,20 @@ public record Watcher(
             });
             if (events.contains(Topic.Kind.SUMMARY.event)) {
                 topics.add(reading.situation()
-                        .summary(reading.real().atZone(ZoneId.of(view.settings().zone()))));
+                        .summary(real.atZone(ZoneId.of(view.settings().zone()))));
             }
-            restarts.topic(fleet, reading.situation().running(), view.settings(), reading.real(), reading.fleetTime())
+            restarts.topic(fleet, reading.situation().running(), view.settings(), real, reading.fleetTime())
                     .ifPresent(topics::add);
             if (events.contains(Topic.Kind.LATE.event)) {
                 topics.addAll(deadlines.of(
-                        fleet,
-                        reading.deadlines(),
-                        reading.situation().problems(),
-                        reading.real(),
-                        reading.fleetTime()));
+                        fleet, reading.deadlines(), reading.situation().problems(), real, reading.fleetTime()));
             }
             Announcements.Step<Topic> step = memory.next(
                     topics,
                     topic -> events.contains(topic.event())
                             ? topic.subject()
                             : topic.subject().once(),
-                    reading.real(),
+                    real,
                     config.gather(),
                     config.followUp());
             // Unwanted news is remembered too, so that choosing more events later does not replay the past.
@@ -122,7 +159,7 @@ public record Watcher(
             Optional<Message> message = wanted.isEmpty()
                     ? Optional.empty()
                     : Optional.of(composer.of(
-                            fleet, simulated, view, wanted, reading.situation().updates(), reading.real()));
+                            fleet, simulated, view, wanted, reading.situation().updates(), real));
             if (!step.memory().equals(memory)) {
                 fleets.database().byKeys(sql -> new TargetTables(sql, reading.fleet(), json)
                         .remember(target, step.memory(), message));
@@ -130,11 +167,11 @@ public record Watcher(
         });
     }
 
-    private Reading read(LiveTransaction in) {
+    private Reading read(LiveTransaction in, Revision revision) {
         TargetTables tables = new TargetTables(in.sql(), in.fleet(), json);
         return new Reading(
                 in.fleet(),
-                in.real(),
+                revision,
                 Minutes.instant(in.minute()),
                 Situation.of(in, problems.current(in)),
                 DeadlineTopics.Basis.of(in),
