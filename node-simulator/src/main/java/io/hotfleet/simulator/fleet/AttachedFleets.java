@@ -9,6 +9,7 @@ import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import io.hotfleet.simulator.fleet.FleetService.Present;
+import io.vertx.sqlclient.Row;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Instant;
@@ -41,6 +42,10 @@ public class AttachedFleets {
     private static final String FOLLOW =
             "update live_fleet set now_seconds = $2, version = version + 1 where number = $1 and now_seconds < $2";
 
+    private static final String REVISIONS = """
+            select name, number, request_hash, exists (select from live_input where fleet = f.number and unreported)
+            from live_fleet f""";
+
     private final FleetStore store;
     private final FleetService fleets;
     private final Statements sql;
@@ -55,8 +60,27 @@ public class AttachedFleets {
         this.clock = clock;
     }
 
-    public List<FleetId> ids() {
-        return store.attached();
+    /// What decides whether a fleet's nodes can be left alone.
+    ///
+    /// @param hasInputs whether something has happened to a node that it has yet to report
+    public record Revision(long number, String definitionHash, boolean hasInputs) {
+        private static Revision of(Row row) {
+            return new Revision(row.getLong(1), row.getString(2), row.getBoolean(3));
+        }
+    }
+
+    /// Of all attached fleets.
+    public Map<FleetId, Revision> revisions() {
+        Map<FleetId, Revision> revisions = new HashMap<>();
+        sql.query(REVISIONS + " where attached")
+                .forEach(row -> revisions.put(new FleetId(row.getString(0)), Revision.of(row)));
+        return revisions;
+    }
+
+    public Optional<Revision> revision(FleetId id) {
+        return sql.query(REVISIONS + " where name = $1", id.value()).stream()
+                .findFirst()
+                .map(Revision::of);
     }
 
     public Optional<Present> find(FleetId id) {

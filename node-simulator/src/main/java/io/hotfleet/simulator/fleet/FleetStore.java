@@ -68,15 +68,6 @@ class FleetStore {
                 .toList();
     }
 
-    List<FleetId> attached() {
-        return EntityTransaction.inSession(session -> session.createSelectionQuery(
-                                "select f.name from LiveFleet f where f.attached order by f.name", String.class)
-                        .getResultList())
-                .stream()
-                .map(FleetId::new)
-                .toList();
-    }
-
     /// @return false if somebody else has redefined or removed the fleet since `before` was read
     boolean redefine(LiveFleet before, LiveFleet after) {
         return EntityTransaction.inSession(session -> session.createMutationQuery("""

@@ -1,5 +1,6 @@
 package io.hotfleet.simulator.fleet.agent;
 
+import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.OtherUpdate;
 import io.hotfleet.postgres.Statements;
 import io.hotfleet.rest.client.CallRefused;
@@ -61,10 +62,12 @@ class NodeOffers {
         Map<String, Long> commanded = new HashMap<>();
         sql.query(LAST_WITH_OTHERS, present.fleet().number())
                 .forEach(row -> commanded.put(row.getString(0), row.getLong(1)));
+        Catalogue catalogue = vendor.catalogue();
         Map<String, Optional<OtherUpdate>> current = new HashMap<>();
         presence.reachable(present, share).forEach(name -> {
             Place place = present.fleet().find(name).orElseThrow();
-            OtherUpdate newest = current.computeIfAbsent(place.product(), product -> newest(product, present))
+            OtherUpdate newest = current.computeIfAbsent(
+                            place.product(), product -> newest(catalogue, product, present))
                     .orElse(null);
             Sent last = sent.get(name);
             boolean same = last != null && Objects.equals(last.newest, newest);
@@ -78,8 +81,8 @@ class NodeOffers {
         });
     }
 
-    private Optional<OtherUpdate> newest(String product, Present present) {
-        return vendor.catalogue().dotNetUpdates(product).reversed().stream()
+    private static Optional<OtherUpdate> newest(Catalogue catalogue, String product, Present present) {
+        return catalogue.dotNetUpdates(product).reversed().stream()
                 .filter(update -> update.appears().getEpochSecond() <= present.nowSeconds())
                 .findFirst();
     }

@@ -24,6 +24,8 @@ public class FleetShares {
     /// The same during a turn. If the turn does go on, two simulators hold the nodes, which does them no harm.
     private static final int BUSY_SECONDS_MAX = 30;
 
+    private static final long MINUTE_SECONDS = 60;
+
     private static final String LOCK = "select from live_fleet where number = $1 for no key update";
 
     private static final String READ = """
@@ -57,6 +59,11 @@ public class FleetShares {
     public record Progress(long reportedSeconds, long nextSeconds) {
 
         public static final Progress NONE = new Progress(0, 0);
+
+        /// Whether the nodes have reported in the minute of this time, and have had nothing to do since.
+        public boolean covers(long seconds) {
+            return seconds / MINUTE_SECONDS == reportedSeconds / MINUTE_SECONDS && seconds < nextSeconds;
+        }
 
         Progress and(Progress other) {
             return new Progress(

@@ -69,6 +69,13 @@ class FleetSharesTest {
     }
 
     @Test
+    void progressCoversItsMinuteUntilANodeHasSomethingToDo() {
+        assertThat(new Progress(60, 1_000).covers(119)).isTrue();
+        assertThat(new Progress(60, 1_000).covers(120)).isFalse();
+        assertThat(new Progress(60, 90).covers(90)).isFalse();
+    }
+
+    @Test
     void aShareDoesNotMoveDuringItsTurn() {
         shares.take(fleet, FIRST, 100);
 
