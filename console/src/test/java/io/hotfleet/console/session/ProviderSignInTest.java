@@ -161,14 +161,14 @@ class ProviderSignInTest {
     }
 
     /// @param code makes the authorisation code from the nonce
-    private static RequestSpecification newBrowser() {
-        return RestAssured.given().redirects().follow(false);
-    }
-
     private Response signIn(String page, UnaryOperator<String> code) {
         String provider = get(page).header("Location");
         return get(
                 "/?state=%s&code=%s".formatted(parameter(provider, "state"), code.apply(parameter(provider, "nonce"))));
+    }
+
+    private static RequestSpecification newBrowser() {
+        return RestAssured.given().redirects().follow(false);
     }
 
     private static String parameter(String url, String name) {

@@ -130,15 +130,15 @@ final class PowerShell implements ExecutionCondition, AfterAllCallback {
         builder.environment()
                 .putAll(Map.of(
                         "POWERSHELL_TELEMETRY_OPTOUT", "1", "POWERSHELL_UPDATECHECK", "Off", "TZ", "Asia/Kolkata"));
-        // Scripts end before optimising their code pays off. The collector's size is hexadecimal.
+        // Optimising pays off only for the hottest methods. The numbers are hexadecimal.
         builder.environment()
                 .putAll(Map.of(
                         "DOTNET_EnableWriteXorExecute",
                         "0",
-                        "DOTNET_TieredCompilation",
+                        "DOTNET_TieredPGO",
                         "0",
-                        "DOTNET_JITMinOpts",
-                        "1",
+                        "DOTNET_TC_CallCountThreshold",
+                        "1000",
                         "DOTNET_gcConcurrent",
                         "0",
                         "DOTNET_GCgen0size",
