@@ -994,6 +994,24 @@
         </plugins>
       </build>
     </profile>
+    <!-- Only for testing/tiers.sh, which supplies the class. javac's newer API would ignore the option. -->
+    <profile>
+      <id>shared-analyser</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <forceLegacyJavacApi>true</forceLegacyJavacApi>
+              <compilerArgs combine.children="append">
+                <arg>-XDprocloader=io.hotfleet.analysis.SharedProcessorLoader</arg>
+              </compilerArgs>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!--
       The compiler plugin does not recompile when its options change, only when its sources do. A quick build omits the
       package descriptions, so the next full build compiles the module again and analyses it.

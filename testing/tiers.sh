@@ -5,6 +5,7 @@ readonly LONG_PARTS=(scenarios kills floods requests seeds fuzz)
 readonly LONG_SIZES=(-Dhotfleet.kills=100 -Dhotfleet.servers=20 -Dhotfleet.generated.random=200 -Dhotfleet.body-kib=8192 -Dhotfleet.gate.runs=1000 -Dhotfleet.all-seeds=true)
 # By default Jazzer measures coverage only in the test's own module, because the others are jars.
 readonly FUZZED='-Djazzer.instrument=io.hotfleet.inventory.**,io.hotfleet.assessment.**,io.hotfleet.windows.**,io.hotfleet.publication.**'
+readonly SHARED_LOADER=testing/fixtures/src/main/java/io/hotfleet/analysis/SharedProcessorLoader.java
 readonly ERROR_LINES=12 ERROR_COLUMNS=500
 
 print_usage() {
@@ -83,6 +84,14 @@ run_on_packages() { # options of the tier, then the user's
   run_tests test -Dprebuilt "$@"
 }
 
+# From now on, Maven compiles with the static analysis, also in a quick build.
+use_analysis() {
+  "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 -d "$checkout/target/analysis" "$checkout/$SHARED_LOADER"
+  # The path is relative, because Maven splits its options at spaces.
+  export MAVEN_OPTS="-Xbootclasspath/a:target/analysis ${MAVEN_OPTS:-}"
+  HOTFLEET_MAVEN_ARGS="${HOTFLEET_MAVEN_ARGS:-${MAVEN_ARGS:-}} -Panalysis,shared-analyser,!quick"
+}
+
 # The format check has a run of its own, so that it reports every module and does not prevent the analysis.
 run_lint() { # options
   run_maven -q --fail-never spotless:check "$@" -T2 </dev/null 2>&1 | tee -a "$test_log" | show_progress "$*" || return
@@ -153,6 +162,7 @@ run_tier() { # arguments of the command
   : >"$test_log"
   touch "$logs/started"
   printf 'Logs: %s, and target/surefire-reports in each module\n' "${test_log#"$checkout"/}"
+  [[ $tier != lint && ${HOTFLEET_TEST_ANALYSIS:-} != 1 ]] || use_analysis
   case $tier in
     lint) run_lint "$@" ;;
     unit) run_tests test -Dtier=unit "$@" ;;

@@ -20,6 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// is told to ignore failed tests. The reports and log lines are those of Surefire 3.5.
 @BesideSharedStack
 class TestScriptsTest {
+    private static final String SHARED_LOADER =
+            "testing/fixtures/src/main/java/io/hotfleet/analysis/SharedProcessorLoader.java";
     private static final String PASSED = "  <testcase name=\"good\" classname=\"io.hotfleet.ATest\" time=\"0.1\"/>\n";
     private static final String FAILED = """
               <testcase name="bad" classname="io.hotfleet.ATest" time="0.1">
@@ -38,7 +40,8 @@ class TestScriptsTest {
     void copyScripts() throws IOException {
         checkout = folder.resolve("checkout");
         Cli.copyLauncher(checkout);
-        for (String file : List.of(".ci/run", ".ci/tools.sh", "testing/tiers.sh", "testing/summary.awk")) {
+        for (String file :
+                List.of(".ci/run", ".ci/tools.sh", "testing/tiers.sh", "testing/summary.awk", SHARED_LOADER)) {
             write(file, Files.readString(Cli.ROOT.resolve(file)));
         }
         write("bin/chromium-headless-shell", "");
@@ -131,10 +134,10 @@ class TestScriptsTest {
         assertThat(ended.output()).containsPattern("default +\\S+ +passed, \\d+:\\d\\d of processor time");
         assertThat(Files.readAllLines(checkout.resolve("maven-calls")))
                 .satisfiesExactly(
-                        tests -> assertThat(tests).contains("verify", "-Panalysis,!quick"),
+                        tests -> assertThat(tests).contains("verify", "-Panalysis,shared-analyser,!quick"),
                         format -> assertThat(format).contains("spotless:check"),
                         analysis ->
-                                assertThat(analysis).contains("test-compile").doesNotContain("quick"));
+                                assertThat(analysis).contains("test-compile").doesNotContain("-Dquick"));
     }
 
     @Test
