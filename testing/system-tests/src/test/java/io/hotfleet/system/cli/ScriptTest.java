@@ -160,17 +160,25 @@ class ScriptTest {
 
     @Test
     void theFirstScenarioBuildsTheThreeServicesAndTrainsNothing() throws Exception {
-        run(false, "simulate scenario.yaml");
+        Ended first = run(false, "simulate " + Files.createFile(checkout.resolve("scenario.yaml")));
         // as the command does before it starts the services
-        Ended backend = run(false, "build backend");
+        run(false, "build backend");
         run(false, "down");
 
-        assertThat(built()).containsExactly("cli", "licensing-service,patch-service,node-simulator,libs/local-stack");
+        assertThat(built()).containsExactly("cli,licensing-service,patch-service,node-simulator,libs/local-stack");
         assertThat(log("java")).hasSize(2).noneMatch(line -> line.contains("AOT"));
         assertThat(checkout.resolve("target/train.lock")).doesNotExist();
-        assertThat(backend.err())
+        assertThat(first.err())
                 .containsSubsequence("building patch-service (module 2 of 2)", "building node-simulator (module")
                 .doesNotContain("domain");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --help", " missing.yaml", " --server=https://hotfleet.example"})
+    void aScenarioThatMayNeedNoLocalServicesBuildsOnlyTheCommand(String arguments) throws Exception {
+        run(false, "simulate" + arguments);
+
+        assertThat(built()).containsExactly("cli");
     }
 
     @Test
