@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import javax.lang.model.element.ExecutableElement;
@@ -57,14 +59,35 @@ final class Program {
         this.units = units;
     }
 
+    /// The checkout's applications share most of their sources, so they are analysed together, once.
+    private static final class Checkout {
+        static final Analysis ANALYSIS = analyse(Service.all());
+    }
+
+    private record Analysis(JavacTask task, List<CompilationUnitTree> units) {}
+
     static Program of(Service service) {
+        Analysis analysis = Service.all().contains(service) ? Checkout.ANALYSIS : analyse(List.of(service));
+        List<Path> folders = service.sourceFolders();
+        List<CompilationUnitTree> own = analysis.units().stream()
+                .filter(unit ->
+                        folders.stream().anyMatch(Path.of(unit.getSourceFile().toUri())::startsWith))
+                .toList();
+        return new Program(service.name(), analysis.task(), UsedCore.retain(own, Trees.instance(analysis.task())));
+    }
+
+    private static Analysis analyse(List<Service> services) {
         DiagnosticCollector<JavaFileObject> said = new DiagnosticCollector<>();
         try (StandardJavaFileManager files = ToolProvider.getSystemJavaCompiler()
                 .getStandardFileManager(said, Locale.ROOT, StandardCharsets.UTF_8)) {
-            List<Path> classPath = new ArrayList<>(service.foreignJars());
-            classPath.addAll(List.of(jarOf(NullMarked.class), jarOf(Schema.class)));
+            List<Path> classPath = new ArrayList<>(List.of(jarOf(NullMarked.class), jarOf(Schema.class)));
+            services.forEach(service -> classPath.addAll(service.foreignJars()));
+            Set<Path> names = new HashSet<>();
+            classPath.removeIf(jar -> !names.add(jar.getFileName()));
             files.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
-            List<Path> sources = service.sourceFolders().stream()
+            List<Path> sources = services.stream()
+                    .flatMap(service -> service.sourceFolders().stream())
+                    .distinct()
                     .flatMap(folder -> under(folder, ".java").stream())
                     .toList();
             JavacTask task = (JavacTask) ToolProvider.getSystemJavaCompiler()
@@ -78,8 +101,8 @@ final class Program {
             List<CompilationUnitTree> units = new ArrayList<>();
             task.parse().forEach(units::add);
             task.analyze();
-            refuse(service, said);
-            return new Program(service.name(), task, UsedCore.retain(units, Trees.instance(task)));
+            refuse(services, said);
+            return new Analysis(task, units);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -92,13 +115,13 @@ final class Program {
     }
 
     /// A program that is understood in part would need less than it does.
-    private static void refuse(Service service, DiagnosticCollector<JavaFileObject> said) {
+    private static void refuse(List<Service> services, DiagnosticCollector<JavaFileObject> said) {
         List<String> errors = said.getDiagnostics().stream()
                 .filter(fault -> fault.getKind() == Diagnostic.Kind.ERROR)
                 .map(fault -> fault.toString())
                 .toList();
         if (!errors.isEmpty()) {
-            throw new IllegalStateException(service.name() + " is not understood: " + errors);
+            throw new IllegalStateException(services + " are not understood: " + errors);
         }
     }
 
