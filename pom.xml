@@ -1006,6 +1006,8 @@
               <forceLegacyJavacApi>true</forceLegacyJavacApi>
               <compilerArgs combine.children="append">
                 <arg>-XDprocloader=io.hotfleet.analysis.SharedProcessorLoader</arg>
+                <!-- With this API, javac would warn that a module without main sources has no target/classes. -->
+                <arg>-Xlint:-path</arg>
               </compilerArgs>
             </configuration>
           </plugin>
