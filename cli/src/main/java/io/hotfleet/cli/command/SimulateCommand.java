@@ -80,6 +80,9 @@ final class SimulateCommand implements Callable<Integer> {
 
         try (Connection services = connection.open()) {
             services.awaitStart(EnumSet.copyOf(Service.keepingData()));
+            if (!quiet.on()) {
+                Messages.print("running the scenario");
+            }
             JsonApi api = services.api(Service.SIMULATOR);
             ScenarioWatch watch = new ScenarioWatch(api, new Simulator(api.client()).startScenario(inputs), quiet.on());
             boolean passed = watch.awaitVerdict();

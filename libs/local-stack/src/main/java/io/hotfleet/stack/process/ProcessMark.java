@@ -10,6 +10,7 @@ import java.util.Optional;
 ///
 /// @param startTicks field 22 of `/proc/{pid}/stat`
 public record ProcessMark(long pid, long startTicks, String boot) {
+    private static final int SESSION_AFTER_NAME = 3;
     private static final int START_TICKS_AFTER_NAME = 19;
 
     /// Mark of a process that is there now.
@@ -23,6 +24,12 @@ public record ProcessMark(long pid, long startTicks, String boot) {
                 && stat(pid)
                         .filter(stat -> stat.startTicks() == startTicks && stat.state() != 'Z')
                         .isPresent();
+    }
+
+    static boolean runsInSession(long pid, long session) {
+        return stat(pid)
+                .filter(stat -> stat.session() == session && stat.state() != 'Z')
+                .isPresent();
     }
 
     /// What it is seen to do, with those that it has started.
@@ -70,13 +77,16 @@ public record ProcessMark(long pid, long startTicks, String boot) {
                 .orElse(0L);
     }
 
-    private record Stat(char state, long startTicks) {}
+    private record Stat(char state, long session, long startTicks) {}
 
     private static Optional<Stat> stat(long pid) {
         return read(Path.of("/proc/" + pid + "/stat")).map(text -> {
             // the name in parentheses may hold anything, so count from its end
             String[] fields = text.substring(text.lastIndexOf(')') + 2).split(" ");
-            return new Stat(fields[0].charAt(0), Long.parseLong(fields[START_TICKS_AFTER_NAME]));
+            return new Stat(
+                    fields[0].charAt(0),
+                    Long.parseLong(fields[SESSION_AFTER_NAME]),
+                    Long.parseLong(fields[START_TICKS_AFTER_NAME]));
         });
     }
 

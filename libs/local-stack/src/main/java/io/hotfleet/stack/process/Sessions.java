@@ -33,14 +33,31 @@ public final class Sessions {
                 .toList();
     }
 
-    /// Gives the session of a yielding process its normal share, which it needs to end promptly on a busy machine.
-    public static void stopYielding(ProcessMark process) {
+    /// Ends every process of a yielding session, and waits for that.
+    ///
+    /// A JVM that learns takes long to stop, so those are killed. PostgreSQL has to release its shared memory.
+    public static void end(ProcessMark leader) {
+        if (!leader.alive()) {
+            return;
+        }
         try {
-            if (process.alive()) {
-                Files.writeString(Path.of("/proc/" + process.pid() + "/autogroup"), "0");
-            }
+            // On a busy machine, even ending a process takes long at the lowest priority.
+            Files.writeString(Path.of("/proc/" + leader.pid() + "/autogroup"), "0");
         } catch (IOException e) {
             // The process has just ended, or the kernel has no autogroups.
         }
+        new ProgressWait("the training to end", Activity.UNSEEN).comesAbout(() -> {
+            List<ProcessHandle> members = ProcessHandle.allProcesses()
+                    .filter(process -> ProcessMark.runsInSession(process.pid(), leader.pid()))
+                    .toList();
+            for (ProcessHandle member : members) {
+                if (member.info().command().orElse("").endsWith("/java")) {
+                    member.destroyForcibly();
+                } else {
+                    member.destroy();
+                }
+            }
+            return members.isEmpty();
+        });
     }
 }

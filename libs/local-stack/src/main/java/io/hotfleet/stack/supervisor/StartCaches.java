@@ -7,10 +7,7 @@ import io.hotfleet.stack.Service;
 import io.hotfleet.stack.Setting;
 import io.hotfleet.stack.SourceBuild;
 import io.hotfleet.stack.postgres.Folders;
-import io.hotfleet.stack.process.Activity;
 import io.hotfleet.stack.process.Child;
-import io.hotfleet.stack.process.ProcessMark;
-import io.hotfleet.stack.process.ProgressWait;
 import io.hotfleet.stack.process.ServiceJvm;
 import io.hotfleet.stack.process.Sessions;
 import io.hotfleet.stack.server.FreeSpace;
@@ -49,7 +46,7 @@ final class StartCaches {
     }
 
     synchronized void createOnce() {
-        if (attempted || !areMissing()) {
+        if (attempted || !areMissing() || isTrainedByHand()) {
             return;
         }
         attempted = true;
@@ -96,20 +93,11 @@ final class StartCaches {
         return home.checkout().resolve(Installation.isAt(home.checkout()) ? Installation.LAUNCHER : "hotfleet");
     }
 
-    /// A JVM that learns takes long to stop, so these are killed. PostgreSQL is then stopped as an orphan.
     synchronized void cancel() {
         attempted = true;
         if (learner != null) {
-            List<ProcessMark> jvms = ProcessHandle.of(learner.mark().pid()).stream()
-                    .flatMap(ProcessHandle::descendants)
-                    .filter(process -> process.info().command().orElse("").endsWith("/java"))
-                    .flatMap(process -> ProcessMark.of(process.pid()).stream())
-                    .toList();
-            Sessions.stopYielding(learner.mark());
-            learner.mark().kill();
-            jvms.forEach(ProcessMark::kill);
-            new ProgressWait("hotfleet learn to exit", Activity.UNSEEN)
-                    .comesAbout(() -> jvms.stream().noneMatch(ProcessMark::alive));
+            Sessions.end(learner.mark());
+            Problems.log("cancelled the training of the start caches");
             finish();
         }
     }
@@ -141,6 +129,12 @@ final class StartCaches {
                 && Files.exists(launcher())
                 && Stream.of(Service.values()).allMatch(service -> Files.exists(service.jar(home.checkout())))
                 && !areComplete(home);
+    }
+
+    /// Whether `./hotfleet learn` or `./hotfleet build` is training in this checkout, in the launcher's home for that.
+    private boolean isTrainedByHand() {
+        return SupervisorClient.find(new Home(home.checkout().resolve("target/learning"), home.checkout()))
+                .isPresent();
     }
 
     private static boolean areComplete(Home of) {

@@ -54,18 +54,21 @@ class StartCachesTest {
     void trainingIsShownAndYieldsUntilItIsCancelled() throws IOException {
         assumeTrue(Files.exists(OWN_AUTOGROUP), "the kernel has no autogroups");
         String ownGroup = Files.readString(OWN_AUTOGROUP);
-        learnWith("nice; cat /proc/self/autogroup; echo started; exec sleep 600");
+        learnWith("nice; cat /proc/self/autogroup; (sleep 600 & echo \"orphan $! started\"); exec sleep 600");
 
         caches.createOnce();
         Training training = caches.status();
         await(() -> Files.readString(Path.of(training.log())).contains("started"));
         ProcessMark learner = ProcessMark.of(training.pid()).orElseThrow();
+        String log = Files.readString(home.log("learn"));
+        ProcessMark orphan = ProcessMark.of(Long.parseLong(log.replaceFirst("(?s).*orphan (\\d+).*", "$1")))
+                .orElseThrow();
         caches.cancel();
 
         assertThat(training.state()).isEqualTo(Training.RUNNING);
         assertThat(home.log("learn")).content().containsPattern("(?m)^19\n/autogroup-\\d+ nice 19$");
         assertThat(OWN_AUTOGROUP).hasContent(ownGroup);
-        await(() -> !learner.alive());
+        assertThat(List.of(learner, orphan)).noneMatch(ProcessMark::alive);
     }
 
     @Test
