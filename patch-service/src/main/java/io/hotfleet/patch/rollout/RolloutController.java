@@ -182,9 +182,10 @@ public final class RolloutController {
         try {
             Turn turn = fleets.round(id, sql -> terms.fence(sql, term), patience, in -> round(term, in, due.cause()));
             memories.put(id, new Remembered(term, turn.memory()));
+            // Only the next round counts the units that this one has read. A sweep always reads some.
             boolean hasEffect = !turn.events().isEmpty()
                     || !turn.result().equals(RoundResult.NOTHING)
-                    || (due.cause() == Cause.MINUTE && !turn.isQuiet());
+                    || (due.cause() != Cause.SWEEP && !turn.isQuiet());
             if (hasEffect) {
                 schedule.repeat(id);
             }

@@ -72,6 +72,23 @@ class IdleWakeUpTest extends OwnCatalogueTest {
     }
 
     @Test
+    void resumedFleetShowsItsNextReasonWithoutWaitingForASweepOrAMinute() {
+        releases.february();
+        inFebruary(CUMULATIVE + ", 'policy': {'approvalRequired': true}");
+        Api.post(fleet.path("/pause"), "{}").ok();
+        fleet.machines(null, List.of("web"));
+        ticks();
+        ticks();
+        assertThat(status(FEBRUARY)).isEqualTo("HELD FLEET_PAUSED");
+
+        Api.post(fleet.path("/resume"), "{}").ok();
+        ticks();
+        ticks();
+
+        assertThat(status(FEBRUARY)).isEqualTo("HELD APPROVAL");
+    }
+
+    @Test
     void windowOpensInTheFirstTickOfItsMinute() {
         waitingForWindow("12:02");
         long before = rounds.rounds(id());
