@@ -654,8 +654,7 @@
             <!-- a module's tests are over before the optimising compiler has paid for itself -->
             <!-- With the default sizes, loading and compiling classes causes full collections; so too in .mvn/jvm.config. -->
             <!-- Huge pages save page faults. Only Linux has the option, and a kernel may have them switched off. -->
-            <!-- The system tests run the packaged programs, whose JVMs verify the same classes. -->
-            <argLine>@{argLine} -Xmx${test.heap} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler-level} ${test.compiler-limits} -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=256m -XX:SweeperThreshold=80 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -Djunit.jupiter.execution.timeout.default=${test.timeout} -Djunit.jupiter.execution.timeout.threaddump.enabled=true</argLine>
+            <argLine>@{argLine} -Xmx${test.heap} -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler-level} ${test.compiler-limits} -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=256m -XX:SweeperThreshold=80 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -Djunit.jupiter.execution.timeout.default=${test.timeout} -Djunit.jupiter.execution.timeout.threaddump.enabled=true</argLine>
             <systemPropertyVariables>
               <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
               <maven.home>${maven.home}</maven.home>
