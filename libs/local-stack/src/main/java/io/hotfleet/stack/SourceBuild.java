@@ -2,7 +2,6 @@ package io.hotfleet.stack;
 
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
@@ -42,19 +41,16 @@ public enum SourceBuild {
     }
 
     void update(String launcher) {
-        List<String> parts = this == STACK ? List.of("backend", "frontend") : List.of(name().toLowerCase(Locale.ROOT));
-        List<String> command = new ArrayList<>(List.of(launcher, "build"));
-        command.addAll(parts);
+        String part = name().toLowerCase(Locale.ROOT);
         try {
-            Process build = new ProcessBuilder(command)
+            Process build = new ProcessBuilder(launcher, "build", part)
                     .redirectOutput(Redirect.DISCARD)
                     .redirectError(Redirect.INHERIT)
                     .start();
             build.getOutputStream().close();
             int exitCode = await(build);
             if (exitCode != 0) {
-                throw Failure.of(
-                        "./hotfleet build %s failed with exit code %d".formatted(String.join(" ", parts), exitCode));
+                throw Failure.of("./hotfleet build %s failed with exit code %d".formatted(part, exitCode));
             }
         } catch (IOException e) {
             throw Failure.of("cannot run " + launcher, e);

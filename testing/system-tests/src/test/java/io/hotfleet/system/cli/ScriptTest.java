@@ -213,6 +213,14 @@ class ScriptTest {
     }
 
     @Test
+    void theStackIsBuiltWithoutTraining() throws Exception {
+        run(false, "build stack");
+
+        assertThat(built()).containsExactly(SERVICES);
+        assertThat(checkout.resolve("java.log")).doesNotExist();
+    }
+
+    @Test
     void postgresAloneNeedsNoServices() throws Exception {
         run(false, "build postgres");
 
@@ -309,7 +317,7 @@ class ScriptTest {
         Ended ended = run(false, "build docs");
 
         assertThat(ended.status()).isEqualTo(2);
-        assertThat(ended.err()).contains("'docs'", "cli services backend frontend postgres");
+        assertThat(ended.err()).contains("'docs'", "cli services stack backend postgres");
     }
 
     @Test
