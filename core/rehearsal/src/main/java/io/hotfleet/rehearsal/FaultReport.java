@@ -110,7 +110,7 @@ public record FaultReport(
     private String stopText() {
         return stop == null
                 ? "never; rings with a soak time, "
-                        + (fault == UpdateFault.Kind.STOP_ERROR
+                        + (fault.stopsWindows()
                                 ? "policy.clusterSoak and policy.failureGate"
                                 : "pilots of each role and policy.healthFindings: hold")
                         + " can stop it in time"

@@ -13,20 +13,25 @@ import io.hotfleet.inventory.Fleet;
 import io.hotfleet.node.signal.ActiveFault;
 import io.hotfleet.node.signal.SimulatedSignals;
 import io.hotfleet.planner.cluster.OutageFigures;
-import io.hotfleet.planner.machine.Command;
-import io.hotfleet.planner.machine.NodeReport;
-import io.hotfleet.planner.machine.RestartCause;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
+import io.hotfleet.planner.memory.VirtualTime;
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutState;
+import io.hotfleet.planner.simulation.AgentJob;
+import io.hotfleet.planner.simulation.Conditions;
+import io.hotfleet.planner.simulation.FleetDowntimes;
+import io.hotfleet.planner.simulation.SimulatedMachine;
+import io.hotfleet.planner.simulation.SimulatedSite;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.wait.WaitCode;
-import io.hotfleet.rehearsal.memory.PlannerInput;
+import io.hotfleet.rehearsal.simulation.HealthWatch;
 import io.hotfleet.rehearsal.simulation.Period;
+import io.hotfleet.rehearsal.simulation.PlannerInput;
 import io.hotfleet.rehearsal.simulation.SimulationInput;
+import io.hotfleet.rehearsal.simulation.UpdateHarm;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -46,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 /// shows what the policy alone prevents. If the policy does not undo a hotpatch, a second run has an operator undo it
 /// once the last machine shows the fault.
 @NullMarked
-public final class FaultyUpdate {
+public final class FaultyUpdate implements Conditions, VirtualTime.Observer {
     private static final String OPTION = "--faulty";
 
     /// The hours after a machine's first symptom at which the signals are judged, besides before every round.
@@ -62,7 +67,9 @@ public final class FaultyUpdate {
     private final InMemoryLiveFleet fleet;
     private final UpdateFault fault;
     private final Symptoms symptoms;
-    private final SimulatedAgents agents;
+    private final VirtualTime time;
+    private final SimulatedSite site;
+    private final UpdateHarm harm;
     private final HealthWatch watch;
     private final Set<Integer> reached = new TreeSet<>();
     private final Map<Integer, Instant> onsets = new HashMap<>();
@@ -80,7 +87,10 @@ public final class FaultyUpdate {
         this.symptoms = symptoms;
         Catalogue catalogue = plan.vendor().catalogue().overlaid(plan.overlay());
         this.fleet = PlannerInput.entitled(input, catalogue);
-        this.agents = new SimulatedAgents(input, fleet);
+        this.time = new VirtualTime(fleet);
+        this.site = new SimulatedSite(
+                time, PlannerInput.durations(input.fleet(), input.seed()), SimulatedSite.Reporting.EVERYTHING, this);
+        this.harm = new UpdateHarm(input, time, List.of(fault), this::struck);
         this.watch = new HealthWatch(input, fleet, this::signals);
         catalogue.products().stream()
                 .flatMap(product -> catalogue.outOfBand(product).stream())
@@ -137,7 +147,7 @@ public final class FaultyUpdate {
         FaultyUpdate undone = unattended;
         if (unattended.undoStarted == null && unattended.rollouts().anyMatch(unattended::canUndo)) {
             undone = new FaultyUpdate(plan, faulty, fault, symptoms);
-            undone.agents.at(unattended.lastEvent(), undone::undo);
+            undone.time.changeAt(Minutes.of(unattended.lastEvent()), undone::undo);
             undone.watch.reuse(unattended.watch);
             undone.run();
         }
@@ -153,16 +163,18 @@ public final class FaultyUpdate {
 
     private void run() {
 
+        site.connect(PlannerInput.peers(input.fleet()), PlannerInput.hosts(input.fleet()));
+        time.observe(this);
         // An undo may need as many maintenance windows again as the rollout did.
-        agents.runUntil(
-                input.period().settled().plus(Duration.ofDays(365)), this::finish, this::judge, this::observeAll);
+        time.runUntil(Minutes.of(input.period().settled().plus(Duration.ofDays(365))), site::receive);
     }
 
     /// Verdicts take most of a run's time, so there are none while they cannot change its result.
-    private void judge() {
+    @Override
+    public void beforeRounds() {
         if (!onsets.isEmpty()
                 && undoStarted == null
-                && fault.kind() != UpdateFault.Kind.STOP_ERROR
+                && !fault.kind().stopsWindows()
                 && (finding == null || input.fleet().policy().holdsOnFindings())) {
             rollouts()
                     .filter(rollout -> !rollout.state().halted()
@@ -171,32 +183,26 @@ public final class FaultyUpdate {
         }
     }
 
-    private Observation signals(int machine, int hour) {
-        Instant onset = onsets.get(machine);
-        long seconds = onset == null
-                ? -1
-                : Duration.between(onset, Hours.start(hour + 1)).toSeconds();
-        return symptoms.observe(
-                input.seed(),
-                input.names()[SimulationInput.indexOfNumber(machine)],
-                hour,
-                seconds < 0 ? List.of() : List.of(new ActiveFault(fault.kind(), seconds)));
+    private Observation signals(int number, int hour) {
+        SimulatedMachine machine = site.machine(number);
+        return symptoms.observe(input.seed(), machine.name(), hour, harm.active(machine, hour));
     }
 
-    private void finish(Command command) {
-        int machine = command.machine();
-        if (command.action() == Command.Action.UNINSTALL) {
+    @Override
+    public void changed(SimulatedMachine machine, AgentJob job) {
+        harm.changed(machine, job);
+        if (job.removes()) {
             removals++;
-            lastRemoval = now();
-        } else if (faulty.kb().equals(command.kb())) {
-            reached.add(machine);
-            lastInstallation = now();
-            if (fault.affects(input.machine(SimulationInput.indexOfNumber(machine))
-                    .facts()
-                    .roles())) {
-                agents.at(now().plus(fault.delay()), () -> strike(machine));
-            }
+            lastRemoval = Minutes.instant(job.end());
+        } else if (faulty.kb().equals(job.work().kb())) {
+            reached.add(machine.number());
+            lastInstallation = Collections.max(List.of(lastInstallation, Minutes.instant(job.end())));
         }
+    }
+
+    @Override
+    public void cameUp(SimulatedMachine machine) {
+        harm.cameUp(machine);
     }
 
     /// By then the update has reached every machine that it will, and the fault has shown.
@@ -205,35 +211,19 @@ public final class FaultyUpdate {
                 Collections.max(onsets.values()), lastInstallation, stop == null ? lastInstallation : stop.at()));
     }
 
-    private void strike(int machine) {
-        if (!faulty.kb().equals(fleet.node(machine).kb())) {
-            return;
-        }
-        onsets.put(machine, now());
-        if (fault.kind() != UpdateFault.Kind.STOP_ERROR) {
-            VERDICT_HOURS.forEach(hours -> agents.wakeAt(Hours.start(Hours.of(now()) + hours)));
-        } else {
-            agents.crash(machine);
-            fleet.report(
-                    new NodeReport(
-                            machine,
-                            fleet.node(machine).seq() + 1,
-                            Minutes.of(now()),
-                            0,
-                            null,
-                            NodeReport.Outcome.RESTARTED,
-                            null,
-                            0,
-                            0,
-                            0,
-                            null,
-                            RestartCause.STOP_ERROR,
-                            null),
-                    true);
+    private void struck(SimulatedMachine machine) {
+        onsets.put(machine.number(), now());
+        if (!fault.kind().stopsWindows()) {
+            VERDICT_HOURS.forEach(hours -> wakeAt(Hours.start(Hours.of(now()) + hours)));
         }
     }
 
-    private void observeAll() {
+    private void wakeAt(Instant when) {
+        time.changeAt(Minutes.of(when), () -> {});
+    }
+
+    @Override
+    public void afterRounds() {
         // A hold that lapsed did not stop the update.
         if (rollouts().noneMatch(FaultyUpdate::isHalted)) {
             stop = null;
@@ -257,7 +247,7 @@ public final class FaultyUpdate {
                 && Hours.of(now())
                         < Hours.of(lastInstallation.plus(input.fleet().policy().signalWatch())) + Hours.WEEK) {
             // The finding may lapse, and nothing else would wake a held rollout.
-            agents.wakeAt(now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(1)));
+            wakeAt(now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(1)));
         }
         if (stop == null && isHalted(rollout)) {
             stop = new FaultReport.Stop(
@@ -286,7 +276,14 @@ public final class FaultyUpdate {
     }
 
     private FaultReport report(FaultReport.@Nullable Undo undo) {
-        Map<String, OutageFigures> figures = agents.outages().figures();
+        Map<String, OutageFigures> figures = FleetDowntimes.count(
+                        PlannerInput.layouts(input.fleet()),
+                        List.of(),
+                        PlannerInput.hosts(input.fleet()),
+                        site::downtimes,
+                        List.of(),
+                        Minutes.NEVER)
+                .clusters();
         List<FaultReport.Cluster> clusters = fleet.context()
                 .topology()
                 .clusters()
@@ -327,6 +324,6 @@ public final class FaultyUpdate {
     }
 
     private Instant now() {
-        return agents.now();
+        return Minutes.instant(time.minute());
     }
 }

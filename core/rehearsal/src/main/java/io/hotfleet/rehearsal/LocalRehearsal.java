@@ -1,6 +1,5 @@
 package io.hotfleet.rehearsal;
 
-import io.hotfleet.rehearsal.memory.LocalFleet;
 import io.hotfleet.rehearsal.simulation.RunProgress;
 import io.hotfleet.rehearsal.simulation.StrategyRunner;
 import io.hotfleet.report.rehearsal.Progress;
@@ -32,7 +31,7 @@ public final class LocalRehearsal {
     ///
     /// @throws InterruptedException after all of its threads have stopped
     public Report run() throws InterruptedException {
-        StrategyRunner runner = new StrategyRunner((input, spec) -> new LocalFleet(input, spec, plan.vendor()));
+        StrategyRunner runner = StrategyRunner.of(plan.vendor());
         // Virtual threads are not time-sliced: with three runs on two cores, one core would idle during the last.
         ThreadFactory threads =
                 Thread.ofPlatform().daemon().name("strategy-", 1).factory();

@@ -11,7 +11,7 @@ import io.hotfleet.inventory.Fleet;
 import io.hotfleet.planner.ahead.PlanScope;
 import io.hotfleet.planner.ahead.RunAhead;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
-import io.hotfleet.rehearsal.memory.PlannerInput;
+import io.hotfleet.rehearsal.simulation.PlannerInput;
 import io.hotfleet.report.rehearsal.Caveats;
 import java.time.YearMonth;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class MonthPlan {
     /// @throws InvalidInput if the month cannot be planned
     public static UpdatePlan of(Fleet files, YearMonth month, long seed, VendorData vendor, List<Release> overlay) {
         RehearsalPlan prepared = prepare(files, month, seed, vendor, overlay);
-        return RunAhead.planNew(fleet(prepared), new PlanScope.Through(month))
+        return RunAhead.planNew(fleet(prepared), new PlanScope.Through(month), PlannerInput.restartingSoftly(files))
                 .with(Caveats.assumed(
                                 prepared.input().assessment().eligibility(),
                                 files.machines().size())

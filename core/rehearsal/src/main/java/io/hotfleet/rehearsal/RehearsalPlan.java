@@ -4,7 +4,6 @@ import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.rehearsal.forecast.Outlook;
-import io.hotfleet.rehearsal.memory.PlannerInput;
 import io.hotfleet.rehearsal.simulation.SimulationInput;
 import java.util.List;
 
@@ -20,11 +19,11 @@ public record RehearsalPlan(
         List<Release> overlay,
         Outlook outlook,
         List<Diagnostic> warnings) {
-    /// A machine takes about this many times as much heap in a run that is decided round by round.
-    private static final int ROUNDS_WEIGHT = 4;
+    /// A machine takes about this many times as much heap in a run as in the inventory.
+    private static final int RUN_WEIGHT = 4;
 
     /// The heap that one run needs, as a number of machines.
     public int weight() {
-        return input.names().length * (PlannerInput.hasIndependentUnits(input) ? 1 : ROUNDS_WEIGHT);
+        return input.names().length * RUN_WEIGHT;
     }
 }

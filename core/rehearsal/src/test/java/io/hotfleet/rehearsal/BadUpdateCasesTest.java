@@ -7,6 +7,7 @@ import io.hotfleet.domain.fleet.Pace;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.UpdateFault;
 import io.hotfleet.domain.pricing.PricePlans;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.health.Hours;
 import io.hotfleet.health.Observation;
@@ -14,11 +15,18 @@ import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.node.signal.ActiveFault;
 import io.hotfleet.node.signal.SimulatedSignals;
+import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
+import io.hotfleet.planner.memory.VirtualTime;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutState;
-import io.hotfleet.rehearsal.memory.PlannerInput;
+import io.hotfleet.planner.simulation.AgentJob;
+import io.hotfleet.planner.simulation.Conditions;
+import io.hotfleet.planner.simulation.SimulatedMachine;
+import io.hotfleet.planner.simulation.SimulatedSite;
+import io.hotfleet.rehearsal.simulation.HealthWatch;
 import io.hotfleet.rehearsal.simulation.Period;
+import io.hotfleet.rehearsal.simulation.PlannerInput;
 import io.hotfleet.rehearsal.simulation.SimulationInput;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -185,25 +193,39 @@ class BadUpdateCasesTest {
         SimulationInput input = plan.input();
         InMemoryLiveFleet fleet =
                 PlannerInput.entitled(input, plan.vendor().catalogue().overlaid(plan.overlay()));
-        SimulatedAgents agents = new SimulatedAgents(input, fleet);
+        VirtualTime time = new VirtualTime(fleet);
         HealthWatch watch = new HealthWatch(
                 input,
                 fleet,
                 (machine, hour) -> observe(input.names()[SimulationInput.indexOfNumber(machine)], hour, List.of()));
         Stream.iterate(period.start(), period.settled()::isAfter, day -> day.plus(Duration.ofDays(1)))
-                .forEach(agents::wakeAt);
+                .forEach(day -> time.changeAt(Minutes.of(day), () -> {}));
         Map<String, Integer> installations = new TreeMap<>();
         Set<String> findings = new TreeSet<>();
 
-        agents.runUntil(
-                period.settled(),
-                command -> installations.merge(command.kb(), 1, Integer::sum),
-                () -> fleet.rollouts().stream()
+        SimulatedSite site = new SimulatedSite(
+                time, PlannerInput.durations(input.fleet(), SEED), SimulatedSite.Reporting.RESULTS, new Conditions() {
+                    @Override
+                    public void finished(SimulatedMachine machine, AgentJob job, NodeReport result) {
+                        installations.merge(result.kb(), 1, Integer::sum);
+                    }
+                });
+        time.observe(new VirtualTime.Observer() {
+            @Override
+            public void beforeRounds() {
+                fleet.rollouts().stream()
                         .filter(rollout -> watched && rollout.state().name() != RolloutState.Name.FINISHED)
-                        .forEach(rollout -> watch.judge(rollout, agents.now())),
-                () -> fleet.rollouts().forEach(rollout -> rollout.findings()
+                        .forEach(rollout -> watch.judge(rollout, fleet.real()));
+            }
+
+            @Override
+            public void afterRounds() {
+                fleet.rollouts().forEach(rollout -> rollout.findings()
                         .open()
-                        .forEach(finding -> findings.add(rollout.key().id().value() + " " + finding.id()))));
+                        .forEach(finding -> findings.add(rollout.key().id().value() + " " + finding.id())));
+            }
+        });
+        time.runUntil(Minutes.of(period.settled()), site::receive);
 
         System.out.printf("Installations: %s%nFindings: %s%n", installations, findings);
         assertThat(fleet.rollouts())

@@ -3,15 +3,13 @@ package io.hotfleet.rehearsal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.node.kernel.Randoms;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
-import io.hotfleet.rehearsal.memory.PlannerInput;
+import io.hotfleet.planner.simulation.UpdateWork;
+import io.hotfleet.rehearsal.simulation.PlannerInput;
 import io.hotfleet.rehearsal.simulation.SimulationInput;
-import io.hotfleet.rehearsal.simulation.UpdateCycle;
-import io.hotfleet.rehearsal.simulation.UpdateWork;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,8 +108,8 @@ class LiveScheduleTest {
             reports.getOrDefault(now, List.of()).forEach(Runnable::run);
             for (Command command : fleet.settle()) {
                 String name = input.names()[SimulationInput.indexOfNumber(command.machine())];
-                long end = UpdateCycle.draw(
-                                UpdateWork.of(command), input.fleet().assumptions(), input.seed(), Randoms.key(name))
+                long end = PlannerInput.durations(input.fleet(), input.seed())
+                        .of(name, UpdateWork.of(command))
                         .endMinute(now);
                 installed.add(name + " " + command.kb() + " " + Minutes.instant(end));
                 reports.putIfAbsent(end, new ArrayList<>());

@@ -2,7 +2,6 @@ package io.hotfleet.rehearsal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.rehearsal.memory.LocalFleet;
 import io.hotfleet.rehearsal.simulation.StrategyRunner;
 import io.hotfleet.report.JsonReport;
 import java.nio.charset.StandardCharsets;
@@ -49,8 +48,7 @@ class RunSetTest {
     }
 
     private static String report(RunSet runs) throws InterruptedException {
-        StrategyRunner runner = new StrategyRunner(
-                (input, spec) -> new LocalFleet(input, spec, runs.plan().vendor()));
+        StrategyRunner runner = StrategyRunner.of(runs.plan().vendor());
         return new String(
                 JsonReport.render(runs.report(runner, new MachinesAtOnce(1_000), Thread::new)), StandardCharsets.UTF_8);
     }

@@ -1,6 +1,6 @@
 package io.hotfleet.simulator.fleet;
 
-import io.hotfleet.node.kernel.Randoms;
+import io.hotfleet.domain.simulation.Randoms;
 import io.hotfleet.node.view.FleetView.EventForm;
 import io.hotfleet.node.workflow.Fault;
 import io.hotfleet.node.workflow.NodeInput;

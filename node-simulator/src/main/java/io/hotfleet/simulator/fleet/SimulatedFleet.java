@@ -2,7 +2,7 @@ package io.hotfleet.simulator.fleet;
 
 import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.fleet.UpdateFault;
-import io.hotfleet.node.kernel.Randoms;
+import io.hotfleet.domain.simulation.Randoms;
 import io.hotfleet.node.memory.Setup;
 import io.hotfleet.node.memory.Setup.Retention;
 import io.hotfleet.node.workflow.Node;

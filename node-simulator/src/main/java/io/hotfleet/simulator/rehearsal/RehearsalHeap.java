@@ -30,7 +30,7 @@ final class RehearsalHeap {
         if (machines + weight > room) {
             throw new InvalidInput(
                     "/fleet",
-                    ("with rings, a failure gate, related machines or outages, node-simulator's heap has room for %d"
+                    ("node-simulator's heap has room for %d"
                                     + " machines; give it more memory, or rehearse without --server")
                             .formatted(room * machines / (machines + weight)));
         }

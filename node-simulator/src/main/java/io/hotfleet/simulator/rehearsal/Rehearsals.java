@@ -333,8 +333,7 @@ class Rehearsals {
     }
 
     private Report report(RunSet runs) throws InterruptedException {
-        StrategyRunner runner =
-                new StrategyRunner(fleets.controlPlane(runs.plan().vendor()));
+        StrategyRunner runner = fleets.runner(runs.plan().vendor());
         try {
             return runs.report(runner, room, strategyThreads);
         } finally {

@@ -1,7 +1,7 @@
 package io.hotfleet.simulator.remote;
 
 import io.hotfleet.domain.vendor.VendorData;
-import io.hotfleet.rehearsal.simulation.ControlPlane;
+import io.hotfleet.rehearsal.simulation.StrategyRunner;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.simulator.packages.VerifiedPackages;
 import jakarta.annotation.Priority;
@@ -12,7 +12,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 
-/// The real control plane behind a gate, and the old fleets of the two services in memory.
+/// The real runner behind a gate, and the old fleets of the two services in memory.
 @Alternative
 @Priority(1)
 @ApplicationScoped
@@ -35,11 +35,11 @@ public class InMemoryRunFleets implements RunFleets {
     }
 
     @Override
-    public ControlPlane controlPlane(VendorData vendor) {
-        ControlPlane real = new VerifyingControlPlane(vendor, packages);
+    public StrategyRunner runner(VendorData vendor) {
+        StrategyRunner real = ServiceFleets.verifying(vendor, packages);
         return (input, spec) -> {
             awaitGate();
-            return real.register(input, spec);
+            return real.run(input, spec);
         };
     }
 

@@ -85,6 +85,8 @@ class LiveFleetService {
             }
             FleetClock paced = in.live().clock().paced(in.real(), factor);
             LiveFleetTables.pace(in.sql(), in.fleet(), paced);
+            // The time that a machine has for its command depends on the speed.
+            in.context().state().restraints().wakeAll(in.minute());
             return view(paced, in.real());
         });
     }

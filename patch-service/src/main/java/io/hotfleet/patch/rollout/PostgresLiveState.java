@@ -1,6 +1,7 @@
 package io.hotfleet.patch.rollout;
 
 import io.hotfleet.domain.ring.RingAssignment;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.agent.PostgresFleetState;
 import io.hotfleet.patch.agent.RingTables;
 import io.hotfleet.patch.fleet.FleetRow;
@@ -59,6 +60,11 @@ public final class PostgresLiveState implements LiveState {
 
     private static final String DECIDED_WITH =
             "update live_fleet set decided_with = $2 where fleet = $1 and decided_with is distinct from $2";
+
+    private static final String FIRST_DUE = """
+            select case when exists (select from pending_report where fleet = $1) then 0
+                        else coalesce(min(greatest(due, at)), $2) end
+            from unit where fleet = $1 and due is not null""";
 
     private final Transaction sql;
     private final FleetRow row;
@@ -245,5 +251,11 @@ public final class PostgresLiveState implements LiveState {
     @Override
     public Supplier<Map<Integer, List<Incident>>> incidents(List<Integer> machines) {
         return new Incidents(sql, fleet).of(machines.toArray(Integer[]::new));
+    }
+
+    @Override
+    public long firstDue() {
+        return sql.list(FIRST_DUE, found -> found.getInteger(0), fleet, (int) Minutes.NEVER)
+                .getFirst();
     }
 }

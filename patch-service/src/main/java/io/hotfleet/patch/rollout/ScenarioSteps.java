@@ -7,11 +7,9 @@ import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.fleet.StepTables;
 import io.hotfleet.patch.fleet.renewal.FleetRenewal;
-import io.hotfleet.planner.policy.FleetPlan;
-import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.round.FleetMemory;
 import io.hotfleet.planner.round.FleetRound;
-import io.hotfleet.planner.round.RoundResult;
+import io.hotfleet.planner.round.NextChange;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.LiveFleet;
 import io.hotfleet.rest.FleetId;
@@ -35,16 +33,13 @@ import org.jspecify.annotations.NullMarked;
 @Singleton
 final class ScenarioSteps {
 
-    private static final int ROUNDS_MAX = 100;
     private static final int REMEMBERED_MAX = 16;
 
     private static final String HAS_SIGNALS = "select from signal_backlog where fleet = $1 limit 1";
 
     /// The nodes fetch a new command in the next minute.
-    private static final String NEXT_DUE = """
-            select min(case when command is not null and command_at >= $2 - 1 then $2
-                            when due is not null then greatest(due, at) end)
-            from unit where fleet = $1""";
+    private static final String HAS_NEW_COMMAND =
+            "select from unit where fleet = $1 and command is not null and command_at >= $2 - 1 limit 1";
 
     private final LiveFleets fleets;
     private final FleetRenewal renewal;
@@ -75,11 +70,7 @@ final class ScenarioSteps {
         if (fleets.read(id, in -> in.sql().rows(HAS_SIGNALS, fleet).size() > 0)) {
             verdicts.judgeNow(id);
         }
-        // The second round counts what the first has decided.
-        int rounds = 1;
-        while ((round(id, fleet, minute) || rounds == 1) && rounds < ROUNDS_MAX) {
-            rounds++;
-        }
+        FleetRound.settle(() -> round(id, fleet, minute));
         fleets.run(id, in -> {
             if (in.fleet() == fleet && in.minute() == minute && latest > minute) {
                 Instant next = Minutes.instant(Math.clamp(nextWork(in), minute + 1, latest));
@@ -89,12 +80,12 @@ final class ScenarioSteps {
         return true;
     }
 
-    /// Returns whether anything happened.
-    private boolean round(FleetId id, int fleet, long minute) {
+    /// Empty if the step has ended meanwhile.
+    private Optional<FleetRound.Turn> round(FleetId id, int fleet, long minute) {
         Optional<Round> done = fleets.change(
                 id, in -> in.fleet() == fleet && in.minute() == minute ? Optional.of(round(in)) : Optional.empty());
         if (done.isEmpty()) {
-            return false;
+            return Optional.empty();
         }
         FleetRound.Turn turn = done.get().turn();
         tools.changedUnits().add(id, turn.memory().counts().uncounted());
@@ -104,7 +95,7 @@ final class ScenarioSteps {
             memories.clear();
         }
         memories.put(fleet, new Remembered(done.get().number(), turn.memory()));
-        return !turn.events().isEmpty() || !turn.result().equals(RoundResult.NOTHING);
+        return Optional.of(turn);
     }
 
     private Round round(LiveTransaction in) {
@@ -123,23 +114,11 @@ final class ScenarioSteps {
 
     /// At most a day ahead, so that the signals of idle days are judged as they arrive.
     private static long nextWork(LiveTransaction in) {
-        long minute = in.minute();
-        FleetPlan plan = in.known().plan();
-        Integer due = in.sql()
-                .rows(NEXT_DUE, in.fleet(), (int) minute)
-                .iterator()
-                .next()
-                .getInteger(0);
-        long next = Math.min(minute + ClockSkip.IDLE_MINUTES, due == null ? Minutes.NEVER : due);
-        for (Rollout rollout : PostgresLiveState.rolloutsOf(in)) {
-            next = Math.min(next, rollout.rings().nextSoakEnd(plan.definition().policy(), minute));
-            if (rollout.clearance().review() > minute) {
-                next = Math.min(next, rollout.clearance().review());
-            }
+        if (in.sql().rows(HAS_NEW_COMMAND, in.fleet(), (int) in.minute()).size() > 0) {
+            return in.minute();
         }
-        for (String product : in.known().topology().products()) {
-            next = Math.min(next, plan.nextOffer(product, minute));
-        }
-        return next;
+        return Math.min(
+                in.minute() + ClockSkip.IDLE_MINUTES,
+                NextChange.of(in.context()).minute());
     }
 }

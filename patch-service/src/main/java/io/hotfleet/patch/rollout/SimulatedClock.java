@@ -6,17 +6,11 @@ import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.planner.store.PauseTables;
 import io.hotfleet.patch.planner.store.RequestTables;
-import io.hotfleet.planner.ring.Clearance;
-import io.hotfleet.planner.ring.RolloutGates;
-import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutState;
-import io.hotfleet.planner.wait.WaitCode;
+import io.hotfleet.planner.round.NextChange;
 import io.vertx.sqlclient.Row;
 import java.time.Instant;
-import java.util.List;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /// Reads what a simulated fleet waits for, and how far [ClockSkip] allows its clock to jump.
@@ -64,29 +58,8 @@ record SimulatedClock(LiveTransaction in) {
     private ClockSkip situation(Row work) {
         long minute = in.minute();
         KnownFleet known = in.known();
-        boolean waiting = work.getBoolean(2);
-        long soakEnds = Minutes.NEVER;
-        List<Rollout> rollouts = new RolloutTables(in.sql(), in.fleet()).all().get();
-        for (Rollout rollout : rollouts) {
-            RolloutGates.Entry gate = rollout.gate(known.plan().definition().policy());
-            boolean active = gate.status() == RolloutGates.Status.ACTIVE;
-            long next = rollout.rings().nextSoakEnd(known.plan().definition().policy(), minute);
-            if (active) {
-                soakEnds = Math.min(soakEnds, awaitedSoakEnds(rollout.clearance(), minute));
-            }
-            if (active && next < Minutes.NEVER) {
-                soakEnds = Math.min(soakEnds, next);
-            } else if (active || gate.status() == RolloutGates.Status.HALTED) {
-                // A rollout whose next window comes after the next release needs nobody.
-                waiting |= !(rollout.state() instanceof RolloutState.Running
-                        && rollout.waiting() != null
-                        && rollout.waiting().code() == WaitCode.WINDOW);
-            }
-        }
-        long release = known.topology().products().stream()
-                .mapToLong(product -> known.plan().nextOffer(product, minute))
-                .min()
-                .orElse(Minutes.NEVER);
+        NextChange next = NextChange.of(in.context());
+        long soakEnds = next.usefulSoakEnd();
         boolean paused = new PauseTables(in.sql(), in.fleet()).find().isPresent();
         long due = work.getInteger(1) == null ? Minutes.NEVER : work.getInteger(1);
         // Stop after an installation, so that a crash is reported before the cluster's next node is due.
@@ -98,43 +71,21 @@ record SimulatedClock(LiveTransaction in) {
         // Crashed nodes get a day to return and send their signals. A policy that undoes by itself needs no person.
         boolean restsOnStop = minute >= crashed + ClockSkip.IDLE_MINUTES
                 && known.plan().definition().policy().onFailure() != Policy.OnFailure.UNDO;
-        paused |= expiry.isEmpty() && awaitPerson(rollouts, unapproved(), restsOnStop);
+        // Skipping from one window to the next would let deadlines pass before a person can approve or resume.
+        paused |= expiry.isEmpty() && next.needsPerson(restsOnStop);
         if (known.plan().definition().policy().holdsOnFindings()
                 && due > minute + SIGNAL_MINUTES
                 && due < Minutes.NEVER) {
             // Stop just before the decision, so that the signals of the skipped hours are judged first.
             due--;
         }
-        return new ClockSkip(minute, paused, work.getBoolean(0), waiting, due, soakEnds, release);
-    }
-
-    /// When a wait for pilots or for another product's ring ends; or NEVER. That product's rollout may have finished,
-    /// so that it no longer shows the soak. A suspected update waits for a person instead.
-    static long awaitedSoakEnds(Clearance clearance, long minute) {
-        return clearance.suspicion() == null && clearance.review() > minute ? clearance.review() : Minutes.NEVER;
-    }
-
-    /// Skipping from one window to the next would let deadlines pass before a person can approve or resume. A rollout
-    /// that is held for another reason does not change that.
-    static boolean awaitPerson(List<Rollout> rollouts, Predicate<Rollout> unapproved, boolean restsOnStop) {
-        List<Rollout> open =
-                rollouts.stream().filter(rollout -> !rollout.state().ended()).toList();
-        Predicate<Rollout> awaitsPerson = rollout -> rollout.state() instanceof RolloutState.Paused
-                || (restsOnStop && rollout.state() instanceof RolloutState.Stopped)
-                || (rollout.waiting() != null && rollout.waiting().code() == WaitCode.APPROVAL)
-                || ((rollout.state() instanceof RolloutState.Running || rollout.state() instanceof RolloutState.Held)
-                        && unapproved.test(rollout));
-        return open.stream().anyMatch(awaitsPerson)
-                && open.stream().allMatch(awaitsPerson.or(rollout -> rollout.state() instanceof RolloutState.Held));
-    }
-
-    /// A rollout that first waits for a window or another product does not show its missing approval yet.
-    private Predicate<Rollout> unapproved() {
-        if (!in.plan().definition().policy().needsApproval()) {
-            return _ -> false;
-        }
-        Set<String> approved =
-                in.context().state().restraints().restraints(List.of(0)).get().approved();
-        return rollout -> !approved.contains(rollout.key().id().value());
+        return new ClockSkip(
+                minute,
+                paused,
+                work.getBoolean(0),
+                work.getBoolean(2) || next.hasStalledRollout(),
+                due,
+                soakEnds,
+                next.release());
     }
 }

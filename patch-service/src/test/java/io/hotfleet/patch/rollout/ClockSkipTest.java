@@ -8,6 +8,7 @@ import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.rollout.Waiting;
+import io.hotfleet.planner.round.NextChange;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.Map;
 import java.util.Set;
@@ -32,7 +33,7 @@ class ClockSkipTest {
         "finished, false"
     })
     void restsIfNothingGoesOnBeforeAnApprovalOrAResume(String rollouts, boolean rests) {
-        assertThat(SimulatedClock.awaitPerson(
+        assertThat(NextChange.awaitPerson(
                         Stream.of(rollouts.split(" "))
                                 .map(ClockSkipTest::rollout)
                                 .toList(),
@@ -68,7 +69,7 @@ class ClockSkipTest {
                 minute(review),
                 new Clearance.RingWait(2, false, why));
 
-        assertThat(SimulatedClock.awaitedSoakEnds(clearance, 100)).isEqualTo(minute(end));
+        assertThat(NextChange.awaitedSoakEnds(clearance, 100)).isEqualTo(minute(end));
     }
 
     /// All at minute 100; -1 stands for never.

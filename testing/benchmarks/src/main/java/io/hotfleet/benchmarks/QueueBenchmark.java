@@ -1,7 +1,7 @@
 package io.hotfleet.benchmarks;
 
+import io.hotfleet.domain.simulation.Randoms;
 import io.hotfleet.node.kernel.EventQueue;
-import io.hotfleet.node.kernel.Randoms;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.openjdk.jmh.annotations.Benchmark;

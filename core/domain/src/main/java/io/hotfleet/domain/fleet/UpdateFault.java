@@ -34,7 +34,9 @@ public record UpdateFault(String kb, Kind kind, @Nullable String role, Duration 
         EVENT("caused error events on"),
         CPU("raised the processor load of"),
         LEAK("leaked memory on"),
-        TRAFFIC("cut the network traffic of");
+        TRAFFIC("cut the network traffic of"),
+        BOOT_LOOP("caused a boot loop on"),
+        CLUSTER_SERVICE("stopped the Cluster service on");
 
         private final String effect;
 
@@ -45,6 +47,11 @@ public record UpdateFault(String kb, Kind kind, @Nullable String role, Duration 
         /// Completes "the update … every machine".
         public String effect() {
             return effect;
+        }
+
+        /// Whether Windows goes down. Every other fault shows in the machine's signals.
+        public boolean stopsWindows() {
+            return this == STOP_ERROR || this == BOOT_LOOP;
         }
 
         public String word() {
@@ -89,8 +96,8 @@ public record UpdateFault(String kb, Kind kind, @Nullable String role, Duration 
                         role, roles.stream().map(MachineRole::named).toList());
     }
 
-    /// Whether it is a stop error after that update.
+    /// Whether it stops Windows after that update.
     public boolean crashesAfter(String installed) {
-        return kind == Kind.STOP_ERROR && kb.equals(installed);
+        return kind.stopsWindows() && kb.equals(installed);
     }
 }

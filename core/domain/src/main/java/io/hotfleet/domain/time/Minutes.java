@@ -31,4 +31,13 @@ public final class Minutes {
     public static Instant instant(long minute) {
         return Instant.ofEpochSecond(minute * SECONDS);
     }
+
+    public static long seconds(long minute) {
+        return minute * SECONDS;
+    }
+
+    /// The first minute that is not before a second; at most NEVER.
+    public static long notBefore(long seconds) {
+        return Math.min(NEVER, Math.ceilDiv(seconds, SECONDS));
+    }
 }

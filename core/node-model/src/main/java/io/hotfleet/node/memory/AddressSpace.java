@@ -1,9 +1,9 @@
 package io.hotfleet.node.memory;
 
+import io.hotfleet.domain.simulation.Randoms;
 import io.hotfleet.hotpatch.manifest.Manifest;
 import io.hotfleet.hotpatch.manifest.Manifest.Image;
 import io.hotfleet.hotpatch.manifest.Manifest.Kind;
-import io.hotfleet.node.kernel.Randoms;
 import io.hotfleet.node.memory.PatchRefused.Status;
 import io.hotfleet.node.memory.Setup.Shape;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.hotfleet.node.memory;
 
+import io.hotfleet.domain.simulation.Randoms;
 import io.hotfleet.hotpatch.manifest.Manifest.Image;
-import io.hotfleet.node.kernel.Randoms;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.hotfleet.node.memory;
 
-import io.hotfleet.node.kernel.Randoms;
+import io.hotfleet.domain.simulation.Randoms;
 import io.hotfleet.node.memory.Segment.Invocation;
 import java.util.ArrayList;
 import java.util.List;

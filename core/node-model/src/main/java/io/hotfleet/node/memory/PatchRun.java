@@ -1,10 +1,10 @@
 package io.hotfleet.node.memory;
 
+import io.hotfleet.domain.simulation.Randoms;
 import io.hotfleet.hotpatch.manifest.Manifest;
 import io.hotfleet.hotpatch.manifest.Manifest.Function;
 import io.hotfleet.hotpatch.manifest.Manifest.Image;
 import io.hotfleet.hotpatch.manifest.Manifest.Kind;
-import io.hotfleet.node.kernel.Randoms;
 import io.hotfleet.node.memory.AddressSpace.Reach;
 import io.hotfleet.node.memory.LoadedImage.Change;
 import io.hotfleet.node.memory.PatchRefused.Status;

@@ -1,7 +1,7 @@
 package io.hotfleet.node.signal;
 
 import io.hotfleet.domain.fleet.UpdateFault;
-import io.hotfleet.node.workflow.Journal;
+import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.node.workflow.Node;
 import java.time.Duration;
 import java.util.List;
@@ -16,31 +16,20 @@ public record ActiveFault(UpdateFault.Kind kind, long seconds) {
     private static final long LEAK_KIB_PER_HOUR = MEMORY_KIB / 100;
     private static final long LEAK_KIB_MAX = MEMORY_KIB / 2;
 
-    /// A fault lasts until its update is removed or replaced.
-    ///
     /// @param atSeconds not after the node's present
     public static List<ActiveFault> of(Node node, long atSeconds) {
-        Journal.Update last = node.journal().updates().reversed().stream()
-                .filter(update -> update.atSeconds() <= atSeconds && update.how() != Journal.How.OTHER)
-                .findFirst()
-                .orElse(null);
-        if (last == null || last.how() == Journal.How.UNINSTALLED) {
-            return List.of();
-        }
-        long restarted = node.journal().restarts().stream()
-                .mapToLong(Journal.Restart::atSeconds)
-                .filter(time -> time <= atSeconds)
+        return of(FaultPeriod.of(node), node.journal().downtimes(), atSeconds);
+    }
+
+    public static List<ActiveFault> of(List<FaultPeriod> periods, List<Downtime> downtimes, long atSeconds) {
+        long restarted = downtimes.stream()
+                .filter(down -> down.reason().isRestart() && down.fromSeconds() <= atSeconds)
+                .mapToLong(Downtime::fromSeconds)
                 .max()
                 .orElse(0);
-        return node.updateFaults().stream()
-                .filter(fault -> fault.kb().equals(last.kb()))
-                .map(fault -> new ActiveFault(
-                        fault.kind(),
-                        atSeconds
-                                - Math.max(
-                                        restarted,
-                                        last.atSeconds() + fault.delay().toSeconds())))
-                .filter(fault -> fault.seconds() >= 0)
+        return periods.stream()
+                .filter(period -> period.fromSeconds() <= atSeconds && atSeconds < period.toSeconds())
+                .map(period -> new ActiveFault(period.kind(), atSeconds - Math.max(restarted, period.fromSeconds())))
                 .toList();
     }
 

@@ -1,9 +1,9 @@
 package io.hotfleet.node.signal;
 
 import io.hotfleet.domain.fleet.UpdateFault.Kind;
+import io.hotfleet.domain.simulation.Randoms;
 import io.hotfleet.health.Hours;
 import io.hotfleet.health.Observation;
-import io.hotfleet.node.kernel.Randoms;
 import io.hotfleet.node.workflow.Node;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -40,7 +40,8 @@ public final class SimulatedSignals {
         return observe(seed, machine, hour, ActiveFault.of(node, to), crashes);
     }
 
-    private static Observation observe(
+    /// @param crashes by process; the map is changed
+    public static Observation observe(
             long seed, String machine, int hour, List<ActiveFault> faults, Map<String, Integer> crashes) {
         long own = Randoms.bits(seed, PURPOSE, Randoms.key(machine), 0);
         double size = 0.5 + Math.floorMod(own, 100) / 100.0;
@@ -69,7 +70,7 @@ public final class SimulatedSignals {
                         near(150 * traffic, noise >> 40),
                         "networkOut",
                         near(300 * traffic, noise >> 48)),
-                withoutLast(SERVICES, kinds.contains(Kind.SERVICE)),
+                withoutLast(SERVICES, kinds.contains(Kind.SERVICE) || kinds.contains(Kind.CLUSTER_SERVICE)),
                 withoutLast(PORTS, kinds.contains(Kind.PORT)),
                 withoutLast(VOLUMES, kinds.contains(Kind.VOLUME)),
                 Map.copyOf(crashes),

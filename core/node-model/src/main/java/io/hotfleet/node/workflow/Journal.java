@@ -1,5 +1,6 @@
 package io.hotfleet.node.workflow;
 
+import io.hotfleet.domain.simulation.Downtime;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,11 +28,15 @@ public final class Journal {
     }
 
     void installed(long atSeconds, String kb, How how, boolean restarted) {
+        installed(new Update(atSeconds, kb, how, restarted, atSeconds));
+    }
+
+    void installed(Update update) {
         if (updates.size() == UPDATES_MAX) {
             updates.removeFirst();
             droppedUpdates++;
         }
-        updates.add(new Update(atSeconds, kb, how, restarted));
+        updates.add(update);
     }
 
     void restarted(Restart restart) {
@@ -100,7 +105,8 @@ public final class Journal {
 
     public record Exit(long atSeconds, String process) {}
 
-    public record Update(long atSeconds, String kb, How how, boolean restarted) {}
+    /// @param effectiveSeconds from when the delay of a fault counts
+    public record Update(long atSeconds, String kb, How how, boolean restarted, long effectiveSeconds) {}
 
     /// @param kb the update that was running when the node went down
     public record Restart(long atSeconds, String kb, Cause cause) {}

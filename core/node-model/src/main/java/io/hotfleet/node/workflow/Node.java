@@ -1,6 +1,7 @@
 package io.hotfleet.node.workflow;
 
 import io.hotfleet.domain.fleet.UpdateFault;
+import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.node.memory.AddressSpace;
 import io.hotfleet.node.memory.AddressSpace.Reach;
 import io.hotfleet.node.memory.Installation;
@@ -47,7 +48,8 @@ public final class Node {
     public static final String CRASH = "stop error";
 
     static final int RETRIES_MAX = 3;
-    private static final long CRASH_AFTER_BOOT_SECONDS = 300;
+    /// How long after its boot a machine crashes that was down when its faulty update was to strike.
+    public static final long CRASH_AFTER_BOOT_SECONDS = 300;
     private static final int STEPS_MAX = 10_000;
 
     private final NodeSettings settings;

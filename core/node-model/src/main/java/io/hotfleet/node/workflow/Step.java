@@ -1,7 +1,7 @@
 package io.hotfleet.node.workflow;
 
 import io.hotfleet.domain.Assumptions.Span;
-import io.hotfleet.node.kernel.Randoms;
+import io.hotfleet.domain.simulation.Randoms;
 
 /// The timed parts of an installation. Medians are assumptions; the six of a hotpatch make two minutes.
 public enum Step {

@@ -2,11 +2,11 @@ package io.hotfleet.node.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.simulation.Randoms;
 import io.hotfleet.hotpatch.manifest.Manifest;
 import io.hotfleet.hotpatch.manifest.Manifest.Function;
 import io.hotfleet.hotpatch.manifest.Manifest.Image;
 import io.hotfleet.hotpatch.manifest.Manifest.Kind;
-import io.hotfleet.node.kernel.Randoms;
 import io.hotfleet.node.memory.MemoryView.Counters;
 import io.hotfleet.node.memory.Segment.Invocation;
 import io.hotfleet.node.memory.TwinWorld.Loaded;

@@ -2,6 +2,7 @@ package io.hotfleet.node.workflow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.node.memory.Samples;
 import io.hotfleet.node.workflow.NodeSettings.Withdrawal;
 import java.util.Set;

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -43,12 +44,12 @@ final class ComingOffers {
         }
     }
 
-    long next() {
-        return kbByProduct.isEmpty() ? Minutes.NEVER : kbByProduct.firstKey();
+    Set<Long> minutes() {
+        return kbByProduct.keySet();
     }
 
     void publish(long minute) {
-        while (next() <= minute) {
+        while (kbByProduct.floorKey(minute) != null) {
             kbByProduct.pollFirstEntry().getValue().forEach(this::publish);
         }
     }

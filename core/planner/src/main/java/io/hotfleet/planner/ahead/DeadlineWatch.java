@@ -55,7 +55,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Notes the machines that miss a deadline while the engine runs in virtual time, for plans and rehearsals. It looks at
 /// the fleet as each deadline passes, so the cause is the one that the engine would show at that moment.
-public final class DeadlineWatch {
+public final class DeadlineWatch implements VirtualTime.Observer {
     private final InMemoryLiveFleet fleet;
     private final LiveContext start;
     private final Set<String> coming = new HashSet<>();
@@ -106,7 +106,8 @@ public final class DeadlineWatch {
     private record Miss(Obligation obligation, Delay delay, long installed) {}
 
     /// @param fleet has all its machines and releases
-    private DeadlineWatch(InMemoryLiveFleet fleet, Function<String, Map<String, Instant>> coming) {
+    /// @param coming by product and KB, when its updates of .NET are released
+    public DeadlineWatch(InMemoryLiveFleet fleet, Function<String, Map<String, Instant>> coming) {
         this.fleet = fleet;
         this.start = fleet.context();
         Catalogue catalogue = start.plan().catalogue();
@@ -181,20 +182,8 @@ public final class DeadlineWatch {
                 .collect(Collectors.toMap(OtherUpdate::kb, OtherUpdate::appears)));
     }
 
-    /// Follows a rehearsal that has not begun.
-    ///
-    /// @param coming by product and KB, when its updates of .NET are released
-    public static DeadlineWatch of(VirtualTime rehearsal, Function<String, Map<String, Instant>> coming) {
-        DeadlineWatch watch = new DeadlineWatch(rehearsal.fleet(), coming);
-        rehearsal.observe((minute, reports) -> {
-            watch.passTo(minute);
-            reports.forEach(watch::reported);
-        });
-        return watch;
-    }
-
-    /// Call it before the fleet moves on to a minute. Nothing has happened since its last event.
-    void passTo(long minute) {
+    @Override
+    public void approaching(long minute) {
         while (!ahead.isEmpty() && ahead.element().minute() < minute) {
             Obligation obligation = ahead.remove();
             Leftovers leftovers = new Leftovers(fleet.context(), true);
@@ -278,7 +267,7 @@ public final class DeadlineWatch {
                 && coming.contains(obligation.kb());
     }
 
-    void reported(NodeReport report) {
+    public void reported(NodeReport report) {
         if (!start.policy().hasDeadline()
                 || !report.outcome().installs()
                 || report.kb() == null

@@ -62,13 +62,13 @@ final class PlanEntries {
     }
 
     /// @param notImported the products that lack the release of `month`, even as a forecast
-    List<Entry> of(List<PunctualAgents.Done> done, Leftovers leftovers, List<String> notImported, YearMonth month) {
+    List<Entry> of(List<PlannedWork.Done> done, Leftovers leftovers, List<String> notImported, YearMonth month) {
         List<Entry> entries = new ArrayList<>();
         BitSet listed = new BitSet();
         BitSet working = new BitSet();
         BitSet held = new BitSet();
         BitSet removing = new BitSet();
-        for (PunctualAgents.Done work : done) {
+        for (PlannedWork.Done work : done) {
             Command command = work.command();
             entries.add(entry(
                     command.machine(),
@@ -115,7 +115,7 @@ final class PlanEntries {
         return entries;
     }
 
-    private Entry entry(int machine, Step step, PunctualAgents.@Nullable Done work, Leftovers.@Nullable Why why) {
+    private Entry entry(int machine, Step step, PlannedWork.@Nullable Done work, Leftovers.@Nullable Why why) {
         Unit unit = in.topology().unitOf(machine);
         Member member = unit.member(machine);
         Offer.Dated row = in.plan().row(member.product(), step.kb());

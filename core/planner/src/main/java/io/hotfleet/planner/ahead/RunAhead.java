@@ -11,36 +11,32 @@ import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.fleet.UpdatePlan.Entry;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.time.PatchTuesday;
-import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Member;
-import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
-import io.hotfleet.planner.memory.QuietMinutes;
+import io.hotfleet.planner.memory.VirtualTime;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.restart.Restraints;
 import io.hotfleet.planner.ring.LostReleases;
 import io.hotfleet.planner.rollout.RolloutId;
+import io.hotfleet.planner.simulation.SimulatedSite;
+import io.hotfleet.planner.simulation.WorkDurations;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.unit.Unit;
 import java.time.Duration;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /// Makes a fleet's [UpdatePlan]. It has no scheduling rule: it grants what the plan assumes, runs the engine from one
-/// event to the next, and records the commands that [PunctualAgents] carry out.
+/// event to the next, and records the commands that the agents carry out in the usual time.
 public final class RunAhead {
 
     /// How long the rollouts of the last month may take.
@@ -49,17 +45,16 @@ public final class RunAhead {
     private final InMemoryLiveFleet fleet;
     private final LiveContext start;
     private final Restraints restraints;
-    private final PunctualAgents agents;
+    private final VirtualTime time;
+    private final PlannedWork agents;
+    private final SimulatedSite site;
     private final ComingOffers others;
-    private @Nullable QuietMinutes quiet;
-    private final List<NodeReport> results = new ArrayList<>();
     private final Map<Integer, String> installed = new HashMap<>();
-    private final NavigableSet<Long> holdEnds = new TreeSet<>();
+    private boolean hasQuietMinutes;
 
-    private Consumer<NodeReport> observer = result -> {};
-
-    private RunAhead(InMemoryLiveFleet fleet, boolean isNew) {
-        this.quiet = isNew ? new QuietMinutes(fleet, unused -> {}) : null;
+    private RunAhead(InMemoryLiveFleet fleet, boolean isNew, Set<String> restartingSoftly) {
+        this.hasQuietMinutes = isNew;
+        this.time = new VirtualTime(fleet);
         this.fleet = fleet;
         this.start = fleet.context();
         this.restraints = start.state()
@@ -67,32 +62,35 @@ public final class RunAhead {
                 .restraints(start.topology().units().map(Unit::number).toList())
                 .get();
         this.others = new ComingOffers(fleet);
-        this.agents = new PunctualAgents(fleet, this::report);
+        this.agents = new PlannedWork(time);
+        WorkDurations usual =
+                new WorkDurations(start.plan().definition().assumptions(), OptionalLong.empty(), restartingSoftly);
+        this.site = new SimulatedSite(time, usual, SimulatedSite.Reporting.RESULTS, agents);
         start.topology()
                 .machines()
                 .forEach(member -> installed.put(
                         member.number(), fleet.node(member.number()).kb()));
-        restraints.holds().stream()
-                .map(FleetHold::until)
-                .filter(Objects::nonNull)
-                .map(Minutes::notBefore)
-                .forEach(holdEnds::add);
     }
 
     /// @param fleet is used up: a [StateCopy], or a new fleet without heartbeats
     /// @param outOfTime ends the plan early, with a warning
     public static UpdatePlan plan(InMemoryLiveFleet fleet, PlanScope scope, BooleanSupplier outOfTime) {
-        return new RunAhead(fleet, false).plan(scope, outOfTime);
+        return new RunAhead(fleet, false, Set.of()).plan(scope, outOfTime);
     }
 
     /// The same for a paused fleet that stays paused.
     static UpdatePlan planWithPause(InMemoryLiveFleet fleet, PlanScope scope, BooleanSupplier outOfTime) {
-        return new RunAhead(fleet, false).planAsItIs(scope, outOfTime);
+        return new RunAhead(fleet, false, Set.of()).planAsItIs(scope, outOfTime);
     }
 
     /// The same plan in less time, for a fleet that has no holds, slots, requests, failures or unseen machines.
     public static UpdatePlan planNew(InMemoryLiveFleet fleet, PlanScope scope) {
-        return new RunAhead(fleet, true).plan(scope, () -> false);
+        return planNew(fleet, scope, Set.of());
+    }
+
+    /// @param restartingSoftly see [WorkDurations]
+    public static UpdatePlan planNew(InMemoryLiveFleet fleet, PlanScope scope, Set<String> restartingSoftly) {
+        return new RunAhead(fleet, true, restartingSoftly).plan(scope, () -> false);
     }
 
     private UpdatePlan plan(PlanScope scope, BooleanSupplier outOfTime) {
@@ -106,19 +104,19 @@ public final class RunAhead {
 
     private UpdatePlan planAsItIs(PlanScope scope, BooleanSupplier outOfTime) {
         YearMonth month = begin(scope);
-        long horizon = scope instanceof PlanScope.Within(Duration time)
-                ? start.minute() + time.toMinutes()
+        long horizon = scope instanceof PlanScope.Within(Duration span)
+                ? start.minute() + span.toMinutes()
                 : patchTuesday(month.plusMonths(MONTHS_AFTER_MAX));
         DeadlineWatch deadlines = DeadlineWatch.ofPlan(fleet);
-        observer = deadlines::reported;
+        agents.observe(deadlines::reported);
         long until = run(horizon, outOfTime, deadlines);
-        deadlines.passTo(until);
+        deadlines.approaching(until);
 
         LiveContext end = fleet.context();
         List<Entry> entries = new PlanEntries(end, restraints)
                 .of(
                         agents.done(),
-                        new Leftovers(end, nextEvent() < Minutes.NEVER),
+                        new Leftovers(end, time.next() < Minutes.NEVER),
                         notImported(end),
                         monthAt(start.minute()));
         List<Diagnostic> diagnostics = new PlanWarnings(end, installed).of(entries);
@@ -174,13 +172,13 @@ public final class RunAhead {
                 switch (scope) {
                     case PlanScope.Next unused -> current;
                     case PlanScope.Through(YearMonth last) -> last.isBefore(current) ? current : last;
-                    case PlanScope.Within(Duration time) -> monthAt(start.minute() + time.toMinutes());
+                    case PlanScope.Within(Duration span) -> monthAt(start.minute() + span.toMinutes());
                 };
         offer(month, month.isAfter(current));
         long lastIssued = start.state().position().cursor();
         // These rounds withdraw the open commands that are no longer wanted.
         fleet.settle();
-        agents.takeOver(restraints.slots().values(), lastIssued);
+        agents.takeOver(site, restraints.slots().values(), lastIssued);
         if (scope instanceof PlanScope.Next(boolean forecast)
                 && agents.done().isEmpty()
                 && new Leftovers(fleet.context(), true).areSettled()) {
@@ -206,9 +204,9 @@ public final class RunAhead {
                                                 : null)),
                 forecast ? plan.published().overlaid(expected(last)) : plan.published());
         others.expect(last);
-        if (others.next() < Minutes.NEVER) {
+        if (!others.minutes().isEmpty()) {
             // Only whole rounds decide about other updates.
-            quiet = null;
+            hasQuietMinutes = false;
             others.publish(start.minute());
         }
         if (start.policy().needsApproval()) {
@@ -235,37 +233,13 @@ public final class RunAhead {
 
     /// Returns the minute before which everything is decided.
     private long run(long horizon, BooleanSupplier outOfTime, DeadlineWatch deadlines) {
-        for (long minute = nextEvent(); minute < horizon; minute = nextEvent()) {
-            if (outOfTime.getAsBoolean()) {
-                return minute;
-            }
-            deadlines.passTo(minute);
-            fleet.setTime(Minutes.instant(minute));
-            agents.finish(minute);
-            others.publish(minute);
-            List<Command> commands = quiet == null ? fleet.settle() : quiet.settle(minute, results, () -> {});
-            results.clear();
-            for (Command command : commands) {
-                agents.begin(command, minute, minute);
-            }
+        if (hasQuietMinutes) {
+            time.shortenQuietMinutes(unused -> {});
         }
-        return horizon;
-    }
-
-    private void report(NodeReport result) {
-        observer.accept(result);
-        if (quiet == null) {
-            fleet.report(result, fleet.node(result.machine()).uninstalls());
-        } else {
-            results.add(result);
-        }
-    }
-
-    private long nextEvent() {
-        long now = fleet.context().minute();
-        long holdEnd = Objects.requireNonNullElse(holdEnds.higher(now), Minutes.NEVER);
-        return Math.max(
-                now + 1, Math.min(Math.min(holdEnd, others.next()), Math.min(fleet.nextDue(), agents.nextEnd())));
+        others.minutes().forEach(minute -> time.changeAt(minute, () -> others.publish(minute)));
+        time.observe(deadlines);
+        time.runUntil(horizon, site::receive, outOfTime);
+        return time.minute();
     }
 
     /// The month of the last Patch Tuesday, or of an out-of-band release that has appeared since.

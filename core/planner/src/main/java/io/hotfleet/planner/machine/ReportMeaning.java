@@ -26,6 +26,9 @@ public record ReportMeaning(
     /// Starts the text for an update that can never be removed.
     public static final String NOT_REMOVABLE = "not removable; ";
 
+    /// Starts the text for a command that any node of the cluster would have returned.
+    public static final String CLUSTER_NOT_READY = "the cluster is not ready: ";
+
     private static final ReportMeaning NONE = new ReportMeaning(null, null);
     private static final Pattern WITH_BUILD = Pattern.compile("(.*); build (" + BUILD_SYNTAX + ")");
 
@@ -69,7 +72,9 @@ public record ReportMeaning(
         /// `downSeconds`.
         OVERTAKEN_OFFLINE,
         /// The same for an ONLINE report.
-        OVERTAKEN_ONLINE
+        OVERTAKEN_ONLINE,
+        /// Another node or the witness is down, or the storage pool resynchronises.
+        CLUSTER_NOT_READY
     }
 
     public ReportMeaning(@Nullable ReportCode code, @Nullable String build) {
@@ -109,6 +114,9 @@ public record ReportMeaning(
     private static @Nullable ReportCode prefixed(String state) {
         if (state.startsWith(UNHEALTHY)) {
             return ReportCode.HEALTH_CHECK_FAILED;
+        }
+        if (state.startsWith(CLUSTER_NOT_READY)) {
+            return ReportCode.CLUSTER_NOT_READY;
         }
         if (state.startsWith(NOT_REMOVABLE)) {
             return ReportCode.NOT_REMOVABLE;

@@ -40,6 +40,7 @@ import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
 import io.hotfleet.planner.round.FleetMemory;
 import io.hotfleet.planner.round.FleetRound;
+import io.hotfleet.planner.round.NextChange;
 import io.hotfleet.planner.slot.SlotCandidate;
 import io.hotfleet.planner.slot.SlotGrants;
 import io.hotfleet.planner.state.FleetTransaction;
@@ -81,7 +82,7 @@ public final class InMemoryLiveFleet implements FleetTransaction {
     /// @param definition its clock is ignored. With a first and a last month, the machines' facts are taken as given
     /// @param catalogue the published releases; those of the definition are added to them
     public InMemoryLiveFleet(String name, FleetDefinition definition, Catalogue catalogue, Instant start) {
-        this.memory = definition.live() ? new FleetMemory() : FleetMemory.withoutSweep();
+        this.memory = new FleetMemory();
         this.name = name;
         this.now = start;
         this.plan = plan(definition, catalogue);
@@ -318,16 +319,32 @@ public final class InMemoryLiveFleet implements FleetTransaction {
 
     /// Runs rounds until nothing more happens at this time. Returns the new commands, which count as started.
     public List<Command> settle() {
-        List<Command> commands = new ArrayList<>();
-        FleetRound.Turn turn;
-        int rounds = 0;
-        do {
-            turn = round();
-            turn.result().commands().forEach(this::start);
-            commands.addAll(turn.result().commands());
-            // The second round counts what the first has decided.
-        } while (++rounds < 2 || turn.result().more() || !turn.events().isEmpty());
+        List<Command> commands = decide();
+        commands.forEach(this::start);
         return commands;
+    }
+
+    /// The same for agents that start the commands themselves.
+    List<Command> decide() {
+        List<Command> commands = new ArrayList<>();
+        FleetRound.settle(() -> {
+            FleetRound.Turn turn = round();
+            commands.addAll(turn.result().commands());
+            return Optional.of(turn);
+        });
+        commands.removeIf(command -> !isOpen(command));
+        return commands;
+    }
+
+    /// Whether the command's unit still waits for its result.
+    public boolean isOpen(Command command) {
+        Command open = state.units().state(unitOf(command.machine())).open();
+        return open != null && open.id() == command.id();
+    }
+
+    /// The leader's sweep would be due in every round of a simulation, and would hide a unit that was not woken.
+    void stopSweep() {
+        memory = FleetMemory.withoutSweep();
     }
 
     /// The same without deciding any unit.
@@ -343,29 +360,9 @@ public final class InMemoryLiveFleet implements FleetTransaction {
         memory.changed(unit);
     }
 
-    /// The first minute from now on in which a report is pending, a unit is due, a soak ends or a release appears; or
-    /// NEVER. It does not cover the ends of holds and slots, or missing heartbeats.
+    /// See [NextChange#minute].
     public long nextDue() {
-        long minute = minute();
-        return state.hasPendingReports()
-                ? minute
-                : Math.max(minute, Math.min(state.units().firstDue(), nextRolloutChange()));
-    }
-
-    /// The first minute after this one in which a soak ends or a release appears; or NEVER.
-    long nextRolloutChange() {
-        long minute = minute();
-        long next = Minutes.NEVER;
-        for (Rollout rollout : rollouts()) {
-            next = Math.min(next, rollout.rings().nextSoakEnd(plan.definition().policy(), minute));
-            next = rollout.clearance().review() > minute
-                    ? Math.min(next, rollout.clearance().review())
-                    : next;
-        }
-        for (String product : state.registry().topology().products()) {
-            next = Math.min(next, plan.nextOffer(product, minute));
-        }
-        return next;
+        return NextChange.of(context()).minute();
     }
 
     /// Ends an outage of the service: the leader's memory is lost, and every machine has to be seen again.

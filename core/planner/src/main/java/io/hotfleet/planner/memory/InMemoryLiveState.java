@@ -323,4 +323,9 @@ final class InMemoryLiveState implements LiveState {
         }
         return () -> found;
     }
+
+    @Override
+    public long firstDue() {
+        return hasPendingReports() ? 0 : units.firstDue();
+    }
 }

@@ -15,6 +15,7 @@ import io.hotfleet.planner.restart.Restraints;
 import io.hotfleet.planner.ring.RolloutGates;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutState;
+import io.hotfleet.planner.round.NextChange;
 import io.hotfleet.planner.selection.UpdateSelector;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.topology.Topology;
@@ -37,7 +38,7 @@ import java.util.function.Consumer;
 /// units learn of their reports directly and [UnitDecider] decides them one by one. [FleetRound] still moves the
 /// rollouts through their rings, but only in minutes in which that could change something. Any other minute, and any
 /// unit that is held or has related machines, gets whole rounds.
-public final class QuietMinutes {
+final class QuietMinutes {
 
     private final InMemoryLiveFleet fleet;
     private final InMemoryLiveState state;
@@ -62,12 +63,12 @@ public final class QuietMinutes {
                     rollouts.stream()
                             .filter(rollout -> !rollout.state().ended())
                             .toList(),
-                    fleet.nextRolloutChange());
+                    new NextChange(in, rollouts).ofRollouts());
         }
     }
 
     /// @param history receives every report
-    public QuietMinutes(InMemoryLiveFleet fleet, Consumer<AppliedReport> history) {
+    QuietMinutes(InMemoryLiveFleet fleet, Consumer<AppliedReport> history) {
         this.fleet = fleet;
         this.state = fleet.state();
         this.history = history;
@@ -101,7 +102,7 @@ public final class QuietMinutes {
     /// Like [InMemoryLiveFleet#settle], after the reports of this minute.
     ///
     /// @param onCount runs if the rollouts may have changed
-    public List<Command> settle(long minute, List<NodeReport> reports, Runnable onCount) {
+    List<Command> settle(long minute, List<NodeReport> reports, Runnable onCount) {
         List<Command> commands = new ArrayList<>();
         boolean quiet = isQuiet(minute, reports);
         boolean counts = quiet && (learn(minute, reports) || minute >= counted.until());
@@ -127,7 +128,7 @@ public final class QuietMinutes {
     }
 
     /// Like [InMemoryLiveFleet#nextDue], right after [#settle].
-    public long nextDue() {
+    long nextDue() {
         return Math.min(counted.until(), state.units().firstDue());
     }
 

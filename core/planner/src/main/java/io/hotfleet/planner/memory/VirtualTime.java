@@ -1,187 +1,202 @@
 package io.hotfleet.planner.memory;
 
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.planner.cluster.ClusterState;
-import io.hotfleet.planner.cluster.Outage;
-import io.hotfleet.planner.entitlement.Entitlement;
+import io.hotfleet.planner.intake.AppliedReport;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.OtherOffer;
-import io.hotfleet.planner.rollout.Rollout;
-import io.hotfleet.planner.rollout.RolloutState;
-import io.hotfleet.planner.state.LiveContext;
-import io.hotfleet.planner.steps.StepResult;
-import io.hotfleet.planner.summary.FleetSummary;
-import io.hotfleet.planner.summary.Summarizer;
-import io.hotfleet.planner.topology.FleetModel;
-import io.hotfleet.planner.topology.Registration;
-import io.hotfleet.planner.wait.WaitCode;
+import io.hotfleet.planner.machine.Uninstalls;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
-/// Takes the rollout engine through a rehearsal, from one minute in which something happens to the next. Simulated
-/// machines know the end of their work in advance, so their reports wait here until their time has come.
-public final class VirtualTime implements RehearsedFleet {
+/// The loop of every simulation in memory. It moves from one minute in which something happens to the next: one on its
+/// agenda, or one that the engine names ([NextChange]). In each, it
+///
+/// 1. carries out the agenda, in the order of [Turn],
+/// 2. runs rounds if the engine is due, has received a report or was woken, and
+/// 3. hands the new commands to the agents.
+///
+/// Visiting further minutes changes no command.
+public final class VirtualTime {
+    private static final int TURNS = Turn.values().length;
+
     private final InMemoryLiveFleet fleet;
-    private final QuietMinutes minutes;
-    private final long end;
-    private final NodeTable nodes;
-    private final @Nullable ClusterState[] clusters;
-    private final RunningTotals totals;
-    private final NavigableMap<Long, List<NodeReport>> reports = new TreeMap<>();
-    private final Map<String, Stall> stalls = new TreeMap<>();
+    private final NavigableMap<Long, Deque<Runnable>> agenda = new TreeMap<>();
+    private final List<NodeReport> reports = new ArrayList<>();
+    private Optional<QuietMinutes> quiet = Optional.empty();
+    private Observer observer = new Observer() {};
+    private long minute;
+    private long due;
+    private boolean isAwake;
 
-    private BiConsumer<Long, List<NodeReport>> observer = (minute, arrived) -> {};
+    /// The order within a minute. From CHECK on, it is also the order in which a node of node-simulator acts.
+    public enum Turn {
+        /// An outage of a rehearsal ends.
+        RETURN,
+        /// An agent's last check, which cannot see what happens later in that minute.
+        CHECK,
+        /// An installation or a restart ends.
+        FINISH,
+        /// An outage of a rehearsal begins.
+        OUTAGE,
+        RESTART,
+        /// A faulty update strikes.
+        HARM,
+        EVENT_END,
+        EVENT,
+        /// Guests follow their hosts.
+        GUESTS,
+        REPORTS
+    }
 
-    /// The minute before which everything is decided.
-    private long clock;
+    /// Follows the minutes that have rounds.
+    public interface Observer {
+        /// The fleet is still as its last rounds have left it.
+        default void approaching(long minute) {}
 
-    /// @param fleet has all its machines, and has not had a round
+        default void beforeRounds() {}
+
+        /// The rollouts may have changed.
+        default void afterRounds() {}
+    }
+
     public VirtualTime(InMemoryLiveFleet fleet) {
-        FleetModel model = fleet.context().model();
         this.fleet = fleet;
-        this.clock = model.plan().start();
-        this.nodes = new NodeTable(model.topology()
-                .machines()
-                .map(member -> fleet.node(member.number()))
-                .map(node -> new Registration.Start(node.kb(), node.track(), 0, Minutes.NEVER))
-                .toList());
-        this.clusters = new ClusterState[model.topology().lastUnit() + 1];
-        this.totals = new RunningTotals(model.plan(), model.topology(), nodes, clusters);
-        this.minutes = new QuietMinutes(fleet, totals::add);
-        this.end = model.plan().end();
+        this.minute = fleet.minute();
+        this.due = minute;
+        fleet.stopSweep();
     }
 
-    @Override
-    public void entitle(int machine, Entitlement entitlement) {
-        fleet.entitle(machine, entitlement);
-        minutes.disturb(entitlement.from());
+    /// Uses [QuietMinutes] from now on. The fleet must have no holds, slots, requests, failures or unseen machines.
+    ///
+    /// @param history receives every report
+    public void shortenQuietMinutes(Consumer<AppliedReport> history) {
+        quiet = Optional.of(new QuietMinutes(fleet, history));
     }
 
-    @Override
-    public void requireFix(int machine) {
-        fleet.requireFix(machine);
-        minutes.disturb(clock);
-    }
-
-    /// Replaces the other updates that the machine is offered from now on.
-    public void offer(int machine, List<OtherOffer> offers) {
-        fleet.setTime(Minutes.instant(clock));
-        fleet.offer(machine, offers);
-        minutes.note(fleet.node(machine));
-        minutes.disturb(clock);
-    }
-
-    /// The witness of the machine's cluster fails between two minutes.
-    public void witnessFails(int machine, long from, long to) {
-        int unit = model().topology().unitNumberOf(machine);
-        ClusterState cluster = fleet.state().units().cluster(unit);
-        fleet.state().units().save(unit, cluster.with(cluster.outages().plus(Outage.ofWitness("", from, to))));
-    }
-
-    @Override
-    public long nextBarrier() {
-        FleetModel model = model();
-        return model.plan().nextBarrier(clock, model.topology().products());
-    }
-
-    @Override
-    public FleetModel model() {
-        return fleet.context().model();
-    }
-
-    @Override
-    public Node node(int machine) {
-        return fleet.node(machine);
-    }
-
-    @Override
-    public FleetSummary summary() {
-        LiveContext in = fleet.context();
-        in.topology().machines().forEach(member -> nodes.put(fleet.node(member.number())));
-        in.topology()
-                .clusters()
-                .forEach(unit -> clusters[unit.number()] =
-                        in.state().load(new int[] {unit.number()}).getFirst().cluster());
-        return Summarizer.summarize(in.name(), in.model(), clock, totals);
-    }
-
-    /// @param observer is called before the fleet moves to a minute, with the reports that arrive then
-    public void observe(BiConsumer<Long, List<NodeReport>> observer) {
-        this.observer = observer;
+    public void observe(Observer next) {
+        observer = next;
     }
 
     public InMemoryLiveFleet fleet() {
         return fleet;
     }
 
-    /// In order of the rollouts' ids.
-    @Override
-    public List<Stall> stalls() {
-        return List.copyOf(stalls.values());
+    public long minute() {
+        return minute;
     }
 
-    /// Returns as soon as there are commands, because their reports may be due before `until`.
-    @Override
-    public StepResult step(long requested, List<NodeReport> sent) {
-        long until = Math.min(requested, end);
-        sent.forEach(report ->
-                reports.computeIfAbsent(report.at(), at -> new ArrayList<>()).add(report));
-        List<Command> commands = List.of();
-        while (commands.isEmpty() && clock < until) {
-            commands = minutes.settle(clock, moveTo(clock), this::noteStalls);
-            long next = commands.isEmpty()
-                    ? Math.min(minutes.nextDue(), reports.isEmpty() ? until : reports.firstKey())
-                    : clock;
-            clock = Math.clamp(next, clock + 1, until);
-        }
-        if (commands.isEmpty()) {
-            minutes.take(moveTo(clock));
-        }
-        return new StepResult(commands, fleet.state().position().cursor(), !commands.isEmpty(), sent.size(), 0, until);
+    /// A step whose minute has passed is taken in the present one.
+    public void at(long when, Turn turn, Runnable step) {
+        agenda.computeIfAbsent(Math.max(when, minute) * TURNS + turn.ordinal(), absent -> new ArrayDeque<>())
+                .add(step);
     }
 
-    /// Returns the reports whose time has come.
-    private List<NodeReport> moveTo(long minute) {
-
-        List<NodeReport> arrived = new ArrayList<>();
-        while (!reports.isEmpty() && reports.firstKey() <= minute) {
-            arrived.addAll(reports.pollFirstEntry().getValue());
-        }
-        observer.accept(minute, arrived);
-        fleet.setTime(Minutes.instant(minute));
-        return arrived;
+    /// For a step that reads or changes the fleet. Whole rounds follow it.
+    public void changeAt(long when, Runnable step) {
+        at(when, Turn.EVENT, () -> {
+            current();
+            step.run();
+        });
     }
 
-    /// A machine that is held in the last ring delays nobody else, and the summary reports it anyway.
-    private void noteStalls() {
-        for (Rollout rollout : fleet.rollouts()) {
-            boolean delaysOthers = rollout.state().halted()
-                    || rollout.failedHealthCheck()
-                    || (rollout.state() instanceof RolloutState.Held
-                            && rollout.waiting().code() != WaitCode.RELATED_MACHINE
-                            && fleet.context()
-                                    .state()
-                                    .rollouts()
-                                    .kept(rollout.key().id())
-                                    .filter(counts -> counts.total().pending()
-                                            > counts.first(rollout.rings().open())
-                                                    .pending())
-                                    .isPresent());
-            if (delaysOthers) {
-                stalls.computeIfAbsent(
-                        rollout.key().id().value(),
-                        id -> new Stall(
-                                id,
-                                Minutes.instant(rollout.changed()),
-                                rollout.state().message()));
+    /// The fleet with all reports so far, for a change that whole rounds then follow.
+    public InMemoryLiveFleet current() {
+        wake();
+        quiet.ifPresent(minutes -> {
+            minutes.take(reports);
+            minutes.disturb(minute);
+        });
+        reports.clear();
+        return fleet;
+    }
+
+    /// Replaces the other updates that the machine is offered.
+    public void offer(int machine, List<OtherOffer> offers) {
+        current().offer(machine, offers);
+        quiet.ifPresent(minutes -> minutes.note(fleet.node(machine)));
+    }
+
+    public void report(NodeReport report) {
+        wake();
+        if (quiet.isPresent()) {
+            reports.add(report);
+        } else {
+            Node node = fleet.node(report.machine());
+            fleet.report(report, node.seq() == 0 ? Uninstalls.ANY_UPDATE : node.uninstalls());
+        }
+    }
+
+    /// The next minute in which something happens; or NEVER.
+    public long next() {
+        return agenda.isEmpty() ? due : Math.min(due, agenda.firstKey() / TURNS);
+    }
+
+    /// Runs the minutes before `end`, and then stands at the beginning of that one.
+    public void runUntil(long end, Consumer<Command> agents) {
+        runUntil(end, agents, () -> false);
+    }
+
+    /// @param isOver ends the run before the next minute, at which it then stands
+    public void runUntil(long end, Consumer<Command> agents, BooleanSupplier isOver) {
+        for (minute = Math.min(next(), end); minute < end && !isOver.getAsBoolean(); minute = Math.min(next(), end)) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new CancellationException("The simulation was interrupted");
+            }
+            isAwake = false;
+            runAgenda();
+            if (due <= minute) {
+                settle().forEach(agents);
+                runAgenda();
+                due = Math.max(due, minute + 1);
             }
         }
+        isAwake = false;
+    }
+
+    /// Takes the steps of the present minute, without a round.
+    public void runAgenda() {
+        while (!agenda.isEmpty() && agenda.firstKey() / TURNS <= minute) {
+            Deque<Runnable> steps = agenda.firstEntry().getValue();
+            Runnable step = steps.remove();
+            if (steps.isEmpty()) {
+                agenda.pollFirstEntry();
+            }
+            step.run();
+        }
+    }
+
+    private void wake() {
+        due = Math.min(due, minute);
+        if (!isAwake) {
+            isAwake = true;
+            observer.approaching(minute);
+            fleet.setTime(Minutes.instant(minute));
+        }
+    }
+
+    private List<Command> settle() {
+        wake();
+        observer.beforeRounds();
+        List<Command> commands;
+        if (quiet.isPresent()) {
+            commands = quiet.get().settle(minute, reports, observer::afterRounds);
+            reports.clear();
+            due = quiet.get().nextDue();
+        } else {
+            commands = fleet.decide();
+            observer.afterRounds();
+            due = fleet.nextDue();
+        }
+        return commands;
     }
 }

@@ -1,4 +1,4 @@
-/// Fleets in the memory of one process: `InMemoryFleet` is a rehearsed one, and `InMemoryLiveFleet` a live one.
+/// A fleet in the memory of one process, and `VirtualTime`, the loop that moves every such fleet on.
 @NullMarked
 package io.hotfleet.planner.memory;
 

@@ -7,6 +7,7 @@ import io.hotfleet.planner.state.LiveContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -30,6 +31,9 @@ public record FleetRound(LiveContext in, FleetMemory memory) {
     /// A decision that came due up to this many rounds ago is taken for its own minute, and an older one for now.
     private static final int ROUNDS_LATE_MAX = 4;
 
+    /// Enough for a million units that are all due.
+    private static final int ROUNDS_TO_SETTLE_MAX = 10_000;
+
     /// @param events to be published after the commit
     /// @param isQuiet whether the round has neither changed a rollout nor looked at a unit, and so has left nothing
     ///     for the next one to count
@@ -39,6 +43,23 @@ public record FleetRound(LiveContext in, FleetMemory memory) {
         NOTHING,
         DUE_UNITS,
         DUE_AND_SWEPT_UNITS
+    }
+
+    /// Repeats a round until nothing more happens in its minute.
+    ///
+    /// @param round returns nothing if the minute has passed
+    public static void settle(Supplier<Optional<Turn>> round) {
+        for (int number = 1; number <= ROUNDS_TO_SETTLE_MAX; number++) {
+            boolean isFinal = round.get()
+                    .filter(turn -> !turn.events().isEmpty() || !turn.result().equals(RoundResult.NOTHING))
+                    .isEmpty();
+            // The second round counts what the first has decided.
+            if (isFinal && number > 1) {
+                return;
+            }
+        }
+        throw new IllegalStateException(
+                "The fleet is still changing after " + ROUNDS_TO_SETTLE_MAX + " rounds in one minute");
     }
 
     /// @param tick the real time between two rounds

@@ -44,6 +44,9 @@ public interface LiveState extends UnitStore, StateReader {
     @Override
     SignalBacklog backlog();
 
+    /// The first minute in which a unit is due; 0 while a report waits to be learned, and NEVER if no unit is due.
+    long firstDue();
+
     /// Loads the units that are due before a minute, by due minute and then by number.
     Due loadOverdue(long before, Set<Integer> skipped, int limit);
 

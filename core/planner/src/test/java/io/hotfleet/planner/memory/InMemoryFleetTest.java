@@ -64,13 +64,17 @@ class InMemoryFleetTest {
 
     @Test
     void refusalFollowsWhatTheMachineHasInstalled() {
-        int web = builder.machine(machine("web", SERVER, null));
-        InMemoryFleet fleet = builder.build();
+        InMemoryLiveFleet live = new InMemoryLiveFleet(
+                "fleet",
+                FleetDefinition.rehearsal(Strategy.HOTPATCH, APRIL, APRIL, null, null),
+                CATALOGUE,
+                Minutes.instant(Minutes.firstOf(APRIL)));
+        int web = live.register(List.of(machine("web", SERVER, null))).getFirst();
+        RehearsedFleet fleet = new RehearsedFleet(live);
         assertThat(fleet.refusal(web, "KB5055523")).isEmpty();
 
-        fleet.step(
-                0,
-                List.of(new NodeReport(
+        fleet.time()
+                .report(new NodeReport(
                         web,
                         1,
                         Minutes.firstOf(APRIL),
@@ -81,12 +85,11 @@ class InMemoryFleetTest {
                         0,
                         60,
                         60,
-                        null)));
+                        null));
 
         assertThat(fleet.refusal(web, "KB5055523")).isPresent();
-        assertThat(fleet.restarts(web)).isOne();
+        assertThat(live.node(web).restarts()).isOne();
         assertThatThrownBy(() -> fleet.refusal(web, "KB1234567")).isInstanceOf(InvalidInput.class);
-        assertThatThrownBy(() -> fleet.restarts(2)).hasMessageContaining("no machine number 2");
     }
 
     @Test

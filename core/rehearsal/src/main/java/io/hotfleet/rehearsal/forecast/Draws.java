@@ -2,7 +2,7 @@ package io.hotfleet.rehearsal.forecast;
 
 import io.hotfleet.domain.calendar.Slots.Open;
 import io.hotfleet.domain.catalog.SharedHistory;
-import io.hotfleet.node.kernel.Randoms;
+import io.hotfleet.domain.simulation.Randoms;
 import io.hotfleet.planner.summary.FleetSummary;
 import io.hotfleet.rehearsal.forecast.Outlook.Product;
 import io.hotfleet.rehearsal.simulation.RestartWeekends;

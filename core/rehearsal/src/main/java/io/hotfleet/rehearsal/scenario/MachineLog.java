@@ -1,8 +1,8 @@
 package io.hotfleet.rehearsal.scenario;
 
 import io.hotfleet.domain.fleet.UpdateFault;
+import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.node.signal.ActiveFault;
-import io.hotfleet.node.workflow.Downtime;
 import io.hotfleet.node.workflow.Journal;
 import io.hotfleet.node.workflow.Node;
 import io.hotfleet.report.scenario.ClusterTimeline.Activity;

@@ -14,7 +14,7 @@ import io.hotfleet.inventory.FleetRings;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.Scenario;
 import io.hotfleet.planner.cluster.ClusterLayout;
-import io.hotfleet.rehearsal.memory.PlannerInput;
+import io.hotfleet.rehearsal.simulation.PlannerInput;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.ArrayList;
@@ -74,9 +74,7 @@ public record ScenarioTerms(
                 policy,
                 members,
                 fleet.clusters(),
-                fleet.clusters().stream()
-                        .map(cluster -> PlannerInput.layout(cluster, fleet.assumptions()))
-                        .toList(),
+                PlannerInput.layouts(fleet),
                 fleet.groups(),
                 fixedBy);
     }

@@ -4,6 +4,7 @@ import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.OtherOffer;
+import io.hotfleet.planner.memory.VirtualTime;
 import io.hotfleet.planner.summary.FleetSummary;
 import io.hotfleet.planner.summary.Rounding;
 import io.hotfleet.rehearsal.simulation.DotNetCalendar.Update;
@@ -49,21 +50,17 @@ final class DotNetRun {
         }
     }
 
-    /// Negative if there is none.
-    long nextRelease(long after) {
-        Long next = releases.higher(after);
-        return next == null ? -1 : next;
+    /// Has each update offered when it appears.
+    void schedule(VirtualTime time) {
+        releases.forEach(minute -> time.changeAt(minute, () -> offer(minute, time)));
     }
 
     /// A new update replaces the earlier ones in a machine's offers, as in Windows Update.
-    void offer(long minute, ManagedFleet fleet) {
-        if (!releases.contains(minute)) {
-            return;
-        }
+    private void offer(long minute, VirtualTime time) {
         for (int machine = 0; machine < machines; machine++) {
             for (Update update : updates(machine)) {
                 if (update.appears() == minute) {
-                    fleet.offer(machine, List.of(new OtherOffer(update.kb(), true)));
+                    time.offer(SimulationInput.number(machine), List.of(new OtherOffer(update.kb(), true)));
                 }
             }
         }

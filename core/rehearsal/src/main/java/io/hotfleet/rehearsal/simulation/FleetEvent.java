@@ -20,8 +20,6 @@ public sealed interface FleetEvent {
     /// @param machine the cluster's first node
     record WitnessAway(long minute, String machine, long backMinute) implements FleetEvent {}
 
-    record Back(long minute, String machine) implements FleetEvent {}
-
     /// The machine installs a release by itself.
     ///
     /// @param upgrade whether the release comes with another version of Windows: then it restarts, whatever it has

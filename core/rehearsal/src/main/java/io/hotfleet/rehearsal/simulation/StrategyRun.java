@@ -1,95 +1,126 @@
 package io.hotfleet.rehearsal.simulation;
 
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.FactChanges;
-import io.hotfleet.node.kernel.EventQueue;
 import io.hotfleet.node.kernel.History;
+import io.hotfleet.planner.ahead.DeadlineWatch;
 import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.NodeReport;
+import io.hotfleet.planner.machine.NodeReport.Outcome;
+import io.hotfleet.planner.memory.RehearsedFleet;
+import io.hotfleet.planner.memory.VirtualTime;
+import io.hotfleet.planner.memory.VirtualTime.Turn;
 import io.hotfleet.planner.policy.Strategy;
-import io.hotfleet.rehearsal.simulation.ManagedFleet.FactChange;
+import io.hotfleet.planner.simulation.AgentAnswer;
+import io.hotfleet.planner.simulation.AgentJob;
+import io.hotfleet.planner.simulation.Conditions;
+import io.hotfleet.planner.simulation.Hosting;
+import io.hotfleet.planner.simulation.SimulatedMachine;
+import io.hotfleet.planner.simulation.SimulatedSite;
+import io.hotfleet.planner.simulation.UpdateWork;
+import io.hotfleet.planner.summary.FleetSummary;
+import io.hotfleet.report.rehearsal.Report;
+import java.math.BigDecimal;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/// Plays the calendar for one fleet: exchanges reports for commands until the period's releases are settled.
-///
-/// Time moves from barrier to barrier. Up to a barrier the exchange is repeated until no command before it is
-/// open; then the history is settled, the fleet file's events of that minute take place, and their reports
-/// go out with the step that raises the barrier, so that the service knows of them before it decides at that
-/// minute.
-final class StrategyRun {
-    /// A service that keeps saying `more` without giving or taking anything is not right.
-    static final int IDLE_ROUNDS_MAX = 1_000;
-
+/// Simulates one fleet under one strategy, with the fleet file's events, until the period's releases are settled.
+class StrategyRun implements Conditions, VirtualTime.Observer {
     /// One cause often stalls every following month.
     private static final int STALLS_MAX = 5;
 
+    /// An outcome's position, counted from 1, is part of the event history and never changes.
+    private static final List<Outcome> HISTORY_CODES = List.of(
+            Outcome.INSTALLED, Outcome.RESTARTED, Outcome.FAILED, Outcome.OFFLINE, Outcome.ONLINE, Outcome.DEFERRED);
+
     private final SimulationInput input;
-    private final ManagedFleet fleet;
+    private final RunSpec spec;
+    private final Strategy strategy;
+    private final VendorData vendor;
+    private final BiFunction<String, String, Optional<String>> packageFaults;
+    private final RehearsedFleet fleet;
+    private final VirtualTime time;
+    private final SimulatedSite site;
+    private final Licences licences;
+    private final Optional<DeadlineWatch> deadlines;
     private final History history;
     private final InstallLog installs;
     private final RestartWeekends weekends;
-    private final CommandExecutor nodes;
     private final DotNetRun dotNet;
-    private final List<FactChange> factChanges = new ArrayList<>();
-    private final boolean licensed;
-    private final RunProgress progress;
-
-    private final EventQueue events;
-
-    private final long[] backMinutes;
+    private final Map<String, FleetEvent.Install> byHand = new HashMap<>();
     private final List<Diagnostic> refusals = new ArrayList<>();
+    private int newReports;
 
-    StrategyRun(SimulationInput input, RunSpec spec, ManagedFleet fleet) {
+    StrategyRun(
+            SimulationInput input,
+            RunSpec spec,
+            VendorData vendor,
+            BiFunction<String, String, Optional<String>> packageFaults) {
         this.input = input;
-        this.fleet = fleet;
-        this.licensed = spec.progress().strategy().hotpatches();
+        this.spec = spec;
+        this.strategy = spec.progress().strategy();
+        this.vendor = vendor;
+        this.packageFaults = packageFaults;
+        this.fleet = new RehearsedFleet(PlannerInput.rehearsed(input, spec, vendor.catalogue()));
+        this.time = fleet.time();
+        this.site = new SimulatedSite(
+                time, PlannerInput.durations(input.fleet(), input.seed()), SimulatedSite.Reporting.RESULTS, this);
+        this.licences =
+                new Licences(input.fleet().machines(), input.period(), strategy == Strategy.HOTPATCH_AFTER_FIXES);
+        this.deadlines = strategy == Strategy.HOTPATCH
+                ? Optional.of(new DeadlineWatch(time.fleet(), this::dotNetReleases))
+                : Optional.empty();
         this.history = new History(spec.names(), input.names());
         this.installs = new InstallLog(input, spec);
         this.weekends = new RestartWeekends(input);
-        this.nodes = new CommandExecutor(input, history);
         this.dotNet = new DotNetRun(input);
-        this.progress = spec.progress();
-        this.events = new EventQueue(Math.max(1, input.events().size()));
-        this.backMinutes = new long[input.names().length];
-        for (int i = 0; i < input.events().size(); i++) {
-            FleetEvent event = input.events().get(i);
-            events.push(event.minute(), input.index(event.machine()), i);
-        }
     }
 
-    /// Runs to the end.
-    ///
-    /// @return the digest of its history under each of its names
-    Map<String, String> run() {
-        long until = Period.minute(input.period().start());
-        while (true) {
-            long barrier = exchangeUntil(until);
-            history.settle(until);
-            apply(until);
-            dotNet.offer(until, fleet);
-            long next = earlier(earlier(barrier, events.nextTime()), dotNet.nextRelease(until));
-            if (next < 0) {
-                break;
+    RunResult run() {
+        for (int index = 0; strategy.hotpatches() && index < input.names().length; index++) {
+            if (!licences.fixesAtRestart(index).isEmpty()) {
+                time.fleet().requireFix(SimulationInput.number(index));
             }
-            if (next <= until) {
-                throw new IllegalStateException("patch-service returned the barrier " + next + " again after " + until);
-            }
-            until = next;
-            progress.reached(until);
+            time.fleet().entitle(SimulationInput.number(index), licences.entitlement(index));
         }
-        if (nodes.hasReports()) {
-            exchangeUntil(until);
+        List<Hosting> hosts = PlannerInput.hosts(input.fleet());
+        if (!input.events().isEmpty() || !hosts.isEmpty()) {
+            site.connect(PlannerInput.peers(input.fleet()), hosts);
         }
-        if (progress.strategy() == Strategy.HOTPATCH) {
+        input.events().stream()
+                .sorted(Comparator.comparingInt(event -> input.index(event.machine())))
+                .forEach(this::schedule);
+        dotNet.schedule(time);
+        time.observe(this);
+        time.runUntil(Period.minute(input.period().settled()), site::receive);
+        time.runAgenda();
+        spec.progress().done();
+        return result();
+    }
+
+    private RunResult result() {
+        FleetSummary summary = dotNet.addedTo(fleet.summary());
+        if (strategy == Strategy.HOTPATCH) {
             fleet.stalls().stream()
                     .limit(STALLS_MAX)
                     .forEach(stall -> refusals.add(Diagnostic.of(
@@ -98,177 +129,148 @@ final class StrategyRun {
                             LocalDate.ofInstant(stall.since(), ZoneOffset.UTC),
                             stall.reason())));
         }
-        fleet.deadlines().ifPresent(deadlines -> refusals.addAll(deadlines.warnings()));
-        progress.done();
-        return history.close();
+        deadlines.ifPresent(watch -> refusals.addAll(watch.warnings()));
+        IntStream restarts = IntStream.rangeClosed(1, input.names().length)
+                .map(machine -> time.fleet().node(machine).restarts());
+        return new RunResult(
+                summary,
+                dotNet.figures(),
+                strategy.hotpatches() ? licences.cost(vendor.pricePlans(), spec.plan()) : free(input.period()),
+                history.close(),
+                weekends,
+                spec.detail() ? restarts.toArray() : null,
+                List.copyOf(refusals),
+                deadlines.map(DeadlineWatch::late).orElse(null),
+                installs);
     }
 
-    /// @return the next barrier; negative where there is none
-    private long exchangeUntil(long until) {
-        ManagedFleet.Decided answer;
-        int idle = 0;
-        do {
-            if (Thread.currentThread().isInterrupted()) {
-                throw new CancellationException("The rehearsal was interrupted");
-            }
-            handOverFacts();
-            List<NodeReport> reports = nodes.takeReports();
-            reports.forEach(installs::note);
-            reports.forEach(weekends::note);
-            answer = fleet.step(until, reports);
-            progress.round(reports.size());
-            answer.commands().forEach(this::carryOut);
-            idle = reports.isEmpty() && answer.commands().isEmpty() ? idle + 1 : 0;
-            if (idle > IDLE_ROUNDS_MAX) {
-                throw new IllegalStateException(
-                        "patch-service requested another step without making progress " + idle + " times");
-            }
-        } while (answer.more() || nodes.hasReports());
-        return answer.nextBarrierMinute();
+    @Override
+    public void approaching(long minute) {
+        deadlines.ifPresent(watch -> watch.approaching(minute));
+        history.settle(minute);
+        spec.progress().reached(minute);
+        spec.progress().round(newReports);
+        newReports = 0;
     }
 
-    /// In batches of the same size for every control plane: each batch renews entitlements once.
-    private void handOverFacts() {
-        for (int from = 0; from < factChanges.size(); from += ManagedFleet.CHANGES_MAX) {
-            int to = Math.min(factChanges.size(), from + ManagedFleet.CHANGES_MAX);
-            fleet.changeFacts(List.copyOf(factChanges.subList(from, to)));
-        }
-        factChanges.clear();
+    @Override
+    public void afterRounds() {
+        fleet.noteStalls();
     }
 
-    private void carryOut(Command command) {
-        int machine = SimulationInput.indexOfNumber(command.machine());
-        if (command.action() == Command.Action.INSTALL) {
-            install(machine, command);
-            dotNet.note(command, nodes.lastReport());
-            return;
+    @Override
+    public Optional<AgentAnswer> obstacle(SimulatedMachine machine, Command command) {
+        if (command.action() != Command.Action.INSTALL || command.contents() != Command.Contents.HOTPATCH) {
+            return Optional.empty();
         }
-        if (command.action() == Command.Action.UNINSTALL) {
-            nodes.carryOut(machine, command);
-            return;
-        }
-        String name = input.names()[machine];
-        FactChanges facts = fleet.fixesAtRestart(name);
-        NodeReport report = nodes.carryOut(machine, command);
-        if (report.outcome().installs() && !facts.isEmpty()) {
-            factChanges.add(new FactChange(name, report.at(), facts));
+        return packageFaults
+                .apply(input.machine(index(machine)).facts().product(), command.kb())
+                .map(AgentAnswer::failed);
+    }
+
+    @Override
+    public void finished(SimulatedMachine machine, AgentJob job, NodeReport result) {
+        Command command = job.command();
+        if (command != null && command.action() == Command.Action.INSTALL) {
+            dotNet.note(command, result);
+        } else if (command != null && command.action() == Command.Action.FIX) {
+            changeFacts(index(machine), time.minute(), licences.fixesAtRestart(index(machine)));
         }
     }
 
-    /// No machine loads a package whose signature is broken, and what a good one holds is what is loaded. One that is
-    /// away does not even fetch it.
-    private void install(int machine, Command command) {
-        if (command.contents() != Command.Contents.HOTPATCH || nodes.isAway(machine)) {
-            nodes.carryOut(machine, command);
-            return;
-        }
-
-        Optional<String> fault = fleet.packageFault(machine, command.kb());
-        if (fault.isPresent()) {
-            nodes.refuse(machine, command, fault.get());
-        } else {
-            nodes.carryOut(machine, command);
+    /// An installation by hand is repeated after the outage that has interrupted it.
+    @Override
+    public void abandoned(SimulatedMachine machine, AgentJob job) {
+        if (job.command() == null) {
+            install(machine, byHand.get(machine.name()));
         }
     }
 
-    private void apply(long until) {
-        while (events.popBefore(until + 1)) {
-            int machine = events.subject();
-            long number = events.cargo();
-            long minute = events.time();
-            FleetEvent event = input.events().get((int) number);
-            long free = freeAt(machine, event);
-            long again = free > minute ? free : apply(event, machine, minute);
-            if (again <= minute) {
-                continue;
-            }
-            if (event instanceof FleetEvent.Install install
-                    && again >= Period.minute(input.period().settled())) {
-                refusals.add(Diagnostic.of(DiagnosticCode.EVENT_OUTSIDE_PERIOD, Minutes.instant(again))
-                        .about(install.machine()));
-            } else {
-                events.push(again, machine, number);
-            }
+    @Override
+    public void deliver(NodeReport report, VirtualTime to) {
+        to.report(report);
+        newReports++;
+        history.add(
+                to.minute(),
+                SimulationInput.indexOfNumber(report.machine()),
+                report.seq(),
+                HISTORY_CODES.indexOf(report.outcome()) + 1);
+        installs.note(report);
+        weekends.note(report);
+        deadlines.ifPresent(watch -> watch.reported(report));
+    }
+
+    void changeFacts(int index, long minute, FactChanges facts) {
+        if (strategy.hotpatches() && !facts.isEmpty()) {
+            licences.change(index, minute, facts);
+            time.current().entitle(SimulationInput.number(index), licences.entitlement(index));
         }
     }
 
-    /// An outage or a change of facts happens at its time. A machine installs when it is back and has ended its work.
-    private long freeAt(int machine, FleetEvent event) {
-        return switch (event) {
-            case FleetEvent.Install unused -> Math.max(nodes.busyUntil(machine), backMinutes[machine]);
-            case FleetEvent.Back unused -> Math.max(nodes.busyUntil(machine), backMinutes[machine]);
-            default -> event.minute();
-        };
-    }
-
-    /// Returns a later minute if the event has to be repeated then.
-    private long apply(FleetEvent event, int machine, long minute) {
+    private void schedule(FleetEvent event) {
+        SimulatedMachine machine = site.machine(event.machine());
+        long minute = event.minute();
         switch (event) {
             case FleetEvent.Away away -> {
-                backMinutes[machine] = away.backMinute();
-                if (!nodes.isAway(machine)) {
-                    nodes.away(machine, minute, away.shutdown());
-                }
+                time.at(minute, Turn.OUTAGE, () -> {
+                    machine.agent().endAtOnce();
+                    machine.switchOff(away.shutdown() ? Downtime.Reason.SHUTDOWN : Downtime.Reason.OFFLINE);
+                });
+                time.at(away.backMinute(), Turn.RETURN, machine::switchOn);
             }
-            case FleetEvent.WitnessAway away -> fleet.witnessFails(machine, minute, away.backMinute());
-            case FleetEvent.Back unused -> back(machine, minute);
-            case FleetEvent.Install install -> {
-                back(machine, minute);
-                return install(install, machine, minute)
-                        .map(FleetEvent.Away::backMinute)
-                        .orElse(minute);
+            case FleetEvent.WitnessAway away -> {
+                List<Member> nodes =
+                        time.fleet().model().topology().unitOf(machine.number()).members();
+                site.planWitnessOutage(nodes.stream().map(Member::name).toList(), minute, away.backMinute());
+                time.changeAt(minute, () -> fleet.witnessFails(machine.number(), minute, away.backMinute()));
             }
-            case FleetEvent.Change change -> {
-                if (licensed) {
-                    factChanges.add(new FactChange(change.machine(), minute, change.facts()));
-                }
+            case FleetEvent.Install install -> time.changeAt(minute, () -> install(machine, install));
+            case FleetEvent.Change change ->
+                time.changeAt(minute, () -> changeFacts(index(machine), minute, change.facts()));
+        }
+    }
+
+    /// What the machine cannot install is a warning, and changes nothing. Another version of Windows brings its
+    /// updates in any case.
+    private void install(SimulatedMachine machine, FleetEvent.Install event) {
+        machine.agent().whenFree(() -> {
+            Release release = event.release();
+            Instant now = Minutes.instant(time.minute());
+            Optional<Message> refusal =
+                    event.upgrade() ? Optional.empty() : fleet.refusal(machine.number(), release.kb());
+            if (!now.isBefore(input.period().settled())) {
+                refusals.add(
+                        Diagnostic.of(DiagnosticCode.EVENT_OUTSIDE_PERIOD, now).about(machine.name()));
+            } else if (refusal.isPresent()) {
+                refusals.add(Diagnostic.of(DiagnosticCode.INSTALL_REFUSED, strategy, release.kb(), refusal.get())
+                        .about(machine.name()));
+            } else {
+                byHand.put(machine.name(), event);
+                machine.agent()
+                        .install(UpdateWork.byHand(
+                                release,
+                                release.restarts(Set.copyOf(
+                                        input.machine(index(machine)).facts().roles()))));
             }
+        });
+    }
+
+    private Map<String, Instant> dotNetReleases(String product) {
+        return input.dotNet().updates(product).stream()
+                .collect(Collectors.toMap(DotNetCalendar.Update::kb, update -> Minutes.instant(update.appears())));
+    }
+
+    private static int index(SimulatedMachine machine) {
+        return SimulationInput.indexOfNumber(machine.number());
+    }
+
+    /// A strategy without licences pays nothing, whatever the file says of them.
+    private static Report.Cost free(Period period) {
+        BigDecimal nothing = new BigDecimal("0.00");
+        Map<String, BigDecimal> byMonth = new TreeMap<>();
+        for (YearMonth month = period.from(); !month.isAfter(period.to()); month = month.plusMonths(1)) {
+            byMonth.put(month.toString(), nothing);
         }
-        return minute;
-    }
-
-    private void back(int machine, long minute) {
-        if (nodes.isAway(machine)) {
-            nodes.back(machine, minute);
-        }
-    }
-
-    /// patch-service knows what the machine has: what it cannot install is told, and changes nothing. Another version
-    /// of Windows brings its updates whatever there is.
-    ///
-    /// @return the outage that interrupts the installation
-    private Optional<FleetEvent.Away> install(FleetEvent.Install install, int machine, long minute) {
-        String kb = install.release().kb();
-        Optional<Message> refusal = install.upgrade() ? Optional.empty() : fleet.refusal(install.machine(), kb);
-        if (refusal.isEmpty()) {
-            return nodes.install(machine, minute, install.release());
-        }
-        refusals.add(Diagnostic.of(DiagnosticCode.INSTALL_REFUSED, progress.strategy(), kb, refusal.get())
-                .about(install.machine()));
-        return Optional.empty();
-    }
-
-    /// Installs of the fleet file that could not take place, and rollouts that stalled.
-    List<Diagnostic> refusals() {
-        return List.copyOf(refusals);
-    }
-
-    RestartWeekends weekends() {
-        return weekends;
-    }
-
-    DotNetRun dotNet() {
-        return dotNet;
-    }
-
-    InstallLog installs() {
-        return installs;
-    }
-
-    private static long earlier(long barrier, long event) {
-        if (barrier < 0 || event < 0) {
-            return Math.max(barrier, event);
-        }
-        return Math.min(barrier, event);
+        return new Report.Cost("USD", nothing, nothing, byMonth, null);
     }
 }

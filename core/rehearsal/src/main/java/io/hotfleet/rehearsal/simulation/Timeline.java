@@ -180,9 +180,6 @@ public record Timeline(List<FleetEvent> events, List<Diagnostic> warnings) {
                 joined.add(new FleetEvent.Away(from, machine, to, next.shutdown()));
             }
         }
-        for (FleetEvent.Away away : joined) {
-            events.add(away);
-            events.add(new FleetEvent.Back(away.backMinute(), machine));
-        }
+        events.addAll(joined);
     }
 }

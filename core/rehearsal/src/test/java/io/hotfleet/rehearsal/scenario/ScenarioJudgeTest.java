@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hotfleet.domain.ring.RingUnit;
+import io.hotfleet.domain.simulation.Downtime;
+import io.hotfleet.domain.simulation.Downtime.Reason;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.FleetRings;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.inventory.vendor.VendorFiles;
-import io.hotfleet.node.workflow.Downtime;
-import io.hotfleet.node.workflow.Downtime.Reason;
 import io.hotfleet.planner.cluster.Outage;
 import io.hotfleet.rehearsal.scenario.ScenarioJudge.Judgement;
 import io.hotfleet.report.scenario.ScenarioVerdict.Finding;

@@ -4,13 +4,12 @@ import io.hotfleet.assessment.Assessor;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.vendor.VendorData;
+import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
+import io.hotfleet.planner.memory.VirtualTime;
 import io.hotfleet.planner.policy.Strategy;
-import io.hotfleet.rehearsal.memory.LocalFleet;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,39 +40,26 @@ final class RecordedRun {
                 fleet, Assessor.assess(fleet, catalogue, period.start()), period, 1, timeline.events());
         RunSpec spec =
                 new RunSpec(List.of(strategy.name()), List.of(), "dated", detail, new RunProgress(strategy, period));
-        ManagedFleet real = new LocalFleet(input, spec, vendor);
-        InvocationHandler recorder = (_, method, arguments) -> switch (method.getName()) {
-            case "packageFault" -> packageFault;
-            default -> {
-                note(method.getName(), arguments, input);
-                yield method.invoke(real, arguments);
+        result = new StrategyRun(input, spec, vendor, (_, _) -> packageFault) {
+            @Override
+            public void deliver(NodeReport report, VirtualTime to) {
+                super.deliver(report, to);
+                noteReport(new Reported(
+                        input.names()[SimulationInput.indexOfNumber(report.machine())],
+                        report.seq(),
+                        report.at(),
+                        report.kb(),
+                        report.outcome(),
+                        report.state(),
+                        report.downSeconds()));
             }
-        };
-        ManagedFleet recorded = (ManagedFleet) Proxy.newProxyInstance(
-                ManagedFleet.class.getClassLoader(), new Class<?>[] {ManagedFleet.class}, recorder);
-        result = new StrategyRunner((_, _) -> recorded).run(input, spec);
-    }
 
-    private void note(String method, Object[] arguments, SimulationInput input) {
-        if (method.equals("step")) {
-            ((List<?>) arguments[1])
-                    .stream()
-                            .map(NodeReport.class::cast)
-                            .forEach(report -> noteReport(new Reported(
-                                    input.names()[SimulationInput.indexOfNumber(report.machine())],
-                                    report.seq(),
-                                    report.at(),
-                                    report.kb(),
-                                    report.outcome(),
-                                    report.state(),
-                                    report.downSeconds())));
-        } else if (method.equals("changeFacts")) {
-            List<?> changes = (List<?>) arguments[0];
-            changes.stream()
-                    .map(ManagedFleet.FactChange.class::cast)
-                    .forEach(change -> log.add("%s %s %s"
-                            .formatted(change.facts().json(), change.machine(), Minutes.instant(change.minute()))));
-        }
+            @Override
+            void changeFacts(int index, long minute, FactChanges facts) {
+                super.changeFacts(index, minute, facts);
+                log.add("%s %s %s".formatted(facts.json(), input.names()[index], Minutes.instant(minute)));
+            }
+        }.run();
     }
 
     private void noteReport(Reported report) {

@@ -1,6 +1,6 @@
 package io.hotfleet.simulator.fleet.agent;
 
-import io.hotfleet.node.kernel.Randoms;
+import io.hotfleet.domain.simulation.Randoms;
 import io.hotfleet.node.protocol.UpdateReport;
 import io.hotfleet.node.workflow.Fault;
 import java.util.ArrayList;

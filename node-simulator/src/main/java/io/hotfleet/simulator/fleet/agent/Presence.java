@@ -1,6 +1,6 @@
 package io.hotfleet.simulator.fleet.agent;
 
-import io.hotfleet.node.workflow.Downtime;
+import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.node.workflow.Journal.Cause;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.hotfleet.simulator.fleet.agent;
 
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.node.protocol.UpdateCommand;
 import io.hotfleet.node.protocol.UpdateReport.Outcome;
 import io.hotfleet.node.view.NodeView;
-import io.hotfleet.node.workflow.Downtime;
 import io.hotfleet.node.workflow.Failure.Next;
 import io.hotfleet.node.workflow.Journal.How;
 import io.hotfleet.node.workflow.Journal.Update;

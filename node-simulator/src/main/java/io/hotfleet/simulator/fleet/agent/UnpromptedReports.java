@@ -1,10 +1,10 @@
 package io.hotfleet.simulator.fleet.agent;
 
+import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.node.memory.MemoryView;
 import io.hotfleet.node.memory.MemoryView.Counters;
 import io.hotfleet.node.protocol.UpdateReport;
 import io.hotfleet.node.protocol.UpdateReport.Outcome;
-import io.hotfleet.node.workflow.Downtime;
 import io.hotfleet.node.workflow.Fault;
 import io.hotfleet.node.workflow.Journal;
 import io.hotfleet.node.workflow.Journal.Cause;

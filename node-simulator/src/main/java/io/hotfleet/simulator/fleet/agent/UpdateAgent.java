@@ -3,11 +3,11 @@ package io.hotfleet.simulator.fleet.agent;
 import static java.util.stream.Collectors.partitioningBy;
 import static java.util.stream.Collectors.toSet;
 
+import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.node.memory.MemoryView;
 import io.hotfleet.node.memory.MemoryView.Counters;
 import io.hotfleet.node.protocol.UpdateCommand;
 import io.hotfleet.node.protocol.UpdateReport;
-import io.hotfleet.node.workflow.Downtime;
 import io.hotfleet.node.workflow.Fault;
 import io.hotfleet.node.workflow.Node;
 import io.hotfleet.node.workflow.NodeState;

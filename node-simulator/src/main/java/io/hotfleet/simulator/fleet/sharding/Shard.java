@@ -1,6 +1,6 @@
 package io.hotfleet.simulator.fleet.sharding;
 
-import io.hotfleet.node.kernel.Randoms;
+import io.hotfleet.domain.simulation.Randoms;
 
 /// The nodes that are one simulator's among `replicas` of them: those that draw the highest weight for its ordinal
 /// (rendezvous hashing).

@@ -2,8 +2,8 @@ package io.hotfleet.simulator.fleet.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hotfleet.node.workflow.Downtime;
-import io.hotfleet.node.workflow.Downtime.Reason;
+import io.hotfleet.domain.simulation.Downtime;
+import io.hotfleet.domain.simulation.Downtime.Reason;
 import io.hotfleet.node.workflow.Journal.Cause;
 import io.hotfleet.node.workflow.NodeState;
 import io.hotfleet.simulator.fleet.agent.Presence.Change;

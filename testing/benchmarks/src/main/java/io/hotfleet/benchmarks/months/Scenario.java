@@ -2,7 +2,7 @@ package io.hotfleet.benchmarks.months;
 
 import io.hotfleet.domain.fleet.Pace;
 import io.hotfleet.domain.fleet.Policy;
-import io.hotfleet.node.kernel.Randoms;
+import io.hotfleet.domain.simulation.Randoms;
 import java.util.Map;
 import java.util.SplittableRandom;
 

@@ -2,16 +2,14 @@ package io.hotfleet.benchmarks.months;
 
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
+import io.hotfleet.planner.memory.VirtualTime;
 import io.hotfleet.planner.rollout.Rollout;
-import io.hotfleet.planner.round.FleetMemory;
-import io.hotfleet.planner.round.FleetRound;
-import java.time.Duration;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -19,10 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// One fleet in virtual time. Heartbeats and rounds happen only in the minutes in which a server or the operator does
 /// something or the engine is due, and when problems are listed. The leader's sweep, which would hide a unit that the
 /// engine forgot to wake, is off.
-final class World {
+final class World implements VirtualTime.Observer {
     static final int HOUR = 60;
     static final int DAY = 24 * HOUR;
-    private static final int ROUNDS_MAX = 100;
 
     final Scenario scenario;
     final Vendor vendor;
@@ -31,8 +28,9 @@ final class World {
     final Agents agents;
     final Operator operator;
     final List<MonthResult> results = new ArrayList<>();
-    private final FleetMemory memory = FleetMemory.withoutSweep();
-    private final NavigableMap<Long, List<Runnable>> agenda = new TreeMap<>();
+    final VirtualTime time;
+    private final Set<String> loggedStates = new HashSet<>();
+    private long lastHeartbeats;
     private final Consumer<String> trace;
 
     @Nullable
@@ -53,6 +51,8 @@ final class World {
         this.servers = site.servers;
         this.fleet = site.register();
         this.now = fleet.minute();
+        this.time = new VirtualTime(fleet);
+        time.observe(this);
         this.agents = new Agents(this);
         this.operator = new Operator(this);
     }
@@ -79,7 +79,10 @@ final class World {
     }
 
     void after(long minutes, Runnable event) {
-        agenda.computeIfAbsent(now + minutes, _ -> new ArrayList<>()).add(event);
+        time.changeAt(time.minute() + minutes, () -> {
+            sendHeartbeats();
+            event.run();
+        });
     }
 
     /// Also has a round in the minutes in which the silence can be noticed, with and without a command.
@@ -117,39 +120,47 @@ final class World {
                 .strip();
     }
 
+    /// The agents fetch their commands themselves, because they are not always reachable.
     private void runUntil(long end) {
-        while (now < end) {
-            fleet.setTime(Minutes.instant(now));
+        after(0, () -> {});
+        time.runUntil(end, _ -> {});
+        now = end;
+    }
+
+    @Override
+    public void approaching(long minute) {
+        now = minute;
+    }
+
+    @Override
+    public void beforeRounds() {
+        sendHeartbeats();
+    }
+
+    @Override
+    public void afterRounds() {
+        if (!trace.equals(MonthsBench.NO_TRACE)) {
+            fleet.rollouts().stream()
+                    .filter(rollout -> loggedStates.add(rollout.key().id() + " " + rollout.version()))
+                    .forEach(rollout -> log("rollout", describe(rollout)));
+        }
+        fleet.feed(0).forEach(agents::receive);
+        // The last look of a day is in its last minute, so that the next working day is the right one.
+        int every = scenario.lookHours() * HOUR;
+        if ((now + 1) % every == 0) {
+            operator.readMessages();
+        }
+        after(every - (now + 1) % every, () -> {});
+    }
+
+    private void sendHeartbeats() {
+        if (lastHeartbeats < now) {
+            lastHeartbeats = now;
             for (Server server : servers) {
                 if (server.isReachable(now)) {
                     agents.run(server);
                 }
             }
-            while (agenda.containsKey(now)) {
-                agenda.remove(now).forEach(Runnable::run);
-            }
-            settle();
-            fleet.feed(0).forEach(agents::receive);
-            // The last look of a day is in its last minute, so that the next working day is the right one.
-            int every = scenario.lookHours() * HOUR;
-            if ((now + 1) % every == 0) {
-                operator.readMessages();
-            }
-            long next = Math.min(fleet.nextDue(), agenda.isEmpty() ? end : agenda.firstKey());
-            now = Math.clamp(next, now + 1, Math.min(end, ((now + 1) / every + 1) * every - 1));
         }
-    }
-
-    private void settle() {
-        for (int round = 0; round < ROUNDS_MAX; round++) {
-            FleetRound.Turn turn = new FleetRound(fleet.context(), memory).run(Duration.ofSeconds(1));
-            turn.events().forEach(event -> log("rollout", event.message()));
-            // The second round counts what the first has decided.
-            if (round > 0 && !turn.result().more() && turn.events().isEmpty()) {
-                return;
-            }
-        }
-        throw new IllegalStateException(
-                "The rounds do not end at %s: %s".formatted(Minutes.instant(now), reasons(month)));
     }
 }

@@ -1,9 +1,9 @@
 package io.hotfleet.clusternode.agent;
 
+import io.hotfleet.domain.simulation.Randoms;
 import io.hotfleet.hotpatch.manifest.Manifest;
 import io.hotfleet.hotpatch.manifest.ManifestJson;
 import io.hotfleet.hotpatch.manifest.SyntheticManifests;
-import io.hotfleet.node.kernel.Randoms;
 import io.hotfleet.node.memory.Installation;
 import io.hotfleet.node.memory.MemoryView;
 import io.hotfleet.node.memory.MemoryView.Counters;

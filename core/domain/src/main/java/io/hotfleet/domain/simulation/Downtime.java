@@ -1,12 +1,18 @@
-package io.hotfleet.node.workflow;
+package io.hotfleet.domain.simulation;
 
 import org.jspecify.annotations.NullMarked;
 
 /// A time in which a node did not run. One that is interrupted ends where the next begins.
 ///
-/// @param toSeconds [NodeState#NEVER] while the node is down
+/// @param toSeconds [#LASTING] while the node is down
 @NullMarked
 public record Downtime(long fromSeconds, long toSeconds, Reason reason) {
+
+    public static final long LASTING = Long.MAX_VALUE;
+
+    public boolean covers(long seconds) {
+        return fromSeconds <= seconds && seconds < toSeconds;
+    }
 
     public enum Reason {
         /// The installation or removal of an update.
@@ -18,7 +24,11 @@ public record Downtime(long fromSeconds, long toSeconds, Reason reason) {
         /// It failed, and stayed off.
         OFFLINE,
         /// It was shut down, and stayed off.
-        SHUTDOWN;
+        SHUTDOWN,
+        /// A faulty update keeps Windows from starting.
+        BOOT_LOOP,
+        /// Windows runs, but a faulty update has taken the node out of its cluster.
+        CLUSTER_SERVICE;
 
         /// Whether the node could hand over its roles and its vote.
         public boolean isOrderly() {
@@ -26,7 +36,7 @@ public record Downtime(long fromSeconds, long toSeconds, Reason reason) {
         }
 
         public boolean isRestart() {
-            return this != OFFLINE && this != SHUTDOWN;
+            return this != OFFLINE && this != SHUTDOWN && this != CLUSTER_SERVICE;
         }
     }
 }

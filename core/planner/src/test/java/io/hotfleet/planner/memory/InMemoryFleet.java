@@ -32,10 +32,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A rehearsed fleet without a database. It has the operations that patch-service offers a rehearsal over REST, runs
+/// A fleet of `/steps` without a database, for the tests of its scheduler. It has the operations that patch-service
+// offers a rehearsal over REST, runs
 /// the same [Scheduler] and gives the same results. Machines are identified by the numbers that [Builder#machine]
 /// returns. Not thread-safe; separate fleets share nothing.
-public final class InMemoryFleet implements RehearsedFleet {
+public final class InMemoryFleet {
     private final String name;
     private final FleetPlan plan;
     private final Topology topology;
@@ -65,7 +66,6 @@ public final class InMemoryFleet implements RehearsedFleet {
         return new Builder(name, new FleetPlan(definition, catalogue.overlaid(definition.releases())));
     }
 
-    @Override
     public void entitle(int machine, Entitlement entitlement) {
         requireMachine(machine);
         if (model().entitlements().of(machine).contains(entitlement)) {
@@ -79,13 +79,11 @@ public final class InMemoryFleet implements RehearsedFleet {
         }
     }
 
-    @Override
     public void requireFix(int machine) {
         requireMachine(machine);
         state.requireFix(machine);
     }
 
-    @Override
     public StepResult step(long until, List<NodeReport> reports) {
         for (NodeReport report : reports) {
             requireMachine(report.machine());
@@ -93,20 +91,13 @@ public final class InMemoryFleet implements RehearsedFleet {
         return Scheduler.step(state, model(), until, reports);
     }
 
-    @Override
     public long nextBarrier() {
         return plan.nextBarrier(state.position().clock(), topology.products());
     }
 
-    @Override
     public Node node(int machine) {
         requireMachine(machine);
         return state.node(machine);
-    }
-
-    @Override
-    public List<Stall> stalls() {
-        return List.of();
     }
 
     public int restarts(int machine) {
@@ -114,12 +105,10 @@ public final class InMemoryFleet implements RehearsedFleet {
         return state.node(machine).restarts();
     }
 
-    @Override
     public FleetSummary summary() {
         return Summarizer.summarize(name, model(), state.position().clock(), state.totals());
     }
 
-    @Override
     public FleetModel model() {
         return new FleetModel(plan, topology, entitlements.result(0));
     }

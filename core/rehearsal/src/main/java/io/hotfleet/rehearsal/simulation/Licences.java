@@ -1,4 +1,4 @@
-package io.hotfleet.rehearsal.memory;
+package io.hotfleet.rehearsal.simulation;
 
 import io.hotfleet.domain.eligibility.Clearance;
 import io.hotfleet.domain.eligibility.Eligibility;
@@ -15,16 +15,18 @@ import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.planner.entitlement.Entitlement;
 import io.hotfleet.planner.entitlement.Gate;
-import io.hotfleet.rehearsal.simulation.Period;
+import io.hotfleet.report.rehearsal.Report;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /// What licensing-service keeps for a rehearsal: the timeline of each machine's facts. Machines with the same history
 /// share one timeline, whose entitlement and cost are computed once. A machine is its index in the fleet.
-final class Licences {
+public final class Licences {
     private final Period period;
     private final Account[] accounts;
     private final Map<Facts, Account> byFirstFacts = new HashMap<>();
@@ -55,7 +57,7 @@ final class Licences {
 
     /// @param fix whether machines that can be made eligible are: facts that need no restart change when the period
     ///     starts, and the others are left to [#fixesAtRestart]
-    Licences(List<Machine> machines, Period period, boolean fix) {
+    public Licences(List<Machine> machines, Period period, boolean fix) {
         this.period = period;
         this.accounts = new Account[machines.size()];
         Arrays.setAll(
@@ -78,11 +80,11 @@ final class Licences {
         return accounts[machine].fixesAtRestart;
     }
 
-    Entitlement entitlement(int machine) {
+    public Entitlement entitlement(int machine) {
         return accounts[machine].entitlement;
     }
 
-    void change(int machine, long minute, FactChanges facts) {
+    public void change(int machine, long minute, FactChanges facts) {
         Account before = accounts[machine];
         accounts[machine] = byChange.computeIfAbsent(
                 new Change(before, minute, facts),
@@ -90,7 +92,7 @@ final class Licences {
                         before.timeline.with(Minutes.instant(minute), facts.values()), before.fixesAtRestart));
     }
 
-    Costs costs(PricePlans plans, String plan) {
+    Report.Cost cost(PricePlans plans, String plan) {
         Map<Account, long[]> machines = new HashMap<>();
         for (Account account : accounts) {
             machines.computeIfAbsent(account, first -> new long[1])[0]++;
@@ -102,6 +104,16 @@ final class Licences {
             bill.add(account.timeline, count[0]);
             updateManager.add(account.timeline, count[0]);
         });
-        return Costs.of(bill, updateManager);
+        Costs costs = Costs.of(bill, updateManager);
+        Map<String, BigDecimal> byMonth = new TreeMap<>();
+        costs.byMonth().forEach((month, amount) -> byMonth.put(month.toString(), new BigDecimal(amount)));
+        return new Report.Cost(
+                costs.currency(),
+                new BigDecimal(costs.total()),
+                new BigDecimal(costs.wasted()),
+                byMonth,
+                costs.updateManager() == null
+                        ? null
+                        : new BigDecimal(costs.updateManager().total()));
     }
 }

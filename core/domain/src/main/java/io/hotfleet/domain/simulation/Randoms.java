@@ -1,4 +1,4 @@
-package io.hotfleet.node.kernel;
+package io.hotfleet.domain.simulation;
 
 /// The only randomness of the simulator: draws without state.
 ///

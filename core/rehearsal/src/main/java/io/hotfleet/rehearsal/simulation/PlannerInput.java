@@ -1,6 +1,5 @@
-package io.hotfleet.rehearsal.memory;
+package io.hotfleet.rehearsal.simulation;
 
-import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.UpdateSource;
@@ -13,55 +12,59 @@ import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.planner.cluster.ClusterLayout;
 import io.hotfleet.planner.cluster.Quorum;
-import io.hotfleet.planner.memory.InMemoryFleet;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
-import io.hotfleet.planner.memory.RehearsedFleet;
-import io.hotfleet.planner.memory.VirtualTime;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.policy.Strategy;
-import io.hotfleet.planner.steps.Scheduler;
+import io.hotfleet.planner.simulation.Hosting;
+import io.hotfleet.planner.simulation.RestartCheck;
+import io.hotfleet.planner.simulation.WorkDurations;
 import io.hotfleet.planner.topology.ClusterSpec;
 import io.hotfleet.planner.topology.MachineSpec;
-import io.hotfleet.rehearsal.simulation.FleetEvent;
-import io.hotfleet.rehearsal.simulation.RunSpec;
-import io.hotfleet.rehearsal.simulation.SimulationInput;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Translates a fleet file into the planner's types, as the requests to patch-service do.
 public final class PlannerInput {
     private PlannerInput() {}
 
-    /// Whether no unit can ever wait for another. Each can then run ahead in its own time, which gives the same
-    /// schedule in less time and memory.
-    public static boolean hasIndependentUnits(SimulationInput input) {
-        Fleet fleet = input.fleet();
-        return fleet.policy().rings().size() == 1
-                && Scheduler.supports(fleet.policy())
-                && fleet.policy().failureGate() == null
-                && !input.installsDotNet()
-                && !fleet.policy().hasDeadline()
-                && fleet.groups().isEmpty()
-                && fleet.clusters().stream().allMatch(cluster -> cluster.witnessHost() == null)
-                && input.events().stream()
-                        .noneMatch(
-                                event -> event instanceof FleetEvent.Away || event instanceof FleetEvent.WitnessAway);
+    /// A fleet without entitlements, at the beginning of its rehearsal.
+    static InMemoryLiveFleet rehearsed(SimulationInput input, RunSpec spec, Catalogue catalogue) {
+        return live(spec.name(), input, definition(input, spec.progress().strategy(), spec.overlay()), catalogue);
     }
 
-    static RehearsedFleet fleet(SimulationInput input, RunSpec spec, Catalogue catalogue) {
-        FleetDefinition definition = definition(input, spec.progress().strategy(), spec.overlay());
-        if (!hasIndependentUnits(input)) {
-            return new VirtualTime(live(spec.name(), input, definition, catalogue));
+    public static WorkDurations durations(Fleet fleet, long seed) {
+        return new WorkDurations(fleet.assumptions(), OptionalLong.of(seed), restartingSoftly(fleet));
+    }
+
+    public static Set<String> restartingSoftly(Fleet fleet) {
+        return fleet.clusters().stream()
+                .filter(Cluster::softRestart)
+                .flatMap(cluster -> cluster.nodes().stream())
+                .collect(Collectors.toSet());
+    }
+
+    public static List<RestartCheck.Peers> peers(Fleet fleet) {
+        List<RestartCheck.Peers> peers = new ArrayList<>();
+        for (Cluster cluster : fleet.clusters()) {
+            int resyncMinutes =
+                    cluster.storageSpacesDirect() ? fleet.assumptions().storageResyncMinutes() : 0;
+            peers.add(new RestartCheck.Peers(cluster.nodes(), resyncMinutes, true, cluster.witnessHost()));
         }
-        InMemoryFleet.Builder builder = InMemoryFleet.builder(spec.name(), definition, catalogue);
-        describe(input, builder::cluster, builder::machine);
-        return builder.build();
+        fleet.groups().forEach(group -> peers.add(new RestartCheck.Peers(group.machines(), 0, false, null)));
+        return peers;
+    }
+
+    public static List<Hosting> hosts(Fleet fleet) {
+        return List.of();
     }
 
     /// A hotpatching fleet whose machines keep the facts that they begin with.
@@ -140,8 +143,10 @@ public final class PlannerInput {
         }
     }
 
-    public static ClusterLayout layout(Cluster cluster, Assumptions assumptions) {
-        return spec(cluster, null).layout(assumptions.storageResyncMinutes());
+    public static List<ClusterLayout> layouts(Fleet fleet) {
+        return fleet.clusters().stream()
+                .map(cluster -> spec(cluster, null).layout(fleet.assumptions().storageResyncMinutes()))
+                .toList();
     }
 
     private static ClusterSpec spec(Cluster cluster, @Nullable MaintenanceWindow window) {

@@ -1,4 +1,4 @@
-package io.hotfleet.node.kernel;
+package io.hotfleet.domain.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;

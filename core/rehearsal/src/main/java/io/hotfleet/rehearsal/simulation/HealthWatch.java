@@ -1,4 +1,4 @@
-package io.hotfleet.rehearsal;
+package io.hotfleet.rehearsal.simulation;
 
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.health.HealthAnalysis;
@@ -12,7 +12,6 @@ import io.hotfleet.planner.progress.WatchedMachines;
 import io.hotfleet.planner.rollout.Findings;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
-import io.hotfleet.rehearsal.simulation.SimulationInput;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -25,9 +24,8 @@ import org.jspecify.annotations.NullMarked;
 
 /// Judges the rollouts of a fleet in memory and gives the findings to its engine, as patch-service does for a live one.
 @NullMarked
-final class HealthWatch {
-
-    interface Signals {
+public final class HealthWatch {
+    public interface Signals {
         Observation observe(int machine, int hour);
     }
 
@@ -40,19 +38,19 @@ final class HealthWatch {
 
     private record Occasion(RolloutId rollout, int hour) {}
 
-    HealthWatch(SimulationInput input, InMemoryLiveFleet fleet, Signals signals) {
+    public HealthWatch(SimulationInput input, InMemoryLiveFleet fleet, Signals signals) {
         this.input = input;
         this.fleet = fleet;
         this.signals = signals;
     }
 
     /// Saves the work of a run that repeats an earlier one.
-    void reuse(HealthWatch earlier) {
+    public void reuse(HealthWatch earlier) {
         verdicts.putAll(earlier.verdicts);
     }
 
     /// Does nothing if the rollout was judged in this hour already, because no signal has arrived since.
-    void judge(Rollout rollout, Instant now) {
+    public void judge(Rollout rollout, Instant now) {
         int hour = Hours.of(now);
         if (Objects.equals(judgedAt.put(rollout.key().id(), hour), hour)) {
             return;

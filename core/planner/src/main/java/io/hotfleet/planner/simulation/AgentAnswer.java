@@ -1,0 +1,38 @@
+package io.hotfleet.planner.simulation;
+
+import io.hotfleet.planner.machine.NodeReport.Outcome;
+import io.hotfleet.planner.machine.ReportMeaning;
+import io.hotfleet.planner.machine.ReportMeaning.ReportCode;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What a simulated agent reports, other than a success: mostly why it does not carry out a command.
+///
+/// @param offered what the update source offers instead
+public record AgentAnswer(
+        Outcome outcome,
+        @Nullable String state,
+        @Nullable ReportCode code,
+        @Nullable List<String> offered) {
+    public static final AgentAnswer DISK_FULL = deferred("the disk is full", ReportCode.DISK_FULL);
+    public static final AgentAnswer BUSY = deferred("another installation is running", ReportCode.INSTALLER_BUSY);
+    public static final AgentAnswer HALTED = deferred("a block, hold or freeze has stopped the command", null);
+    public static final AgentAnswer INTERRUPTED = deferred("the machine went down during the installation", null);
+
+    public static AgentAnswer deferred(String state, @Nullable ReportCode code) {
+        return new AgentAnswer(Outcome.DEFERRED, state, code, null);
+    }
+
+    public static AgentAnswer failed(@Nullable String state) {
+        return new AgentAnswer(Outcome.FAILED, state, null, null);
+    }
+
+    public static AgentAnswer notOffered(List<String> offered) {
+        return new AgentAnswer(Outcome.DEFERRED, ReportMeaning.NOT_OFFERED, ReportCode.NOT_OFFERED, offered);
+    }
+
+    /// For a reason that every node of the cluster would give.
+    public static AgentAnswer ofCluster(String reason) {
+        return deferred(ReportMeaning.CLUSTER_NOT_READY + reason, null);
+    }
+}
