@@ -91,6 +91,13 @@ final class ApplyCommand implements Callable<Integer> {
     private List<String> faulty = List.of();
 
     @Option(
+            names = "--model",
+            paramLabel = "MODEL",
+            description =
+                    "with --simulate: fold-in, in which a restart writes a hotpatch into the files, or reapply (the default), in which each boot applies it again")
+    private @Nullable String model;
+
+    @Option(
             names = "--releases",
             paramLabel = "FILE",
             description = "with --simulate: additional releases, in the catalogue's JSON format")
@@ -110,8 +117,8 @@ final class ApplyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (!simulate && (from != null || releases != null || !faulty.isEmpty())) {
-            throw Failure.badInput("--from, --faulty and --releases require --simulate");
+        if (!simulate && (from != null || releases != null || model != null || !faulty.isEmpty())) {
+            throw Failure.badInput("--from, --model, --faulty and --releases require --simulate");
         }
         List<UpdateFault> faults = faulty.stream()
                 .map(fault -> UpdateFault.parse("--faulty", fault))
@@ -124,6 +131,7 @@ final class ApplyCommand implements Callable<Integer> {
         fields.put("fleet", name);
         fields.put("seed", seed);
         fields.put("from", from);
+        fields.put("model", model);
         try (Connection services = connection.open()) {
             Function<Service, InputStream> apply = service -> {
                 services.awaitStart(EnumSet.of(service));

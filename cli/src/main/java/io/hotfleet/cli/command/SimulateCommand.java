@@ -7,8 +7,14 @@ import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.cli.output.ReportOutputs;
 import io.hotfleet.cli.vendor.LocalVendorData;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.vendor.VendorData;
+import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Scenario;
 import io.hotfleet.inventory.reader.FleetReader;
+import io.hotfleet.rehearsal.scenario.InMemoryScenario;
+import io.hotfleet.report.scenario.ScenarioDocument;
+import io.hotfleet.report.scenario.ScenarioVerdict;
+import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Service;
 import io.hotfleet.stack.client.InputFile;
 import io.hotfleet.stack.client.Simulator;
@@ -37,7 +43,7 @@ import picocli.CommandLine.Parameters;
             "A scenario is a fleet file with a 'scenario' section. The exit code is 1 if an expectation fails or an"
                     + " event never happens. A new run replaces the scenario's earlier one, but never another fleet.",
             "",
-            "Without --server, the three local services are started if needed. They keep running until 'hotfleet down'.",
+            "Without --server or --in-memory, the three local services are started if needed. They keep running until 'hotfleet down'.",
             "",
             "Example: hotfleet simulate examples/scenarios/node-fails-with-witness.yaml"
         })
@@ -56,6 +62,12 @@ final class SimulateCommand implements Callable<Integer> {
             paramLabel = "FILE",
             description = "the verdict as HTML, with each cluster's timeline; - for standard output")
     private @Nullable String html;
+
+    @Option(
+            names = "--in-memory",
+            description =
+                    "run without services or a database; the verdict is the same, but no fleet is left to inspect")
+    private boolean inMemory;
 
     @Mixin
     private LanguageOption language = new LanguageOption();
@@ -76,6 +88,9 @@ final class SimulateCommand implements Callable<Integer> {
                 new ReportOutputs.Form("application/json", json), new ReportOutputs.Form("text/html", html));
         ReportOutputs.requireApart(outputs, inputs);
         String lang = language.forServer();
+        if (inMemory) {
+            return runInMemory(inputs, outputs);
+        }
         StackStatus local = connection.isLocal() ? localStack(inputs) : null;
 
         try (Connection services = connection.open()) {
@@ -94,10 +109,24 @@ final class SimulateCommand implements Callable<Integer> {
         }
     }
 
+    private int runInMemory(List<InputFile> inputs, Map<String, OutputFile> outputs) {
+        if (connection.namesDeployment()) {
+            throw Failure.badInput(
+                    "--in-memory runs on this computer, and cannot be combined with --server or --kubectl");
+        }
+        VendorData vendor = LocalVendorData.current();
+        ScenarioVerdict verdict = InMemoryScenario.verdict(read(inputs, vendor), vendor.catalogue());
+        ReportOutputs.write(outputs, ScenarioDocument.of(verdict, language.language()));
+        return verdict.failures().isEmpty() ? 0 : 1;
+    }
+
+    private static Fleet read(List<InputFile> inputs, VendorData vendor) {
+        return FleetReader.forLiveFleet(LocalFiles.sources(inputs), vendor, fleet -> Policy.DEFAULT);
+    }
+
     /// Reads the files first, so that a mistake in them does not wait for the stack.
     private StackStatus localStack(List<InputFile> inputs) {
-        Scenario.of(FleetReader.forLiveFleet(
-                LocalFiles.sources(inputs), LocalVendorData.current(), fleet -> Policy.DEFAULT));
+        Scenario.of(read(inputs, LocalVendorData.current()));
         return RunningStack.pin(false, quiet.on());
     }
 

@@ -1,6 +1,7 @@
 package io.hotfleet.domain;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -9,8 +10,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /// How long updates are assumed to take. Simulated nodes sample around these durations, and windows are planned
-/// with the longest. Only rehearsals use `softRestart`, `storageResync` and `otherRestartsPerYear`, so a live fleet
-/// neither stores nor returns them.
+/// with the longest. Only simulations use `softRestart`, `storageResync` and `otherRestartsPerYear`. Of these,
+/// patch-service stores only the `storageResync` of a scenario.
 ///
 /// @param softRestart of clusters whose restarts skip the firmware; null where nobody told it: no figure is published
 /// @param storageResync how long a node that has returned does not count for its storage pool; null unless a file
@@ -22,7 +23,10 @@ public record Assumptions(
         Span cumulativeInstall,
         Span restart,
         @JsonIgnore Span softRestart,
-        @JsonIgnore Span storageResync,
+
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Schema(hidden = true)
+        Span storageResync,
+
         Span drainPerRole,
         Map<String, Integer> roleInterruptionSeconds,
         @JsonIgnore int otherRestartsPerYear) {
@@ -90,9 +94,9 @@ public record Assumptions(
         return roleInterruptionSeconds.getOrDefault(roleType, INTERRUPTIONS.getOrDefault(roleType, 0));
     }
 
-    /// The same where every restart is a soft one.
-    public Assumptions softly() {
-        return with(Map.of("restart", softRestart));
+    /// Without those that only simulations use.
+    public Assumptions ofLiveFleet() {
+        return new Assumptions(hotpatchInstall, cumulativeInstall, restart, drainPerRole, roleInterruptionSeconds);
     }
 
     /// These assumptions with the given ones in their place.

@@ -1,6 +1,7 @@
 package io.hotfleet.inventory;
 
 import io.hotfleet.domain.diagnostic.Diagnostic.FileLocation;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,8 +20,16 @@ public record FileEvent(
 
     public record At(Instant time) implements Start {}
 
-    /// A minute into the first restart of this machine.
-    public record WhenRestarting(String machine) implements Start {}
+    /// A minute into this machine's first installation or restart.
+    ///
+    /// @param lasts the length of an outage that has no `to`
+    public record When(
+            Phase phase, String machine, @Nullable Duration lasts) implements Start {}
+
+    public enum Phase {
+        INSTALLING,
+        RESTARTING
+    }
 
     public sealed interface Action {}
 
@@ -33,6 +42,9 @@ public record FileEvent(
     public record Offline(boolean shutdown) implements Action {}
 
     public record WitnessOffline() implements Action {}
+
+    /// The target is an entry of `failsTogether`. The merge replaces it with the events of its members.
+    public record DomainOffline() implements Action {}
 
     /// A restart that Hotfleet did not order.
     public record Restart() implements Action {}
@@ -55,6 +67,7 @@ public record FileEvent(
                         new MachineEvent.Offline(at, Objects.requireNonNull(to), target, shutdown);
                     case WitnessOffline() -> new MachineEvent.WitnessOffline(at, Objects.requireNonNull(to), target);
                     case Restart() -> null;
+                    case DomainOffline() -> null;
                     case Fault unused -> null;
                 });
     }

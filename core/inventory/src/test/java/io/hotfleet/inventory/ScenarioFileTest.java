@@ -53,7 +53,8 @@ class ScenarioFileTest {
         assertThat(scenario.events())
                 .extracting(FileEvent::target)
                 .containsExactly("sql-3", "sql-2", "sql", "sql-3", "sql-1", "sql-1");
-        assertThat(scenario.events().get(1).start()).isEqualTo(new FileEvent.WhenRestarting("sql-1"));
+        assertThat(scenario.events().get(1).start())
+                .isEqualTo(new FileEvent.When(FileEvent.Phase.RESTARTING, "sql-1", null));
         assertThat(fleet.statedPolicy().coordination()).isEqualTo(Policy.Coordination.NONE);
     }
 

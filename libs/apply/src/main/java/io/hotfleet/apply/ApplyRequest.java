@@ -1,6 +1,7 @@
 package io.hotfleet.apply;
 
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.fleet.HotpatchModel;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.rest.ProblemException;
 import java.time.YearMonth;
@@ -22,7 +23,12 @@ public record ApplyRequest(
         @Nullable Simulation simulation) {
 
     /// @param from null to derive it from the installed updates
-    public record Simulation(@Nullable YearMonth from, List<String> faulty, List<Release> releases) {}
+    /// @param model null for that of the existing fleet, or the default
+    public record Simulation(
+            @Nullable YearMonth from,
+            List<String> faulty,
+            List<Release> releases,
+            @Nullable HotpatchModel model) {}
 
     /// @param defaultSeed used if the form has none
     public static ApplyRequest of(

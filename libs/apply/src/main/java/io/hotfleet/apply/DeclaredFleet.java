@@ -5,12 +5,12 @@ import io.hotfleet.assessment.Assessor;
 import io.hotfleet.assessment.InstalledBuilds;
 import io.hotfleet.assessment.InstallerWarnings;
 import io.hotfleet.assessment.PatchLevels;
+import io.hotfleet.assessment.SimulatedStart;
 import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.eligibility.Eligibility;
-import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
 import io.hotfleet.domain.fleet.HealthCheck;
@@ -19,7 +19,6 @@ import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.UpdateFault;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.time.PatchTuesday;
-import io.hotfleet.domain.track.Standing;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.Scenario;
@@ -30,7 +29,6 @@ import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,33 +64,14 @@ public record DeclaredFleet(
     /// The machines begin as in a rehearsal from that month. The clock begins on its Patch Tuesday, so the month's
     /// rollout exists, and is held, while the new fleet is paused.
     public static DeclaredFleet simulated(Fleet files, Catalogue catalogue, YearMonth from) {
-        Instant start = from.atDay(1).atStartOfDay(ZoneOffset.UTC).toInstant();
-        Fleet read = InstalledBuilds.atStart(files, catalogue, start);
-        Assessment assessment = Assessor.assess(read, catalogue, start);
+        SimulatedStart start = SimulatedStart.of(files, catalogue, from);
         Set<String> assumed = new HashSet<>(withLevel(files));
-        Map<Facts, Facts> guessed = new HashMap<>();
-        List<Machine> machines = new ArrayList<>();
-        for (Machine machine : read.machines()) {
-            // A simulated node has some update, and no agent that could report an unknown one.
-            boolean unknown = machine.facts().isUnknown(Fact.KB);
-            if (unknown) {
-                assumed.add(machine.name());
-            }
-            boolean eligible =
-                    !Boolean.FALSE.equals(assessment.of(machines.size()).licensed());
-            machines.add(machine.with(guessed.computeIfAbsent(
-                    machine.facts(),
-                    facts -> unknown
-                            ? guess(facts.product(), eligible, start, catalogue)
-                                    .map(kb -> facts.recognised(kb, null))
-                                    .orElse(facts)
-                            : facts)));
-        }
+        assumed.addAll(start.guessed());
         return new DeclaredFleet(
-                read.with(machines, List.of()),
-                assessment,
+                start.fleet(),
+                start.assessment(),
                 catalogue,
-                start,
+                start.at(),
                 PatchTuesday.releaseInstant(PatchTuesday.of(from)),
                 assumed);
     }
@@ -189,7 +168,7 @@ public record DeclaredFleet(
         return Optional.of(
                 simulatedFrom == null
                         ? "With `installer: external`, Hotfleet issues no commands. Your update tool decides when the updates are installed."
-                        : "With `installer: external`, Hotfleet issues no commands, so the simulated nodes install nothing. Set `installer: hotfleet` to watch a rollout.");
+                        : SimulatedStart.NO_COMMANDS);
     }
 
     /// The real machines whose patch level only their agents can confirm.
@@ -224,24 +203,11 @@ public record DeclaredFleet(
                     "The faulty update %s has no effect: no machine has the role %s.".formatted(faulty, fault.role()));
         }
         String kb = fault.kb();
-        List<String> spared = names(machine -> fault.affects(machine.facts().roles()) && has(machine.facts(), kb));
+        List<String> spared = names(machine ->
+                fault.affects(machine.facts().roles()) && SimulatedStart.has(machine.facts(), kb, catalogue));
         return spared.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        ("The faulty update %s has no effect on %s: this update or a later one is already installed when"
-                                        + " the simulation begins. Name a later update, or an earlier `kb` in the files.")
-                                .formatted(kb, ApplyText.names(spared, spared.size())));
-    }
-
-    private boolean has(Facts facts, String kb) {
-        return Optional.ofNullable(facts.kb())
-                .flatMap(installed -> catalogue.find(facts.product(), installed))
-                .filter(installed -> installed.kb().equals(kb)
-                        || catalogue
-                                .find(facts.product(), kb)
-                                .filter(installed::carries)
-                                .isPresent())
-                .isPresent();
+                : Optional.of(SimulatedStart.sparedWarning(kb, ApplyText.names(spared, spared.size())));
     }
 
     /// Tables and exports have no place for most settings, so the absence of one says nothing about it.
@@ -301,12 +267,6 @@ public record DeclaredFleet(
                     facts.updateSource(),
                     facts.json());
         }
-    }
-
-    public static Optional<String> guess(String product, @Nullable Boolean eligible, Instant at, Catalogue catalogue) {
-        Release last = Standing.of(new Standing.Told(product, null, null, eligible), at, catalogue)
-                .last();
-        return Optional.ofNullable(last).map(Release::kb);
     }
 
     private static Optional<YearMonth> newest(Stream<Release> releases) {

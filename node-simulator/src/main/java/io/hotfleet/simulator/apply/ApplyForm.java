@@ -4,8 +4,10 @@ import io.hotfleet.apply.ApplyRequest;
 import io.hotfleet.apply.FilesForm;
 import io.hotfleet.apply.FleetFiles;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.fleet.HotpatchModel;
 import io.hotfleet.rehearsal.RehearsalParameters;
 import io.hotfleet.rest.ProblemException;
+import io.hotfleet.simulator.fleet.Spelling;
 import io.hotfleet.simulator.rehearsal.request.RehearsalRequest;
 import io.hotfleet.simulator.upload.Uploads;
 import java.util.List;
@@ -63,6 +65,12 @@ public final class ApplyForm {
     @RestForm
     public @Nullable FileUpload releases;
 
+    @RestForm
+    @Schema(
+            description = "How a hotpatch lives in the memory of a new simulated fleet's nodes; `reapply` by default.",
+            enumeration = {"fold-in", "reapply"})
+    public @Nullable String model;
+
     /// @param rehearsals finds a stored rehearsal by its id
     ApplyRequest request(Function<String, RehearsalRequest> rehearsals) {
         String id = ApplyRequest.given(rehearsal);
@@ -73,15 +81,20 @@ public final class ApplyForm {
         String month = Objects.toString(from, "").strip();
         RehearsalParameters terms = RehearsalParameters.parse(month, month, "", "", "", "");
         List<String> faultyKbs = Objects.requireNonNullElse(faulty, List.of());
+        String chosen = ApplyRequest.given(model);
         ApplyRequest.Simulation simulation = null;
         if (ApplyRequest.flag("simulate", simulate)) {
             List<Release> overlay =
                     rehearsed != null && releases == null ? rehearsed.overlay() : Uploads.releases(releases);
             simulation = new ApplyRequest.Simulation(
-                    month.isEmpty() ? null : terms.period().from(), faultyKbs, overlay);
-        } else if (!month.isEmpty() || !faultyKbs.isEmpty() || releases != null) {
+                    month.isEmpty() ? null : terms.period().from(),
+                    faultyKbs,
+                    overlay,
+                    chosen == null ? null : Spelling.choice(HotpatchModel.class, chosen, "model"));
+        } else if (!month.isEmpty() || !faultyKbs.isEmpty() || releases != null || chosen != null) {
             throw ProblemException.invalid(
-                    "/simulate", "must be true, because from, faulty and releases apply only to simulated nodes");
+                    "/simulate",
+                    "must be true, because from, faulty, model and releases apply only to simulated nodes");
         }
 
         return rehearsed == null

@@ -2,10 +2,14 @@ package io.hotfleet.simulator.apply;
 
 import io.hotfleet.apply.ApplyRequest;
 import io.hotfleet.apply.DeclaredFleet;
+import io.hotfleet.assessment.SimulatedStart;
 import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
-import io.hotfleet.inventory.Scenario;
+import io.hotfleet.domain.fleet.HotpatchModel;
+import io.hotfleet.inventory.FactChanges;
+import io.hotfleet.inventory.FileEvent;
+import io.hotfleet.node.memory.Setup;
 import io.hotfleet.node.view.FleetView.AssumptionsForm;
 import io.hotfleet.node.view.FleetView.GroupForm;
 import io.hotfleet.node.view.FleetView.PolicyForm;
@@ -18,7 +22,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// The simulated nodes that stand in for the machines of the files.
 record SimulatedNodes(DeclaredFleet declared) {
@@ -26,7 +32,15 @@ record SimulatedNodes(DeclaredFleet declared) {
 
     /// How each simulated node begins. Licences are left to the entitlements, so every node accepts a hotpatch.
     Map<String, GroupForm> nodes() {
-        return nodes(this::node);
+        Map<String, GroupForm> nodes = nodes(this::node);
+        // A node cannot gain its hotpatch table later. Until the event, it is not entitled to use it.
+        Stream.ofNullable(declared.fleet().scenario())
+                .flatMap(scenario -> scenario.events().stream())
+                .filter(event -> event.action() instanceof FileEvent.Change(FactChanges facts)
+                        && facts.values().containsKey(Fact.HOT_PATCH_TABLE))
+                .forEach(event ->
+                        nodes.computeIfPresent(event.target(), (_, node) -> node.withTable(Setup.TABLE_BYTES)));
+        return nodes;
     }
 
     /// The same for the nodes that exist. A table does not switch on the hotpatch table by lacking its column.
@@ -45,14 +59,16 @@ record SimulatedNodes(DeclaredFleet declared) {
 
     FleetForm simulation(FleetId id, long seed, ApplyRequest.Simulation wanted) {
         Assumptions assumed = declared.fleet().assumptions();
-        Scenario scenario = declared.fleet().scenario();
         return new FleetForm(
                 seed,
                 declared.simulatedFrom(),
                 null,
-                scenario == null ? null : PolicyForm.of(scenario.model()),
+                PolicyForm.of(Objects.requireNonNullElse(wanted.model(), HotpatchModel.REAPPLY)),
                 new AssumptionsForm(
-                        span(assumed.hotpatchInstall()), span(assumed.cumulativeInstall()), span(assumed.restart())),
+                        span(assumed.hotpatchInstall()),
+                        span(assumed.cumulativeInstall()),
+                        span(assumed.restart()),
+                        span(assumed.drainPerRole())),
                 id,
                 List.of(),
                 null,
@@ -62,19 +78,12 @@ record SimulatedNodes(DeclaredFleet declared) {
 
     /// A node must have some update even if the files leave it unknown, which is what the services are told.
     private GroupForm node(Facts facts) {
-        boolean known = facts.kb() != null
-                && declared.catalogue()
-                        .find(facts.product(), facts.kb())
-                        .filter(row -> row.releaseDate() != null)
-                        .isPresent();
         boolean off = facts.is(Fact.VBS, "off");
         return new GroupForm(
                 "",
                 facts.product(),
-                known
-                        ? facts.kb()
-                        : DeclaredFleet.guess(facts.product(), true, declared.at(), declared.catalogue())
-                                .orElse(null),
+                SimulatedStart.firstUpdate(facts, declared.at(), declared.catalogue())
+                        .orElse(null),
                 MachineProfile.of(facts).shape().name().toLowerCase(Locale.ROOT).replace('_', '-'),
                 new VbsForm(off ? List.of() : null, !off && !facts.is(Fact.VBS, "configured")),
                 facts.is(Fact.HOT_PATCH_TABLE, "off") ? Integer.valueOf(0) : null,
@@ -84,7 +93,7 @@ record SimulatedNodes(DeclaredFleet declared) {
     }
 
     private static SpanForm span(Assumptions.Span span) {
-        String text = Math.max(1, span.seconds()) + "s";
+        String text = span.seconds() + "s";
         return new SpanForm(span.fixed() ? Map.of("fixed", text) : text);
     }
 }

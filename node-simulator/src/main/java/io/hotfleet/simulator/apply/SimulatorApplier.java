@@ -10,6 +10,7 @@ import io.hotfleet.apply.Registry.Registered;
 import io.hotfleet.domain.apply.ApplyResult;
 import io.hotfleet.domain.apply.DeclarationResult;
 import io.hotfleet.postgres.ApplyLock;
+import io.hotfleet.rehearsal.scenario.ScenarioScript;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
@@ -17,7 +18,6 @@ import io.hotfleet.rest.client.CallRefused;
 import io.hotfleet.simulator.client.Patch;
 import io.hotfleet.simulator.client.PatchDeclarations;
 import io.hotfleet.simulator.fleet.AttachedFleets;
-import io.hotfleet.simulator.fleet.ScenarioScript;
 import io.hotfleet.simulator.fleet.node.FactInputs;
 import io.hotfleet.simulator.vendor.ServedVendorData;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -92,6 +92,9 @@ public class SimulatorApplier {
             return FleetApplier.Nodes.NONE;
         }
         return (declared, seed, newFleet) -> {
+            if (!newFleet && simulation.model() != null) {
+                attached.requireModel(applier.id(), simulation.model());
+            }
             SimulatedNodes simulated = new SimulatedNodes(declared);
             return attached.plan(
                     applier.id(),

@@ -11,6 +11,8 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.eclipse.microprofile.rest.client.annotation.ClientHeaderParam;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
@@ -42,7 +44,16 @@ public interface LiveFeed {
     Halted halted(@PathParam("fleet") FleetId fleet);
 
     /// @param commands the ids of those that a block, hold or freeze stops before their next step
-    record Halted(Set<Long> commands) {}
+    /// @param superseded by id, what the node is offered instead; patch-service 0.5.0 sends neither this nor the next
+    /// @param peersDown by id, a machine that the node needs in order to restart
+    record Halted(Set<Long> commands, Map<Long, List<String>> superseded, Map<Long, String> peersDown) {
+        public static final Halted NONE = new Halted(Set.of(), null, null);
+
+        public Halted {
+            superseded = Objects.requireNonNullElse(superseded, Map.of());
+            peersDown = Objects.requireNonNullElse(peersDown, Map.of());
+        }
+    }
 
     /// @param next to ask from later; more is there now if the page is full
     record CommandPage(List<UpdateCommand> items, String next) {}

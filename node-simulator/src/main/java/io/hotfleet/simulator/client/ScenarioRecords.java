@@ -1,6 +1,7 @@
 package io.hotfleet.simulator.client;
 
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.planner.ahead.MissingUpdate;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.client.Repeated;
 import io.quarkus.rest.client.reactive.ClientQueryParam;
@@ -30,6 +31,11 @@ public final class ScenarioRecords {
         @Path("fleets/{fleet}/rollouts")
         @ClientQueryParam(name = "limit", value = "1000")
         Rollouts rollouts(@PathParam("fleet") FleetId fleet);
+
+        /// patch-service 0.5.0 refuses this request.
+        @GET
+        @Path("fleets/{fleet}/missing-updates")
+        MissingUpdates missingUpdates(@PathParam("fleet") FleetId fleet);
     }
 
     @RegisterRestClient(configKey = "licensing-service")
@@ -40,11 +46,14 @@ public final class ScenarioRecords {
         long changesByHand(@QueryParam("fleet") FleetId fleet);
     }
 
+    public record MissingUpdates(List<MissingUpdate> items) {}
+
     public record Rollouts(List<Rollout> items) {}
 
     /// @param reason why it is held or stopped, or finished without some machines
     public record Rollout(
             String id,
+            String state,
             Instant changed,
             @Nullable String reason,
             @Nullable Message message) {}

@@ -1,10 +1,13 @@
 package io.hotfleet.simulator.fleet;
 
+import io.hotfleet.domain.fleet.HotpatchModel;
 import io.hotfleet.domain.fleet.UpdateFault;
 import io.hotfleet.node.view.FleetView.EventForm;
 import io.hotfleet.node.view.FleetView.GroupForm;
+import io.hotfleet.node.view.FleetView.PolicyForm;
 import io.hotfleet.node.workflow.Fault;
 import io.hotfleet.postgres.Statements;
+import io.hotfleet.rehearsal.scenario.ScenarioScript;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
@@ -161,6 +164,20 @@ public class AttachedFleets {
         });
     }
 
+    /// The model cannot change, because the nodes' logs would be replayed with another result.
+    public void requireModel(FleetId id, HotpatchModel model) {
+        if (stored(id)
+                .filter(fleet -> !FleetService.form(fleet)
+                        .policies()
+                        .folding()
+                        .equals(PolicyForm.of(model).folding()))
+                .isPresent()) {
+            throw new ProblemException(
+                    ProblemType.FLEET_DIFFERS,
+                    "The model of simulated fleet '%s' cannot change. Delete it to start again.".formatted(id));
+        }
+    }
+
     /// Gives the fleet the releases that were imported since it was created.
     ///
     /// @return false if there are none, or if the fleet is not attached
@@ -219,16 +236,7 @@ public class AttachedFleets {
     }
 
     private static GroupForm withTableOf(GroupForm node, GroupForm wanted) {
-        return new GroupForm(
-                node.names(),
-                node.product(),
-                node.kb(),
-                node.shape(),
-                node.vbs(),
-                node.tableBytes() == 0 ? wanted.tableBytes() : node.tableBytes(),
-                node.entitled(),
-                node.cores(),
-                node.roles());
+        return node.tableBytes() == 0 ? node.withTable(wanted.tableBytes()) : node;
     }
 
     /// As in a rehearsal, VBS that is configured but not running does not start with the next restart either.

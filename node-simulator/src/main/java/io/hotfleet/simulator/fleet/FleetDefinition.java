@@ -15,6 +15,7 @@ import io.hotfleet.node.view.FleetView.GroupForm;
 import io.hotfleet.node.view.FleetView.PolicyForm;
 import io.hotfleet.node.workflow.NodeSettings.Withdrawal;
 import io.hotfleet.node.workflow.Vbs;
+import io.hotfleet.rehearsal.scenario.ScenarioScript;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;

@@ -69,22 +69,23 @@ public record FleetForm(
         put(stated, "hotpatchInstall", assumptions.hotpatchInstall());
         put(stated, "cumulativeInstall", assumptions.cumulativeInstall());
         put(stated, "restart", assumptions.restart());
+        put(stated, "drainPerRole", assumptions.drainPerRole());
         return Assumptions.DEFAULTS.with(stated);
     }
 
     private static void put(Map<String, Object> stated, String name, SpanForm told) {
         if (told != null) {
-            stated.put(name, span(told.told(), "assumptions/" + name));
+            stated.put(name, span(told.told(), "assumptions/" + name, name.equals("drainPerRole") ? 0 : 1));
         }
     }
 
-    private static Span span(Object told, String field) {
+    private static Span span(Object told, String field, int secondsMin) {
         boolean fixed = told instanceof Map<?, ?> members && members.keySet().equals(Set.of("fixed"));
         Object text = fixed ? ((Map<?, ?>) told).get("fixed") : told;
         if (text instanceof String spelled
                 && Durations.SPELLING.matcher(spelled).matches()) {
             long seconds = Durations.seconds(spelled);
-            if (seconds >= 1 && seconds <= SECONDS_MAX) {
+            if (seconds >= secondsMin && seconds <= SECONDS_MAX) {
                 return new Span((int) seconds, fixed);
             }
         }

@@ -10,6 +10,7 @@ import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.node.view.FleetView;
 import io.hotfleet.node.view.FleetView.GroupForm;
 import io.hotfleet.postgres.StoredJson;
+import io.hotfleet.rehearsal.scenario.ScenarioScript;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;

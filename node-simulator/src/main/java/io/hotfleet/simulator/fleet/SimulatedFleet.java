@@ -11,11 +11,17 @@ import io.hotfleet.node.workflow.NodeSettings;
 import io.hotfleet.node.workflow.NodeSettings.Withdrawal;
 import io.hotfleet.node.workflow.NodeState;
 import io.hotfleet.node.workflow.Vbs;
+import io.hotfleet.planner.simulation.Hosting;
+import io.hotfleet.planner.simulation.WorkDurations;
+import io.hotfleet.rehearsal.scenario.ScenarioScript;
 import io.hotfleet.rest.FleetId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -67,6 +73,27 @@ public record SimulatedFleet(
 
     public List<ScenarioScript.Event> scriptedEvents() {
         return script.map(ScenarioScript::events).orElse(List.of());
+    }
+
+    public WorkDurations durations() {
+        Assumptions assumed = script.map(ScenarioScript::softRestart)
+                .map(soft -> assumptions.with(Map.of("softRestart", soft)))
+                .orElse(assumptions);
+        return new WorkDurations(
+                assumed,
+                OptionalLong.of(seed),
+                script.map(ScenarioScript::restartingSoftly).orElse(Set.of()));
+    }
+
+    public List<Hosting> hosts() {
+        return script.map(ScenarioScript::hosts).orElse(List.of());
+    }
+
+    /// Whether other nodes depend on what this one does within a step. Every simulator then adds its inputs, under the
+    /// same keys, so that none has to wait for another.
+    public boolean isShared(String node) {
+        return script.filter(own -> own.awaits(node)).isPresent()
+                || hosts().stream().anyMatch(hosting -> hosting.host().equals(node));
     }
 
     public int size() {
@@ -128,6 +155,9 @@ public record SimulatedFleet(
                 assumptions,
                 faults.stream().filter(fault -> fault.affects(group.roles())).toList());
         Node node = new Node(settings, releases.installation(group.product(), group.kb()), group.vbs(), fromSeconds);
+        if (script.filter(ScenarioScript::followsAgent).isPresent()) {
+            node.followAgent();
+        }
         if (group.entitled()) {
             node.accept(new NodeInput.Entitled(NodeState.NEVER), fromSeconds);
         }

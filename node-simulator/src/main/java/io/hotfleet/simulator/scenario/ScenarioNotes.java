@@ -2,21 +2,26 @@ package io.hotfleet.simulator.scenario;
 
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.ScenarioText;
+import io.hotfleet.planner.ahead.MissingUpdate;
+import io.hotfleet.rehearsal.scenario.EndedScenario;
 import io.hotfleet.rehearsal.scenario.ScenarioJudge;
 import io.hotfleet.report.scenario.ScenarioVerdict.Finding;
 import io.hotfleet.rest.FleetId;
+import io.hotfleet.rest.client.CallRefused;
 import io.hotfleet.simulator.client.ScenarioRecords;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
-/// What a verdict mentions beside its figures: changes by hand, warnings about the files, and troubled rollouts.
+/// What a verdict mentions beside its figures: changes by hand, troubled rollouts, and why updates are missing.
 @ApplicationScoped
 class ScenarioNotes {
     private final ScenarioRecords.OfPatch patch;
@@ -47,14 +52,22 @@ class ScenarioNotes {
                 notes.add(Finding.of(null, null, List.of(), ScenarioText.SCENARIO_FLEET_BY_HAND.of(service, since)));
             }
         });
-        run.warnings().forEach(warning -> notes.add(Finding.of(null, null, List.of(), Message.english(warning))));
-        for (ScenarioRecords.Rollout rollout : patch.rollouts(fleet).items()) {
-            if (rollout.reason() != null) {
-                Message text = ScenarioText.SCENARIO_ROLLOUT.of(
-                        rollout.id(), Message.beside(rollout.reason(), rollout.message()));
-                notes.add(Finding.of(null, rollout.changed(), List.of(), text));
-            }
-        }
+        patch.rollouts(fleet).items().stream()
+                .filter(rollout -> rollout.reason() != null)
+                .sorted(Comparator.comparing(ScenarioRecords.Rollout::id))
+                .forEach(rollout -> notes.add(EndedScenario.rolloutNote(
+                        rollout.id(),
+                        rollout.state(),
+                        rollout.changed(),
+                        Message.beside(Objects.requireNonNull(rollout.reason()), rollout.message()))));
         return notes;
+    }
+
+    List<MissingUpdate> missingUpdates(FleetId fleet) {
+        try {
+            return patch.missingUpdates(fleet).items();
+        } catch (CallRefused byOlderService) {
+            return List.of();
+        }
     }
 }

@@ -133,7 +133,7 @@ public class FakeFeed implements LiveFeed {
 
     @Override
     public synchronized Halted halted(FleetId fleet) {
-        return new Halted(Set.copyOf(halted));
+        return new Halted(Set.copyOf(halted), null, null);
     }
 
     @Override

@@ -112,13 +112,12 @@ final class ScenarioSteps {
         return new Round(number, new FleetRound(context, memory).run(Duration.ZERO));
     }
 
-    /// At most a day ahead, so that the signals of idle days are judged as they arrive.
     private static long nextWork(LiveTransaction in) {
         if (in.sql().rows(HAS_NEW_COMMAND, in.fleet(), (int) in.minute()).size() > 0) {
             return in.minute();
         }
         return Math.min(
-                in.minute() + ClockSkip.IDLE_MINUTES,
+                NextChange.dailyVerdict(in.minute()),
                 NextChange.of(in.context()).minute());
     }
 }

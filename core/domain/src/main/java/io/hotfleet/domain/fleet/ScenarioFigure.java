@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
 public enum ScenarioFigure {
     QUORUM_LOSSES("quorumLosses"),
     GROUPS_DOWN("groupsDown"),
-    /// Minutes in which a cluster does not serve, summed over the clusters. Stand-alone servers do not count.
+    /// Minutes in which a cluster's quorum, pool or availability group is down, summed over the clusters.
     SERVICE_DOWN_MINUTES("serviceDownMinutes"),
     /// The most restarts of one machine, of any cause.
     RESTARTS_PER_MACHINE("restartsPerMachine"),
@@ -16,7 +16,9 @@ public enum ScenarioFigure {
     /// Machines that end without the fixes of the scenario's last month.
     NOT_UPDATED("notUpdated"),
     /// Machines that a faulty update harmed.
-    HARMED("harmed");
+    HARMED("harmed"),
+    /// Machines that are down, or outside their cluster, when the scenario ends.
+    DOWN_AT_END("downAtEnd");
 
     private final String key;
 

@@ -113,6 +113,7 @@ public enum RolloutReason implements MessageCode {
     NEVER_RESUMED(
             "it was stopped and never resumed; machines count as done once they have a later update",
             "er wurde gestoppt und nie fortgesetzt; Computer gelten als fertig, sobald sie ein neueres Update haben"),
+    STOPPED_BEFORE("{0}. It was stopped at {1}: {2}", "{0}. Er wurde am {1} gestoppt: {2}"),
     UNDONE_BY("{0} is undone by {1}: {2}", "{0} wurde von {1} zurückgenommen: {2}"),
     PART_OF_LATER(
             "{0}; it is also part of {1}, which stays installed unless you undo that too",

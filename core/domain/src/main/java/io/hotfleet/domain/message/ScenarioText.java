@@ -66,6 +66,55 @@ public enum ScenarioText implements MessageCode {
     SCENARIO_PARTITION(
             "The partition cut {0} off from Hotfleet, but not from its cluster. The verdict counts no outage, but patch-service does. Use `offline` for a node that its cluster loses.",
             "Die Partition trennte {0} von Hotfleet, aber nicht vom Cluster. Das Ergebnis zählt keinen Ausfall, patch-service dagegen schon. Verwenden Sie `offline` für einen Knoten, den sein Cluster verliert."),
+    SCENARIO_COUNTS_DOWN("machines that are down at the end", "am Ende ausgefallene Computer"),
+    SCENARIO_DOWN_AT_END("{0} had not returned at {1}", "Am {1} noch ausgefallen: {0}"),
+    SCENARIO_OUTAGE_UNJUDGED(
+            "Outage: {0}. No limit judges this outage of {1}.",
+            "Ausfall: {0}. Keine Grenze bewertet diesen Ausfall von {1}."),
+    SCENARIO_UNJUDGED(
+            "But {0} {1|was|were} down, which no limit in `expect` judges.",
+            "Aber {0} {1|fiel|fielen} aus, was keine Grenze in `expect` bewertet."),
+    SCENARIO_EVENT_NO_INSTALLATION(
+            "{0}: the event never happened, because {1} began no installation before the event was to end.",
+            "{0}: Das Ereignis trat nie ein, weil {1} vor dessen Ende keine Installation begann."),
+    SCENARIO_FAULTY_UNMATCHED(
+            "{0}: the faulty update {1} matches no machine. Each has another role or product, has it already, or gets another update.",
+            "{0}: Das fehlerhafte Update {1} betrifft keinen Computer. Jeder hat eine andere Rolle oder ein anderes Produkt, hat es bereits oder erhält ein anderes Update."),
+    SCENARIO_CAUSE("{0}. Cause: {1}", "{0}. Ursache: {1}"),
+    SCENARIO_CAUSE_FOR("{0}. Cause for {1}: {2}", "{0}. Ursache bei {1}: {2}"),
+    SCENARIO_VOTES(
+            "{0} of {1} votes {0|was|were} present, and {2} {2|was|were} needed",
+            "{0} von {1} Stimmen {0|war|waren} vorhanden, nötig {2|war|waren} {2}"),
+    SCENARIO_DOWN_FOR_UPDATE("{0} was restarting for an update", "{0} startete für ein Update neu"),
+    SCENARIO_DOWN_REQUESTED("{0} was restarted by somebody else", "{0} wurde von jemand anderem neu gestartet"),
+    SCENARIO_DOWN_STOP_ERROR(
+            "{0} had crashed with a stop error of the faulty update",
+            "{0} war durch das fehlerhafte Update mit einem Stoppfehler abgestürzt"),
+    SCENARIO_DOWN_POWER_LOSS("{0} had lost power", "{0} hatte einen Stromausfall"),
+    SCENARIO_DOWN_OFFLINE("{0} was offline", "{0} war offline"),
+    SCENARIO_DOWN_SHUTDOWN("{0} was shut down", "{0} war heruntergefahren"),
+    SCENARIO_DOWN_BOOT_LOOP(
+            "{0} was in a boot loop after the faulty update", "{0} startete nach dem fehlerhaften Update nicht mehr"),
+    SCENARIO_DOWN_CLUSTER_SERVICE(
+            "the faulty update had stopped the Cluster service of {0}",
+            "das fehlerhafte Update hatte den Clusterdienst von {0} beendet"),
+    SCENARIO_DOWN_WITH_HOST("{0} was down because its host {1}", "{0} war mit seinem Host ausgefallen ({1})"),
+    SCENARIO_SINCE("{0} (since {1})", "{0} (seit dem {1})"),
+    SCENARIO_RETURNED(
+            "the agent returned the command {0} {0|time|times}, last because {1}",
+            "der Agent gab den Befehl {0}-mal zurück, zuletzt mit dem Grund: {1}"),
+    SCENARIO_ATTEMPTS_FAILED("the installation failed {0} {0|time|times}", "die Installation schlug {0}-mal fehl"),
+    SCENARIO_NO_WINDOW(
+            "no maintenance window had time left after the earlier rings and nodes, and the next opens at {0}; lengthen the window or add one",
+            "nach den früheren Ringen und Knoten blieb in keinem Wartungsfenster Zeit, und das nächste beginnt am {0}; verlängern Sie das Fenster oder fügen Sie eines hinzu"),
+    SCENARIO_NO_TURN(
+            "the earlier rings and nodes, with their soaks, took the whole time",
+            "die früheren Ringe und Knoten brauchten mit ihren Wartezeiten die ganze Zeit"),
+    SCENARIO_MISSED_WINDOW("{0} during the maintenance window at {1}", "{0} (im Wartungsfenster am {1})"),
+    SCENARIO_HOTPATCH_INACTIVE(
+            "the hotpatch is installed, but not in effect, because VBS does not run",
+            "der Hotpatch ist installiert, aber unwirksam, weil VBS nicht läuft"),
+    SCENARIO_ROLLOUT_SINCE("Rollout {0}: {1} ({2} since {3})", "Rollout {0}: {1} ({2} seit dem {3})"),
     SCENARIO_ROLLOUT("Rollout {0}: {1}", "Rollout {0}: {1}");
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of strings.

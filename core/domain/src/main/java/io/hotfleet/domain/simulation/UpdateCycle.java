@@ -10,7 +10,7 @@ public record UpdateCycle(int drainSeconds, int installSeconds, int downSeconds)
     /// The `slow-node` value of a machine that is not slow.
     public static final int USUAL_PERCENT = 100;
 
-    private static final int SLOWEST_PERCENT = 10_000;
+    public static final int SLOWEST_PERCENT = 10_000;
     private static final int SECONDS_A_MINUTE = 60;
 
     /// A restart that belongs to no update, such as that after a crash, takes the usual time.

@@ -10,6 +10,7 @@ import io.hotfleet.inventory.fact.FactValues;
 import io.hotfleet.inventory.merge.EventRecord;
 import io.hotfleet.inventory.merge.InventoryFile;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
@@ -40,7 +41,11 @@ final class EventEntry {
             "value",
             "step",
             "restart",
-            "whenRestarting");
+            "whenRestarting",
+            "whenInstalling",
+            "for",
+            "failsTogether");
+    private static final int LENGTH_SECONDS_MAX = 730 * 86_400;
     private static final List<String> CHANGEABLE = FactValues.KEYS.stream()
             .filter(Predicate.not(List.of("product", "kb", "roles", "architecture", "build")::contains))
             .toList();
@@ -55,7 +60,7 @@ final class EventEntry {
             new TreeMap<>(Map.of("25H2", LocalDate.of(2025, 9, 30), "26H2", LocalDate.of(2026, 9, 29)));
     private static final String FORMS =
             "at with install, upgrade or set, from and to with offline: true or shutdown: true, or from, to and cluster with witness: offline;"
-                    + " a scenario also has fault and restart: true, and whenRestarting in place of at or from";
+                    + " a scenario also has fault and restart: true, and whenInstalling or whenRestarting in place of at or from; for can replace to";
 
     private EventEntry() {}
 
@@ -63,13 +68,19 @@ final class EventEntry {
         Value.Mapping event = value.mapping(FIELDS);
         Map<String, Value> fields = event.fields();
         boolean witness = fields.containsKey("witness") || fields.containsKey("cluster");
-        String target = name(event, witness ? "cluster" : "machine");
+        boolean domain = fields.containsKey("failsTogether");
+        String target =
+                domain ? name(event, "failsTogether", "rack or site") : name(event, witness ? "cluster" : "machine");
         FileEvent.Action action = witness ? witnessOffline(event) : action(event);
+        if (domain && !action.equals(new FileEvent.Offline(false))) {
+            throw event.place().invalid("names an entry of failsTogether, which only offline: true can do");
+        }
+        boolean hasEnd = fields.containsKey("to") || fields.containsKey("for");
         boolean lasts = action instanceof FileEvent.Offline
                 || witness
-                || (action instanceof FileEvent.Fault && (fields.containsKey("from") || fields.containsKey("to")));
-        boolean triggered = fields.containsKey("whenRestarting");
-        boolean ends = lasts && (!triggered || fields.containsKey("to"));
+                || (action instanceof FileEvent.Fault && (fields.containsKey("from") || hasEnd));
+        boolean triggered = fields.containsKey("whenRestarting") || fields.containsKey("whenInstalling");
+        boolean ends = lasts && (!triggered || hasEnd);
         // One field each for the start, the target and the action, and those that may follow
         long details = action instanceof FileEvent.Fault
                 ? Stream.of("value", "step").filter(fields::containsKey).count()
@@ -78,15 +89,24 @@ final class EventEntry {
             throw event.place().invalid("has too many fields: use " + FORMS);
         }
 
-        FileEvent.Start start = triggered
-                ? new FileEvent.WhenRestarting(name(event, "whenRestarting", "machine"))
-                : new FileEvent.At(moment(event, lasts ? "from" : "at"));
-        Instant to = ends ? moment(event, "to") : null;
+        Duration length = fields.containsKey("for") ? length(fields.get("for")) : null;
+        FileEvent.Start start =
+                triggered ? trigger(event, length) : new FileEvent.At(moment(event, lasts ? "from" : "at"));
+        Instant to = ends && length == null ? moment(event, "to") : null;
+        if (length != null && start instanceof FileEvent.At(Instant begins)) {
+            to = begins.plus(length);
+        }
         if (to != null && start instanceof FileEvent.At(Instant from) && !from.isBefore(to)) {
             throw fields.get("to").notAccepted("a time later than from");
         }
-        inventory.event(
-                new EventRecord(value.place(), new FileEvent(value.place().fileAndLine(), start, to, target, action)));
+        inventory.event(new EventRecord(
+                value.place(),
+                new FileEvent(
+                        value.place().fileAndLine(),
+                        start,
+                        to,
+                        target,
+                        domain ? new FileEvent.DomainOffline() : action)));
         if (action instanceof FileEvent.Upgrade(String version) && start instanceof FileEvent.At(Instant at)) {
             LocalDate released = VERSIONS.get(version);
             if (at.isBefore(released.atStartOfDay(ZoneOffset.UTC).toInstant())) {
@@ -95,6 +115,20 @@ final class EventEntry {
                         .at(inventory.name(), value.place().line()));
             }
         }
+    }
+
+    private static FileEvent.When trigger(Value.Mapping event, Duration length) {
+        return event.fields().containsKey("whenRestarting")
+                ? new FileEvent.When(FileEvent.Phase.RESTARTING, name(event, "whenRestarting", "machine"), length)
+                : new FileEvent.When(FileEvent.Phase.INSTALLING, name(event, "whenInstalling", "machine"), length);
+    }
+
+    private static Duration length(Value value) {
+        Duration length = Duration.ofSeconds(Amounts.seconds(value, 60, LENGTH_SECONDS_MAX));
+        if (length.toSecondsPart() != 0) {
+            throw value.notAccepted("whole minutes, such as 90m or 2h");
+        }
+        return length;
     }
 
     private static FileEvent.Action action(Value.Mapping event) {

@@ -23,6 +23,7 @@ public final class FleetFile {
             "clusters",
             "servers",
             "neverTogether",
+            "failsTogether",
             "assumptions",
             "policy",
             "order",
@@ -111,6 +112,12 @@ public final class FleetFile {
                         group -> GroupEntry.read(group, inventory));
             case "assumptions" -> errors.read(reader.value(place), value -> AssumptionsSection.read(value, inventory));
             case "policy" -> PolicySection.read(reader.value(place), inventory, errors);
+            case "failsTogether" ->
+                each(
+                        place,
+                        FailureDomainEntry.ENTRIES_MAX,
+                        FailureDomainEntry.ACCEPTED,
+                        entry -> inventory.failureDomain(FailureDomainEntry.read(entry)));
             case "events" -> each(place, EVENTS_MAX, "a list of events", event -> EventEntry.read(event, inventory));
             case "scenario" ->
                 errors.read(reader.value(place), value -> inventory.settings().scenario(ScenarioSection.read(value)));

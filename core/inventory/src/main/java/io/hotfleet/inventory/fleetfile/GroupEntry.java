@@ -65,17 +65,22 @@ final class GroupEntry {
     }
 
     /// A list of names and ranges, or one range.
-    private static List<GroupRecord.Member> members(Value value) {
+    static List<GroupRecord.Member> names(Value value, int limit) {
         List<Value> items = value instanceof Value.Scalar scalar && scalar.content() instanceof String
                 ? List.of(value)
-                : value.list(MachineGroup.MACHINES_MAX, MACHINES_ACCEPTED);
+                : value.list(limit, MACHINES_ACCEPTED);
         List<GroupRecord.Member> members = new ArrayList<>();
         for (Value item : items) {
             NameRange.names(item).forEach(name -> members.add(new GroupRecord.Member(name, item.place())));
-            if (members.size() > MachineGroup.MACHINES_MAX) {
-                throw value.place().invalid("exceeds the limit of " + MachineGroup.MACHINES_MAX + " machines");
+            if (members.size() > limit) {
+                throw value.place().invalid("exceeds the limit of " + limit + " machines");
             }
         }
+        return members;
+    }
+
+    private static List<GroupRecord.Member> members(Value value) {
+        List<GroupRecord.Member> members = names(value, MachineGroup.MACHINES_MAX);
         if (members.isEmpty()) {
             throw value.place().invalid("is empty; a group needs at least " + MachineGroup.MACHINES_MIN + " machines");
         }

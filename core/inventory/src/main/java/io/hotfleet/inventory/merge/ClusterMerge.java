@@ -162,7 +162,7 @@ final class ClusterMerge {
         }
         if (!cluster.hasWitness()) {
             throw place.invalid("takes the witness of " + cluster.name()
-                    + " offline, but that cluster has none; set its witness, or remove the event");
+                    + " offline, but that cluster has none; set its witness, or remove this entry");
         }
         return cluster.name();
     }

@@ -30,6 +30,7 @@ final class EventMerge {
             List<InventoryFile> files,
             BiFunction<String, Location, Optional<String>> machines,
             ClusterMerge clusters,
+            FailureDomains domains,
             Conflicts warnings) {
         this.warnings = warnings;
         this.files = files;
@@ -37,12 +38,18 @@ final class EventMerge {
             for (EventRecord row : file.events) {
                 FileEvent event = row.event();
                 Location place = row.place();
+                Optional<FileEvent.Start> start = event.start() instanceof FileEvent.When when
+                        ? machines.apply(when.machine(), place)
+                                .map(name -> new FileEvent.When(when.phase(), name, when.lasts()))
+                        : Optional.of(event.start());
+                if (event.action() instanceof FileEvent.DomainOffline && start.isPresent()) {
+                    events.addAll(
+                            domains.require(event.target(), place).outage(event.place(), start.get(), event.to()));
+                    continue;
+                }
                 Optional<String> target = event.action() instanceof FileEvent.WitnessOffline
                         ? Optional.of(clusters.withWitness(event.target(), place))
                         : machines.apply(event.target(), place);
-                Optional<FileEvent.Start> start = event.start() instanceof FileEvent.WhenRestarting(String machine)
-                        ? machines.apply(machine, place).map(FileEvent.WhenRestarting::new)
-                        : Optional.of(event.start());
                 if (target.isPresent() && start.isPresent()) {
                     events.add(new FileEvent(event.place(), start.get(), event.to(), target.get(), event.action()));
                 } else if (section().isPresent()) {
@@ -77,8 +84,8 @@ final class EventMerge {
                 }
             }
             if (!unrehearsed.isEmpty()) {
-                throw new FleetInvalid(
-                        unrehearsed.getFirst() + ": an event with fault, restart or whenRestarting " + NEEDS_SCENARIO);
+                throw new FleetInvalid(unrehearsed.getFirst()
+                        + ": an event with fault, restart, whenInstalling or whenRestarting " + NEEDS_SCENARIO);
             }
             return section;
         }

@@ -114,18 +114,7 @@ final class GroupMerge {
         Set<String> members = new LinkedHashSet<>();
         List<String> missing = new ArrayList<>();
         for (GroupRecord.Member member : group.members()) {
-            List<String> found = lookup.find(member.name());
-            if (declared && found.size() > 1) {
-                throw member.place()
-                        .invalid("\"" + member.name() + "\" matches " + String.join(" and ", found)
-                                + "; use the fully qualified name");
-            }
-            if (declared && found.isEmpty() && !lookup.isExcluded(member.name())) {
-                String suggestion = lookup.suggestion(member.name());
-                throw member.place()
-                        .invalid("\"" + member.name() + "\" is not a machine of the fleet"
-                                + (suggestion.isEmpty() ? "; add it under servers, or pass its export" : suggestion));
-            }
+            List<String> found = declared ? requireKnown(member, lookup) : lookup.find(member.name());
             members.addAll(found);
             if (found.isEmpty()) {
                 missing.add(member.name());
@@ -153,5 +142,22 @@ final class GroupMerge {
                     .invalid("brings the group " + merged.name() + " to "
                             + merged.machines().size() + " machines, but the limit is " + MachineGroup.MACHINES_MAX);
         }
+    }
+
+    /// The machine that a fleet file names; empty if it was excluded from the fleet.
+    static List<String> requireKnown(GroupRecord.Member member, MachineLookup lookup) {
+        List<String> found = lookup.find(member.name());
+        if (found.size() > 1) {
+            throw member.place()
+                    .invalid("\"" + member.name() + "\" matches " + String.join(" and ", found)
+                            + "; use the fully qualified name");
+        }
+        if (found.isEmpty() && !lookup.isExcluded(member.name())) {
+            String suggestion = lookup.suggestion(member.name());
+            throw member.place()
+                    .invalid("\"" + member.name() + "\" is not a machine of the fleet"
+                            + (suggestion.isEmpty() ? "; add it under servers, or pass its export" : suggestion));
+        }
+        return found;
     }
 }

@@ -57,6 +57,7 @@ public final class InventoryFile {
     final Map<String, String> domainControllers = new LinkedHashMap<>();
 
     final List<EventRecord> events = new ArrayList<>();
+    final List<FailureDomainRecord> failureDomains = new ArrayList<>();
     final Map<String, Diagnostic> leftOut = new LinkedHashMap<>();
 
     final Conflicts notes;
@@ -225,6 +226,10 @@ public final class InventoryFile {
 
     public void event(EventRecord event) {
         events.add(event);
+    }
+
+    public void failureDomain(FailureDomainRecord entry) {
+        failureDomains.add(entry);
     }
 
     /// A machine that cannot be part of a fleet, unless another file describes it as one that can.

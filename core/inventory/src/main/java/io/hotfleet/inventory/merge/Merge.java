@@ -137,7 +137,8 @@ public final class Merge {
         List<MachineGroup> groups = groupMerge.toList();
         ClusterRisks.ofAvailabilityGroups(clusters, groups).ifPresent(conflicts::add);
         Doubts.of(described).forEach(conflicts::add);
-        EventMerge events = new EventMerge(files, this::machineOfEvent, clusterMerge, conflicts);
+        FailureDomains domains = new FailureDomains(files, lookup, clusterMerge);
+        EventMerge events = new EventMerge(files, this::machineOfEvent, clusterMerge, domains, conflicts);
         Scenario scenario = events.scenario().orElse(null);
         files.forEach(file -> conflicts.addAll(file.notes));
         RingMerge rings = new RingMerge(files, described, tables, live, prunes, conflicts::add);
@@ -146,6 +147,7 @@ public final class Merge {
                 described,
                 clusters,
                 groups,
+                domains.toList(),
                 assumptions(),
                 rings.policy(windows.stated(), lookup, clusterMerge::name),
                 events.rehearsed(),

@@ -196,6 +196,14 @@ public final class AddressSpace {
         oldCode.release(nowSeconds).forEach(segment -> segment.unmapFrom(images));
     }
 
+    /// When the next piece of old code leaves; [Long#MAX_VALUE] if none does before a restart.
+    public long nextReleaseSeconds() {
+        return oldCode.segments().stream()
+                .mapToLong(Segment::releaseSeconds)
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
     /// When the last invocation leaves old code, as far as it is known now; 0 if none is in it.
     public long heldUntilSeconds() {
         return oldCode.segments().stream()

@@ -56,4 +56,13 @@ public record Segment(
             case UNTIL_RESTART -> true;
         };
     }
+
+    long releaseSeconds() {
+        long held = holders.stream().mapToLong(Invocation::endsSeconds).max().orElse(0);
+        return switch (policy) {
+            case REFERENCED -> held;
+            case TIMED -> Math.max(held, untilSeconds);
+            case UNTIL_RESTART -> Invocation.NEVER;
+        };
+    }
 }

@@ -1,6 +1,7 @@
 package io.hotfleet.node.protocol;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.util.List;
@@ -25,7 +26,21 @@ public record UpdateCommand(
         @Nullable String packageDigest,
         boolean restart,
         String reason,
-        List<String> others) {
+        List<String> others,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int drainRoles) {
+    public UpdateCommand(
+            long id,
+            String machine,
+            Instant at,
+            Action action,
+            @Nullable String kb,
+            @Nullable String contents,
+            @Nullable String packageDigest,
+            boolean restart,
+            String reason,
+            List<String> others) {
+        this(id, machine, at, action, kb, contents, packageDigest, restart, reason, others, 0);
+    }
 
     public enum Action {
         INSTALL,

@@ -80,7 +80,7 @@ public record FleetView(
         public static PolicyForm of(HotpatchModel model) {
             return switch (model) {
                 case FOLD_IN -> new PolicyForm(NodeView.word(Retention.TIMED), null, true, true);
-                case REAPPLY -> DEFAULT;
+                case REAPPLY -> new PolicyForm(null, null, null, true);
             };
         }
 
@@ -98,7 +98,8 @@ public record FleetView(
 
     /// How long things take, each a [SpanForm]; absent for what a rehearsal assumes, too.
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record AssumptionsForm(SpanForm hotpatchInstall, SpanForm cumulativeInstall, SpanForm restart) {}
+    public record AssumptionsForm(
+            SpanForm hotpatchInstall, SpanForm cumulativeInstall, SpanForm restart, SpanForm drainPerRole) {}
 
     /// `8m`, a median that is drawn around, or `{"fixed": "8m"}`.
     public record SpanForm(@JsonValue Object told) {
@@ -150,6 +151,10 @@ public record FleetView(
                     .toList();
             return new GroupForm(
                     names, product, kb, shape, vbs, tableBytes, entitled, cores, named.isEmpty() ? null : named);
+        }
+
+        public GroupForm withTable(int bytes) {
+            return new GroupForm(names, product, kb, shape, vbs, bytes, entitled, cores, roles);
         }
 
         public GroupForm with(String release) {

@@ -1,13 +1,12 @@
 package io.hotfleet.node.workflow;
 
+import io.hotfleet.domain.simulation.UpdateCycle;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 
 /// The faults that lie on one node.
 final class Faults {
-    private static final int NORMAL_PER_CENT = 100;
-    private static final int SLOWEST_PER_CENT = 10_000;
 
     private final Map<Fault, Integer> waiting = new EnumMap<>(Fault.class);
 
@@ -41,8 +40,7 @@ final class Faults {
     /// Whether power is lost before a state's step ends.
     boolean strikesIn(NodeState state) {
         int number = waiting.getOrDefault(Fault.POWER_LOSS, 0);
-        int asked = number == Step.STAGE.number() ? Step.LOAD.number() : number;
-        boolean here = step(state).filter(step -> step.number() == asked).isPresent();
+        boolean here = step(state).filter(step -> step.isNamedBy(number)).isPresent();
         return here && strikes(Fault.POWER_LOSS);
     }
 
@@ -75,8 +73,8 @@ final class Faults {
     }
 
     int slowness() {
-        int value = waiting.getOrDefault(Fault.SLOW_NODE, NORMAL_PER_CENT);
-        return Math.clamp(value, NORMAL_PER_CENT, SLOWEST_PER_CENT);
+        int value = waiting.getOrDefault(Fault.SLOW_NODE, UpdateCycle.USUAL_PERCENT);
+        return Math.clamp(value, UpdateCycle.USUAL_PERCENT, UpdateCycle.SLOWEST_PERCENT);
     }
 
     int skewSeconds() {

@@ -2,6 +2,8 @@ package io.hotfleet.node.workflow;
 
 import io.hotfleet.domain.fleet.UpdateFault;
 import io.hotfleet.domain.simulation.Downtime;
+import io.hotfleet.domain.simulation.UpdateCycle;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.node.memory.AddressSpace;
 import io.hotfleet.node.memory.AddressSpace.Reach;
 import io.hotfleet.node.memory.Installation;
@@ -29,6 +31,7 @@ import io.hotfleet.node.workflow.NodeState.Timed;
 import io.hotfleet.node.workflow.NodeState.Validating;
 import io.hotfleet.node.workflow.NodeState.Verifying;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,11 +69,27 @@ public final class Node {
     private Reoffers reoffers = Reoffers.NONE;
     private int switchedOff;
     private boolean crashesWhenOn;
+    /// Whether it has had paced work, or belongs to a scenario. Logs without either replay as they were written.
+    private boolean followsAgent;
+    private Optional<PacedWork> work = Optional.empty();
+    private NodeState beforeWork;
+    private boolean interrupted;
+    private long earliestBootSeconds;
 
     public Node(NodeSettings settings, Installation installation, Vbs vbs, long atSeconds) {
         this.settings = settings;
         this.device = new Device(settings.setup(), installation, vbs, atSeconds);
         this.state = Boot.first(device, atSeconds);
+    }
+
+    /// From now on, its restarts take as long as those of a machine in memory.
+    public void followAgent() {
+        followsAgent = true;
+    }
+
+    /// Whether it went down during its last paced work, before that had changed anything.
+    public boolean wasInterrupted() {
+        return interrupted;
     }
 
     public NodeState state() {
@@ -124,6 +143,11 @@ public final class Node {
 
     /// When the files that are being staged will restart the node; [NodeState#NEVER] if none are.
     public long restartDueSeconds() {
+        if (work.isPresent()) {
+            return state instanceof Installing && work.get().downMinutes() > 0
+                    ? work.get().changeSeconds()
+                    : NodeState.NEVER;
+        }
         return state instanceof Loading loading && current() instanceof Offer.Files
                 ? loading.dueSeconds()
                 : NodeState.NEVER;
@@ -135,7 +159,7 @@ public final class Node {
                 || state instanceof Downloading
                 || state instanceof Analysing
                 || state instanceof Validating
-                || restartDueSeconds() != NodeState.NEVER;
+                || (state instanceof Loading && current() instanceof Offer.Files);
     }
 
     /// Whether its last update was interrupted, and is not retried.
@@ -152,16 +176,18 @@ public final class Node {
             if (state instanceof Timed timed && timed.dueSeconds() == due) {
                 move(timed, due);
             }
-            if (crashSeconds == due && state instanceof Restarting down && down.dueSeconds() != NodeState.NEVER) {
+            if (crashSeconds == due && followsAgent && state instanceof Restarting) {
+                crashSeconds = NodeState.NEVER;
+                crashesWhenOn = true;
+            } else if (crashSeconds == due
+                    && state instanceof Restarting down
+                    && down.dueSeconds() != NodeState.NEVER) {
                 // The update is still in effect after the boot, so a restart only postpones the crash.
                 crashSeconds = down.dueSeconds() + CRASH_AFTER_BOOT_SECONDS;
             } else if (crashSeconds == due) {
                 crashSeconds = NodeState.NEVER;
-                if (updateFaults().stream()
-                                .anyMatch(fault ->
-                                        fault.crashesAfter(device.running().newest()))
-                        && !(state instanceof Restarting)) {
-                    restart(due, Cause.STOP_ERROR, CRASH);
+                if (!(state instanceof Restarting)) {
+                    firstCrash(device.running().newest()).ifPresent(fault -> crash(fault, due));
                 }
             }
         }
@@ -174,11 +200,13 @@ public final class Node {
             return;
         }
         switch (input) {
-            case NodeInput.SwitchedOff(boolean orderly) -> switchOff(orderly, atSeconds);
+            case NodeInput.Paced paced -> begin(paced, atSeconds);
+            case NodeInput.SwitchedOff(boolean orderly) ->
+                switchOff(orderly ? Downtime.Reason.SHUTDOWN : Downtime.Reason.OFFLINE, atSeconds);
             case NodeInput.SwitchedOn unused -> switchOn(atSeconds);
-            case NodeInput.Offered offered -> offered(offered.offer(), offered.others(), atSeconds);
+            case NodeInput.Offered offered -> offered(offered.offer(), offered.others(), Optional.empty(), atSeconds);
             case NodeInput.OthersOffered(List<String> kbs) -> {
-                kbs.forEach(kb -> journal.installed(atSeconds, kb, How.OTHER, kb.equals(kbs.getFirst())));
+                installOthers(kbs, atSeconds);
                 restart(atSeconds, Cause.CLEAN, "restart requested");
             }
             case NodeInput.Injected injected -> inject(injected.fault(), injected.value(), atSeconds);
@@ -186,15 +214,15 @@ public final class Node {
             case NodeInput.RestartAsked unused -> restart(atSeconds, Cause.CLEAN, "restart requested");
             case NodeInput.RestartRefused unused -> {
                 if (canStop()) {
-                    boolean restarts = current() instanceof Offer.Files;
+                    boolean restarts = restartDueSeconds() != NodeState.NEVER || current() instanceof Offer.Files;
                     String why = restarts ? "the agent refused the restart" : "the agent stopped the installation";
                     journal.add(atSeconds, state.kb(), Kind.FAILED, why);
                     String running = device.running().newest();
                     to(new RolledBack(state.kb(), atSeconds, NodeState.NEVER, Failure.INTERRUPTED, running, Next.HOLD));
                 }
             }
-            case NodeInput.WithdrawalAsked unused -> withdraw(atSeconds);
-            case NodeInput.RemovalAsked(String kb) -> remove(kb, atSeconds);
+            case NodeInput.WithdrawalAsked unused -> withdraw(atSeconds, afterRestart(atSeconds));
+            case NodeInput.RemovalAsked(String kb) -> remove(kb, atSeconds, afterRestart(atSeconds));
             case NodeInput.Entitled entitled -> device.entitledUntilSeconds = entitled.untilSeconds();
             case NodeInput.VbsSwitched vbs -> device.vbs = device.vbs.with(vbs.enabler(), vbs.on());
         }
@@ -211,12 +239,73 @@ public final class Node {
         };
     }
 
-    private void switchOff(boolean orderly, long atSeconds) {
+    private void begin(NodeInput.Paced paced, long atSeconds) {
+        followAgent();
+        PacedWork next = PacedWork.of(paced.work(), paced.cycle().slowed(device.faults.slowness()), atSeconds);
+        interrupted &= isBusy();
+        if (paced.work() instanceof NodeInput.Offered offered) {
+            offered(offered.offer(), offered.others(), Optional.of(next), atSeconds);
+        } else if (!isBusy()) {
+            work = Optional.of(next);
+            beforeWork = state;
+            to(new Offered(state.kb(), atSeconds, next.changeSeconds()));
+        }
+    }
+
+    /// The restart of paced work that installs no release of Windows.
+    private void complete(PacedWork done, long atSeconds) {
+        long up = done.endOf(Step.RESTART, true);
+        state = beforeWork;
+        switch (done.input()) {
+            case NodeInput.WithdrawalAsked unused -> withdraw(atSeconds, up);
+            case NodeInput.RemovalAsked(String kb) -> remove(kb, atSeconds, up);
+            default -> {
+                if (done.input() instanceof NodeInput.OthersOffered(List<String> kbs)) {
+                    installOthers(kbs, atSeconds);
+                }
+                journal.add(atSeconds, state.kb(), Kind.RESTART, "restart requested");
+                to(restartForUpdate(atSeconds, up));
+            }
+        }
+    }
+
+    private void installOthers(List<String> kbs, long atSeconds) {
+        kbs.forEach(kb -> journal.installed(atSeconds, kb, How.OTHER, kb.equals(kbs.getFirst())));
+    }
+
+    private Restarting restartForUpdate(long atSeconds, long upSeconds) {
+        journal.wentDown(atSeconds, Downtime.Reason.UPDATE);
+        device.goDown(device.installation(), atSeconds);
+        return new Restarting(state.kb(), atSeconds, upSeconds, Optional.empty());
+    }
+
+    private void crash(UpdateFault fault, long atSeconds) {
+        if (fault.kind() == UpdateFault.Kind.BOOT_LOOP) {
+            switchOff(Downtime.Reason.BOOT_LOOP, atSeconds);
+        } else {
+            restart(atSeconds, Cause.STOP_ERROR, CRASH);
+        }
+    }
+
+    private void switchOff(Downtime.Reason reason, long atSeconds) {
         if (switchedOff++ == 0) {
-            crashesWhenOn = willCrash();
-            crashSeconds = NodeState.NEVER;
-            journal.add(atSeconds, state.kb(), Kind.RESTART, orderly ? "shut down" : "offline");
-            journal.wentDown(atSeconds, orderly ? Downtime.Reason.SHUTDOWN : Downtime.Reason.OFFLINE);
+            if (!followsAgent) {
+                crashesWhenOn = willCrash();
+                crashSeconds = NodeState.NEVER;
+            } else if (state instanceof Restarting down) {
+                earliestBootSeconds = down.dueSeconds();
+            }
+            interrupted |= work.isPresent() && state instanceof Installing;
+            journal.add(
+                    atSeconds,
+                    state.kb(),
+                    Kind.RESTART,
+                    switch (reason) {
+                        case SHUTDOWN -> "shut down";
+                        case BOOT_LOOP -> "boot loop";
+                        default -> "offline";
+                    });
+            journal.wentDown(atSeconds, reason);
             device.goDown(device.installation(), atSeconds);
             to(state.restart(atSeconds, NodeState.NEVER, NodeState.NEVER));
         }
@@ -224,25 +313,27 @@ public final class Node {
 
     private void switchOn(long atSeconds) {
         if (switchedOff > 0 && --switchedOff == 0) {
-            crashSeconds = crashesWhenOn ? atSeconds + CRASH_AFTER_BOOT_SECONDS : NodeState.NEVER;
-            crashesWhenOn = false;
-            state = state.restart(state.sinceSeconds(), atSeconds, atSeconds + RETRY_SECONDS);
+            state = state.restart(
+                    state.sinceSeconds(), Math.max(atSeconds, earliestBootSeconds), atSeconds + RETRY_SECONDS);
             advance(atSeconds);
         }
     }
 
-    private void offered(Offer offered, List<String> further, long atSeconds) {
-        boolean busy =
-                switch (state) {
-                    case Installing unused -> true;
-                    case Failed unused -> true;
-                    case Restarting unused -> true;
-                    case Active unused -> false;
-                    case PartlyActive unused -> false;
-                    case Retiring unused -> false;
-                    case RolledBack unused -> false;
-                };
-        if (busy) {
+    /// Whether it ignores an offer.
+    private boolean isBusy() {
+        return switch (state) {
+            case Installing unused -> true;
+            case Failed unused -> true;
+            case Restarting unused -> true;
+            case Active unused -> false;
+            case PartlyActive unused -> false;
+            case Retiring unused -> false;
+            case RolledBack unused -> false;
+        };
+    }
+
+    private void offered(Offer offered, List<String> further, Optional<PacedWork> paced, long atSeconds) {
+        if (isBusy()) {
             journal.add(atSeconds, offered.kb(), Kind.OFFER_IGNORED, "busy with " + state.kb());
         } else if (offered.isIn(device.running())) {
             reoffers = reoffers.again(offered.kb(), atSeconds);
@@ -254,7 +345,11 @@ public final class Node {
             retries = other ? 0 : retries;
             offer = Optional.of(offered);
             others = further;
-            to(new Offered(offered.kb(), atSeconds, atSeconds));
+            work = paced;
+            to(new Offered(
+                    offered.kb(),
+                    atSeconds,
+                    paced.map(PacedWork::drainedSeconds).orElse(atSeconds)));
         }
     }
 
@@ -280,7 +375,10 @@ public final class Node {
             return;
         }
         switch (timed) {
+            case Offered unused when work.isPresent() && !work.get().installs() -> complete(work.get(), due);
             case Offered now -> to(now.download(after(Step.DOWNLOAD, due)));
+            // The agent has downloaded paced work before it began.
+            case Downloading now when work.isPresent() -> to(now.analyse(after(Step.ANALYSE, due)));
             case Downloading now ->
                 next(now, Explained.plain(device.faults.download()), () -> now.analyse(after(Step.ANALYSE, due)));
             case Analysing now ->
@@ -294,11 +392,14 @@ public final class Node {
             case Failed now -> undone(now);
             case RolledBack now -> {
                 retries++;
+                work = work.map(paced -> paced.retriedAt(due));
                 to(now.retry(after(Step.DOWNLOAD, due)));
             }
             case Restarting now -> {
                 device.boot(due);
-                to(Boot.ended(now, device, enough()));
+                crashSeconds = crashesWhenOn ? due + CRASH_AFTER_BOOT_SECONDS : crashSeconds;
+                crashesWhenOn = false;
+                to(Boot.ended(now, device, work.isPresent() ? Optional.of(Next.HOLD) : enough()));
             }
         }
     }
@@ -312,10 +413,9 @@ public final class Node {
                 next(now, Explained.plain(device.faults.stage()), () -> {
                     String product = device.installation().product();
                     replaced.add(device.installation().uninstalled());
-                    crashSeconds = crashAfter(files.kb(), due);
                     device.goDown(Installation.fresh(product, files.kb(), files.files()), due);
                     journal.wentDown(due, Downtime.Reason.UPDATE);
-                    journal.installed(due, files.kb(), How.FILES, true);
+                    installed(files.kb(), How.FILES, true, due);
                     others.forEach(kb -> journal.installed(due, kb, How.OTHER, false));
                     return now.restart(after(Step.RESTART, due));
                 });
@@ -333,20 +433,30 @@ public final class Node {
         long due = now.dueSeconds();
         Offer.Hotpatch hotpatch = (Offer.Hotpatch) current();
         next(now, device.verify(hotpatch.manifest(), due), () -> {
-            journal.installed(due, now.kb(), How.HOTPATCH, false);
-            crashSeconds = crashAfter(now.kb(), due);
+            boolean restarts = restartDueSeconds() != NodeState.NEVER;
+            installed(now.kb(), How.HOTPATCH, restarts, due);
             retries = 0;
+            if (restarts) {
+                others.forEach(kb -> journal.installed(due, kb, How.OTHER, false));
+                return restartForUpdate(due, after(Step.RESTART, due));
+            }
             long held = device.memory().heldUntilSeconds();
             return now.retire(Math.clamp(held, due, due + RETIRING_SECONDS_MAX));
         });
     }
 
-    private long crashAfter(String kb, long installedSeconds) {
+    private void installed(String kb, How how, boolean restarts, long atSeconds) {
+        long effective = work.isPresent() ? after(Step.RESTART, atSeconds) : atSeconds;
+        journal.installed(new Journal.Update(atSeconds, kb, how, restarts, effective));
+        crashSeconds = firstCrash(kb)
+                .map(fault -> effective + fault.delay().toSeconds())
+                .orElse(NodeState.NEVER);
+    }
+
+    private Optional<UpdateFault> firstCrash(String kb) {
         return updateFaults().stream()
                 .filter(fault -> fault.crashesAfter(kb))
-                .mapToLong(fault -> installedSeconds + fault.delay().toSeconds())
-                .min()
-                .orElse(NodeState.NEVER);
+                .min(Comparator.comparing(UpdateFault::delay));
     }
 
     private void next(Installing now, Optional<Explained> failure, Supplier<NodeState> otherwise) {
@@ -383,12 +493,13 @@ public final class Node {
                     case STOP_ERROR -> Downtime.Reason.STOP_ERROR;
                     case POWER_LOSS -> Downtime.Reason.POWER_LOSS;
                 });
-        long up = after(Step.RESTART, atSeconds);
+        long up = afterRestart(atSeconds);
+        interrupted |= work.isPresent() && state instanceof Installing;
         device.goDown(device.installation(), atSeconds);
         to(state.restart(atSeconds, up, up + RETRY_SECONDS));
     }
 
-    private void withdraw(long atSeconds) {
+    private void withdraw(long atSeconds, long up) {
         Installation before = device.installation();
         boolean uninstalls = settings.withdrawal() == Withdrawal.UNINSTALL;
         boolean present =
@@ -399,11 +510,11 @@ public final class Node {
             return;
         }
         journal.add(atSeconds, kb, Kind.WITHDRAWAL, settings.withdrawal().name());
-        restartWithout(kb, uninstalls ? before.uninstalled() : before.unregistered(), uninstalls, atSeconds);
+        restartWithout(kb, uninstalls ? before.uninstalled() : before.unregistered(), uninstalls, atSeconds, up);
     }
 
     /// The earlier files return without their hotpatch. The update that the node began with is part of its image.
-    private void remove(String kb, long atSeconds) {
+    private void remove(String kb, long atSeconds, long up) {
         if (replaced.isEmpty()
                 || !installation().release().equals(kb)
                 || !installation().newest().equals(kb)) {
@@ -412,16 +523,15 @@ public final class Node {
             return;
         }
         journal.add(atSeconds, kb, Kind.WITHDRAWAL, Withdrawal.UNINSTALL.name());
-        restartWithout(kb, replaced.removeLast(), true, atSeconds);
+        restartWithout(kb, replaced.removeLast(), true, atSeconds, up);
     }
 
-    private void restartWithout(String kb, Installation left, boolean restoresFiles, long atSeconds) {
+    private void restartWithout(String kb, Installation left, boolean restoresFiles, long atSeconds, long up) {
         crashSeconds = NodeState.NEVER;
         journal.installed(atSeconds, kb, How.UNINSTALLED, true);
         if (restoresFiles) {
             journal.installed(atSeconds, left.release(), How.FILES, true);
         }
-        long up = after(Step.RESTART, atSeconds);
         journal.wentDown(atSeconds, Downtime.Reason.UPDATE);
         device.goDown(left, atSeconds);
         Next next = Failure.WITHDRAWN.next();
@@ -455,6 +565,17 @@ public final class Node {
     private long after(Step step, long atSeconds) {
         String kb = offer.map(Offer::kb).orElse("");
         boolean files = offer.filter(Offer.Files.class::isInstance).isPresent();
+        if (work.isPresent() && step != Step.UNDO) {
+            return work.get().endOf(step, files);
+        }
         return atSeconds + settings.seconds(step, files, kb, device.faults.slowness());
+    }
+
+    /// The end of a restart that is no part of paced work.
+    private long afterRestart(long atSeconds) {
+        UpdateCycle usual = UpdateCycle.ofRestart(settings.assumptions()).slowed(device.faults.slowness());
+        return followsAgent
+                ? Minutes.seconds(usual.endMinute(Minutes.notBefore(atSeconds)))
+                : after(Step.RESTART, atSeconds);
     }
 }

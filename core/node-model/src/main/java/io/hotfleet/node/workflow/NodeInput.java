@@ -1,6 +1,12 @@
 package io.hotfleet.node.workflow;
 
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.simulation.UpdateCycle;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /// What happens to a node from outside. A node's state at any time follows from its inputs.
 public sealed interface NodeInput {
@@ -41,4 +47,28 @@ public sealed interface NodeInput {
     record Entitled(long untilSeconds) implements NodeInput {}
 
     record VbsSwitched(Vbs.Enabler enabler, boolean on) implements NodeInput {}
+
+    /// Work that takes as long as the simulated agent has determined. An installation, removal or restart follows the
+    /// drain, and the node does not repeat it by itself after an interruption.
+    record Paced(NodeInput work, UpdateCycle cycle) implements NodeInput {}
+
+    /// What changed facts do to a node. VBS starts and stops with its next restart.
+    static List<NodeInput> ofFacts(Map<Fact, String> changed) {
+        List<NodeInput> inputs = new ArrayList<>();
+        switch (changed.getOrDefault(Fact.VBS, Facts.UNKNOWN)) {
+            case "running" ->
+                inputs.addAll(List.of(new VbsSwitched(Vbs.Enabler.HVCI, true), new Healed(Fault.VBS_LOST)));
+            case "configured" -> inputs.add(new Injected(Fault.VBS_LOST, 0));
+            case "off" ->
+                Stream.of(Vbs.Enabler.values()).forEach(enabler -> inputs.add(new VbsSwitched(enabler, false)));
+            default -> {}
+        }
+        if ("connected".equals(changed.get(Fact.ARC))) {
+            inputs.add(new Healed(Fault.ARC_DISCONNECTED));
+        }
+        if ("enabled".equals(changed.get(Fact.LICENCE))) {
+            inputs.add(new Entitled(NodeState.NEVER));
+        }
+        return inputs;
+    }
 }

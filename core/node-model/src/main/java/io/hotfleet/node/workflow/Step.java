@@ -2,6 +2,7 @@ package io.hotfleet.node.workflow;
 
 import io.hotfleet.domain.Assumptions.Span;
 import io.hotfleet.domain.simulation.Randoms;
+import java.util.List;
 
 /// The timed parts of an installation. Medians are assumptions; the six of a hotpatch make two minutes.
 public enum Step {
@@ -27,6 +28,28 @@ public enum Step {
     /// From 1.
     public int number() {
         return ordinal() + 1;
+    }
+
+    /// Files are staged where patch images would be loaded, so the number of either step names both.
+    public boolean isNamedBy(int number) {
+        return this == LOAD || this == STAGE ? number == LOAD.number() || number == STAGE.number() : number == number();
+    }
+
+    /// The steps of an installation, in their order.
+    public static List<Step> ofInstallation(boolean files) {
+        return files
+                ? List.of(DOWNLOAD, ANALYSE, VALIDATE, STAGE)
+                : List.of(DOWNLOAD, ANALYSE, VALIDATE, LOAD, HOOK, VERIFY);
+    }
+
+    /// How long after the beginning of an installation of this length the step ends.
+    public long endWithin(long seconds, boolean files) {
+        List<Step> steps = ofInstallation(files);
+        return seconds * sum(steps.subList(0, steps.indexOf(this) + 1)) / sum(steps);
+    }
+
+    private static long sum(List<Step> steps) {
+        return steps.stream().mapToLong(step -> step.medianSeconds).sum();
     }
 
     /// What is assumed of the whole that a step belongs to, and what its medians above come from.

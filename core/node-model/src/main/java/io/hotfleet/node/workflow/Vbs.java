@@ -23,7 +23,7 @@ public record Vbs(Set<Enabler> enablers, boolean running) {
         return List.of("off", "configured", "running").get(status());
     }
 
-    Vbs with(Enabler enabler, boolean on) {
+    public Vbs with(Enabler enabler, boolean on) {
         Set<Enabler> changed = EnumSet.noneOf(Enabler.class);
         changed.addAll(enablers);
         if (on) {
@@ -38,7 +38,7 @@ public record Vbs(Set<Enabler> enablers, boolean running) {
         return new Vbs(enablers, false);
     }
 
-    Vbs restarted(boolean hypervisorStarts) {
+    public Vbs restarted(boolean hypervisorStarts) {
         return new Vbs(enablers, hypervisorStarts && !enablers.isEmpty());
     }
 

@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 /// What machines still lack at one moment, and the engine's reason.
 final class Leftovers {
 
+    /// The code of a machine that only waits for its time.
+    static final String LATER = "LATER";
+
     private static final String EARLIER_MACHINES = "EARLIER_MACHINES";
 
     private final LiveContext in;
@@ -215,7 +218,7 @@ final class Leftovers {
     private static Why obstacle(UnitReader.Facts unit) {
         Obstacle held = unit.held();
         return held == null
-                ? new Why("LATER", WaitText.AFTER_THE_PLAN.of(), false)
+                ? new Why(LATER, WaitText.AFTER_THE_PLAN.of(), false)
                 : Why.waits(held.code(), held.message());
     }
 

@@ -26,7 +26,8 @@ public final class FleetOutages {
     public record Result(
             Map<String, OutageFigures> clusters,
             Map<String, List<Outage>> groups,
-            Map<String, List<Outage>> witnesses) {}
+            Map<String, List<Outage>> witnesses,
+            Map<String, OutageLog> logs) {}
 
     private FleetOutages() {}
 
@@ -57,7 +58,7 @@ public final class FleetOutages {
                 .filter(cluster -> logs.containsKey(cluster.witnessHost()))
                 .collect(Collectors.toMap(ClusterLayout::name, ClusterLayout::witnessHost));
 
-        Result result = new Result(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+        Result result = new Result(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
         for (ClusterLayout cluster : clusters) {
             OutageLog log = withWitnessCluster(
                     cluster.name(),
@@ -65,6 +66,7 @@ public final class FleetOutages {
                     name -> Optional.ofNullable(servers.get(name)),
                     end);
             result.clusters().put(cluster.name(), log.figures());
+            result.logs().put(cluster.name(), log);
             result.witnesses()
                     .put(
                             cluster.name(),

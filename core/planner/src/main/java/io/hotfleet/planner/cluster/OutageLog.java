@@ -56,6 +56,10 @@ public record OutageLog(OutageCount earlier, List<Outage> recent) {
         return earlier.through(Minutes.NEVER, bridged()).figures();
     }
 
+    public Quorum votesAt(long minute) {
+        return earlier.through(minute, bridged()).votes();
+    }
+
     public boolean hasWitnessDown() {
         return recent.stream().anyMatch(one -> one.part() != Part.MACHINE && one.lasts());
     }

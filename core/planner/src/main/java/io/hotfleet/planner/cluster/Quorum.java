@@ -308,9 +308,14 @@ public record Quorum(
 
     /// The votes of the basis that are there. Beside a last node and the witness, the third vote belongs to a node that
     /// was down, and counts when one comes back.
-    private int present() {
+    public int present() {
         boolean third = total(basis, basisWitness) > Long.bitCount(basis) + 1 && (voters() & ~basis) != 0;
         return Long.bitCount(basis & up) + (basisWitness && witnessUp ? 1 : 0) + (third ? 1 : 0);
+    }
+
+    /// The votes of the basis, including those that are absent.
+    public int basisTotal() {
+        return total(basis, basisWitness);
     }
 
     private int total(long nodeVotes, boolean witnessVote) {

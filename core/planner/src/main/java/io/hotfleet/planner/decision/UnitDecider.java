@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 ///    and commands for other updates alone. [WorkSelector] and [OtherWork] find each node's work.
 /// 2. Skip work that has an [#obstacle], or that waits for its retry.
 /// 3. Take the first remaining work. Nodes that gave their last command back go last, the longest waiting first.
+///    One whose whole cluster was not ready keeps its turn to restart.
 /// 4. [WorkTiming] turns that work into a command, or into a wait for the soak or the window. Without any work the unit
 ///    is held with the first obstacle, or rests.
 /// 5. If the unit is to wait, repeat these steps for the work that is exempt from windows or from a freeze. If it has
@@ -229,6 +230,7 @@ public final class UnitDecider {
         Obstacle held = null;
         Work deferred = null;
         long deferredAt = Minutes.NEVER;
+        boolean isTurnKept = false;
         for (int pass = 0; pass < passes.size(); pass++) {
             for (int i = 0; i < unit.nodes().size(); i++) {
                 Node node = unit.nodes().get(i);
@@ -249,11 +251,16 @@ public final class UnitDecider {
                     held = held == null || isTrial ? obstacle : held;
                 } else if (work.retryAt(node, minute) > minute) {
                     retry = Math.min(retry, work.retryAt(node, minute));
+                } else if (isTurnKept && work.restart()) {
+                    continue;
                 } else if (!goesLast(node.marks(), work)) {
                     return timed(unit, work, minute);
-                } else if (deferred == null || node.marks().deferredAt() < deferredAt) {
-                    deferred = work;
-                    deferredAt = node.marks().deferredAt();
+                } else {
+                    isTurnKept |= work.restart() && node.marks().waitsWithCluster();
+                    if (deferred == null || node.marks().deferredAt() < deferredAt) {
+                        deferred = work;
+                        deferredAt = node.marks().deferredAt();
+                    }
                 }
             }
         }

@@ -26,7 +26,7 @@ public final class NotOffered {
     private static final String EARLIER_STATE = "the machine's update source does not offer it";
 
     /// How agents that lack the field `offered` begin the result of a complete search.
-    private static final String COMPLETE_SEARCH = ReportMeaning.NOT_OFFERED + "; it offers ";
+    public static final String COMPLETE_SEARCH = ReportMeaning.NOT_OFFERED + "; it offers ";
 
     private NotOffered() {}
 

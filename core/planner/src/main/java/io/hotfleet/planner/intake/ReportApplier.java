@@ -104,7 +104,7 @@ public final class ReportApplier {
             return before.with(state);
         }
         if (cluster.quorum().mode().pool()) {
-            // Only a rehearsal assumes this time. A real agent waits for the storage before it reports.
+            // Only a simulation assumes this time. A real agent waits for the storage before it reports.
             int resync = plans.get().definition().assumptions().storageResyncMinutes();
             cluster = cluster.with(cluster.outages().withResync(resync));
             state = resync > 0 && report.downMinutes() > 0 ? state.soakingFrom(report.at() + resync) : state;

@@ -187,6 +187,15 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others) {
         return lost != null ? lost.at() : deferred != null ? deferred.at() : Minutes.NEVER;
     }
 
+    /// Whether it gave its last command back for a reason that every node of its cluster would give.
+    public boolean waitsWithCluster() {
+        Mark.Deferrals series = deferrals();
+        return has(Kind.DEFERRED)
+                && first(Mark.LostCommand.class) == null
+                && series != null
+                && series.code() == ReportMeaning.ReportCode.CLUSTER_NOT_READY;
+    }
+
     /// Unlike [#deferredAt], this outlasts failed and lost commands.
     public Mark.@Nullable Deferrals deferrals() {
         return first(Mark.Deferrals.class);

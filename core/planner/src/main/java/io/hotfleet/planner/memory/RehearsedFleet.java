@@ -58,6 +58,12 @@ public final class RehearsedFleet {
         fleet.state().units().save(unit, cluster.with(cluster.outages().plus(Outage.ofWitness("", from, to))));
     }
 
+    /// The machine's unit gets no further command before a minute, because somebody else is updating it.
+    public void occupy(int machine, long until) {
+        MemoryUnits units = time.current().state().units();
+        units.save(units.state(fleet.model().topology().unitNumberOf(machine)).moved(until));
+    }
+
     public FleetSummary summary() {
         LiveContext in = time.current().context();
         in.topology().machines().forEach(member -> nodes.put(fleet.node(member.number())));

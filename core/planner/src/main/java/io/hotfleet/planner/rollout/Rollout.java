@@ -3,6 +3,7 @@ package io.hotfleet.planner.rollout;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.policy.Offer;
@@ -121,6 +122,15 @@ public record Rollout(
 
     /// Itself where nothing changes.
     public Rollout with(RolloutState now, long minute) {
+        if (state instanceof RolloutState.Stopped(Message why)
+                && why != null
+                && now instanceof RolloutState.Finished(Message end)
+                && end != null) {
+            return moved(
+                    new RolloutState.Finished(RolloutReason.STOPPED_BEFORE.of(end, Minutes.instant(changed), why)),
+                    minute,
+                    past);
+        }
         // A reason that an earlier version stored has no code, and getting one is no change of state.
         return now.equals(state) || (now.name() == state.name() && Objects.equals(now.reason(), state.reason()))
                 ? this

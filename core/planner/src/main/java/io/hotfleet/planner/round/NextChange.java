@@ -8,6 +8,8 @@ import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.wait.WaitCode;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -27,6 +29,11 @@ public record NextChange(LiveContext in, List<Rollout> rollouts) {
     /// The first minute, from the present one on, that needs a round.
     public long minute() {
         return Math.max(in.minute(), Math.min(in.state().firstDue(), Math.min(ofRollouts(), holdEnd())));
+    }
+
+    /// A scenario also stops at the next midnight in UTC, so that the signals of idle days are judged.
+    public static long dailyVerdict(long minute) {
+        return Minutes.of(Minutes.instant(minute).truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(1)));
     }
 
     /// The next release, or the next end of any soak.

@@ -73,11 +73,7 @@ public final class AgentLink {
         send(site.time.minute(), 0, null, new AgentAnswer(Outcome.PROGRESS, null, code, null), NO_TIME, null);
     }
 
-    void sendStart(Command command) {
-        sendRefusal(command, new AgentAnswer(Outcome.PROGRESS, "started", null, null));
-    }
-
-    void sendRefusal(Command command, AgentAnswer why) {
+    void send(Command command, AgentAnswer why) {
         if (isAwaited(command)) {
             send(site.time.minute(), command.id(), command.kb(), why, NO_TIME, null);
         }

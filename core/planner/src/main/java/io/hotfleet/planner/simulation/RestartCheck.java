@@ -54,7 +54,7 @@ public final class RestartCheck {
     /// Empty if the machine may restart.
     public Optional<AgentAnswer> refusal(String machine, long minute, Surroundings site) {
         for (Peers peers : peersOf.getOrDefault(machine, List.of())) {
-            if (peers.cluster() && lacksWitness(machine, peers, minute, site)) {
+            if (lacksWitness(machine, peers, minute, site)) {
                 return Optional.of(NO_WITNESS);
             }
             for (String peer : peers.machines()) {

@@ -46,15 +46,10 @@ public final class SimulatedAgent {
     }
 
     void receive(Command command) {
-        if (!isFree() && !site.reportsEverything()) {
-            // The scheduler does not know that the machine is busy, and would only repeat the command.
-            queued.addFirst(() -> receive(command));
-            return;
-        }
         refusal(command)
                 .ifPresentOrElse(
                         why -> site.time.at(
-                                now() + 1, Turn.FINISH, () -> machine().link().sendRefusal(command, why)),
+                                now() + 1, Turn.FINISH, () -> machine().link().send(command, why)),
                         () -> resume(command, now()));
     }
 
@@ -62,7 +57,7 @@ public final class SimulatedAgent {
     public void resume(Command command, long start) {
         site.time.fleet().start(command);
         if (site.reportsEverything()) {
-            machine().link().sendStart(command);
+            machine().link().send(command, AgentAnswer.STARTED);
         }
         begin(command, UpdateWork.of(command), start);
     }
@@ -73,8 +68,7 @@ public final class SimulatedAgent {
     }
 
     /// Ends the work with an immediate result: a success if its restart is under way, and otherwise a failure. A
-    /// rehearsal does this when an outage begins, because it has no operator to give up on a command that stays
-    // open.
+    /// rehearsal does this when an outage begins, because it has no operator to give up on a command that stays open.
     public void endAtOnce() {
         AgentJob ended = job;
         if (ended == null) {
@@ -179,7 +173,7 @@ public final class SimulatedAgent {
         job = null;
         if (command != null) {
             AgentLink link = machine().link();
-            link.answer(() -> link.sendRefusal(command, why));
+            link.answer(() -> link.send(command, why));
         }
         runQueued();
     }

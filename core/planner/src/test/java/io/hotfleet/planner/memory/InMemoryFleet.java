@@ -33,9 +33,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// A fleet of `/steps` without a database, for the tests of its scheduler. It has the operations that patch-service
-// offers a rehearsal over REST, runs
-/// the same [Scheduler] and gives the same results. Machines are identified by the numbers that [Builder#machine]
-/// returns. Not thread-safe; separate fleets share nothing.
+/// offers a rehearsal over REST, runs the same [Scheduler] and gives the same results. Machines are identified by the
+/// numbers that [Builder#machine] returns. Not thread-safe; separate fleets share nothing.
 public final class InMemoryFleet {
     private final String name;
     private final FleetPlan plan;

@@ -1,10 +1,12 @@
 package io.hotfleet.rehearsal.scenario;
 
-import io.hotfleet.domain.fleet.UpdateFault;
 import io.hotfleet.domain.simulation.Downtime;
-import io.hotfleet.node.signal.ActiveFault;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.node.memory.Installation;
+import io.hotfleet.node.signal.FaultPeriod;
 import io.hotfleet.node.workflow.Journal;
 import io.hotfleet.node.workflow.Node;
+import io.hotfleet.node.workflow.NodeState;
 import io.hotfleet.report.scenario.ClusterTimeline.Activity;
 import io.hotfleet.report.scenario.ClusterTimeline.Period;
 import java.time.Instant;
@@ -15,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What one simulated node went through in a scenario, by its own records.
+/// What one simulated machine went through in a scenario, by its own records.
 ///
 /// @param ordered those of its downtimes that are restarts which Hotfleet ordered
 /// @param running the updates that are in effect at the end: that of its files, and its hotpatch
@@ -26,19 +28,54 @@ public record MachineLog(
         List<Period> periods,
         List<String> running,
         Optional<Instant> harmedSince) {
-
-    /// An input that can make a node install, remove or restart.
+    /// Work that can make a machine install, remove or restart.
     ///
+    /// @param endSeconds when the update was installed or given up, or the machine went down
     /// @param kb the update to install; null for a restart or a removal
     /// @param ordered whether it is a command of Hotfleet's
-    public record Request(long atSeconds, @Nullable String kb, boolean ordered) {}
+    public record Request(
+            long atSeconds,
+            long drainedSeconds,
+            long endSeconds,
+            @Nullable String kb,
+            boolean ordered) {
+        /// Finds the end in the node's journal.
+        public static Request of(Node node, long atSeconds, long drainedSeconds, @Nullable String kb, boolean ordered) {
+            Stream<Long> installed = node.journal().updates().stream()
+                    .filter(update -> update.kb().equals(kb))
+                    .map(Journal.Update::atSeconds);
+            Stream<Long> ended = node.journal().events().stream()
+                    .filter(event -> kb == null || event.kb().equals(kb))
+                    .filter(event -> List.of(
+                                    Journal.Kind.FAILED, Journal.Kind.OFFER_IGNORED, Journal.Kind.INSTALLED_ALREADY)
+                            .contains(event.kind()))
+                    .map(Journal.Event::atSeconds);
+            long end = Stream.of(
+                            installed,
+                            ended,
+                            node.journal().downtimes().stream().map(Downtime::fromSeconds))
+                    .flatMap(times -> times)
+                    .filter(time -> time >= atSeconds)
+                    .min(Comparator.naturalOrder())
+                    .orElse(Downtime.LASTING);
+            return new Request(atSeconds, drainedSeconds, Minutes.seconds(Minutes.notBefore(end)), kb, ordered);
+        }
+    }
 
     /// @param node at the scenario's end
-    /// @param requests in order of time
     public static MachineLog of(Node node, List<Request> requests, Instant end) {
+        Installation has = node.state() instanceof NodeState.Restarting ? node.installation() : node.running();
+        return of(
+                FaultPeriod.absences(node), requests, List.of(has.release(), has.newest()), FaultPeriod.of(node), end);
+    }
+
+    /// @param requests in order of time
+    static MachineLog of(
+            List<Downtime> all, List<Request> requests, List<String> running, List<FaultPeriod> faults, Instant end) {
         long endSeconds = end.getEpochSecond();
-        List<Downtime> downtimes = node.journal().downtimes().stream()
+        List<Downtime> downtimes = all.stream()
                 .filter(down -> down.fromSeconds() < endSeconds)
+                .sorted(Comparator.comparingLong(Downtime::fromSeconds))
                 .toList();
         List<Downtime> ordered = new ArrayList<>();
         List<Period> periods = new ArrayList<>();
@@ -53,63 +90,69 @@ public record MachineLog(
                     Math.min(down.toSeconds(), endSeconds),
                     cause.map(Request::kb).orElse(null)));
         }
-        requests.forEach(request -> installation(request, node, downtimes).ifPresent(periods::add));
+        for (Request request : requests) {
+            long last = Math.min(request.endSeconds(), endSeconds);
+            periods.add(period(
+                    Activity.DRAINING, request.atSeconds(), Math.min(request.drainedSeconds(), last), request.kb()));
+            if (request.kb() != null) {
+                periods.add(period(Activity.INSTALLING, request.drainedSeconds(), last, request.kb()));
+            }
+        }
+        periods.removeIf(period -> !period.from().isBefore(period.to()));
         periods.sort(Comparator.comparing(Period::from));
         return new MachineLog(
                 downtimes,
                 ordered,
                 periods,
-                List.of(node.running().release(), node.running().newest()),
-                firstHarm(node, downtimes, endSeconds));
+                isUnfinished(downtimes) ? List.of() : running,
+                firstHarm(faults, downtimes, endSeconds));
+    }
+
+    /// The downtime that the count of outages sees in a minute.
+    Optional<Downtime> downtimeAt(Instant minute) {
+        long seconds = minute.getEpochSecond();
+        return downtimes.reversed().stream()
+                .filter(down -> down.covers(seconds))
+                .findFirst();
+    }
+
+    /// Whether the machine has not been up since it went down for an update.
+    private static boolean isUnfinished(List<Downtime> downtimes) {
+        long since = Downtime.LASTING;
+        for (Downtime down : downtimes.reversed()) {
+            if (down.toSeconds() == since && down.reason() != Downtime.Reason.CLUSTER_SERVICE) {
+                if (down.reason() == Downtime.Reason.UPDATE) {
+                    return true;
+                }
+                since = down.fromSeconds();
+            }
+        }
+        return false;
     }
 
     /// The latest request that can explain an orderly restart.
     private static Optional<Request> cause(Downtime down, List<Request> requests) {
-        boolean forUpdate = down.reason() == Downtime.Reason.UPDATE;
-        if (!forUpdate && down.reason() != Downtime.Reason.REQUESTED) {
-            return Optional.empty();
-        }
         return requests.reversed().stream()
-                .filter(request -> request.atSeconds() <= down.fromSeconds() && (forUpdate || request.kb() == null))
+                .filter(request -> switch (down.reason()) {
+                    case UPDATE ->
+                        request.atSeconds() <= down.fromSeconds()
+                                && (request.ordered() || request.endSeconds() >= down.fromSeconds());
+                    case REQUESTED -> request.atSeconds() == down.fromSeconds() && request.kb() == null;
+                    default -> false;
+                })
                 .findFirst();
     }
 
-    /// From the request until the update is installed or has failed, or the node goes down.
-    private static Optional<Period> installation(Request request, Node node, List<Downtime> downtimes) {
-        String kb = request.kb();
-        if (kb == null) {
-            return Optional.empty();
-        }
-        Stream<Long> installed = node.journal().updates().stream()
-                .filter(update -> update.kb().equals(kb))
-                .map(Journal.Update::atSeconds);
-        Stream<Long> ended = node.journal().events().stream()
-                .filter(event -> event.kb().equals(kb))
-                .filter(event -> List.of(
-                                Journal.Kind.FAILED, Journal.Kind.OFFER_IGNORED, Journal.Kind.INSTALLED_ALREADY)
-                        .contains(event.kind()))
-                .map(Journal.Event::atSeconds);
-        return Stream.of(installed, ended, downtimes.stream().map(Downtime::fromSeconds))
-                .flatMap(times -> times)
-                .filter(time -> time >= request.atSeconds())
-                .min(Comparator.naturalOrder())
-                .filter(time -> time > request.atSeconds())
-                .map(time -> period(Activity.INSTALLING, request.atSeconds(), time, kb));
-    }
-
-    /// A crash is in the node's downtimes. Any other fault shows once its delay has passed, if its update is still
-    /// there.
-    private static Optional<Instant> firstHarm(Node node, List<Downtime> downtimes, long endSeconds) {
+    /// A crash is among the downtimes. Any other fault shows once its delay has passed.
+    private static Optional<Instant> firstHarm(List<FaultPeriod> faults, List<Downtime> downtimes, long endSeconds) {
         Stream<Long> crashes = downtimes.stream()
-                .filter(down -> down.reason() == Downtime.Reason.STOP_ERROR)
+                .filter(down ->
+                        down.reason() == Downtime.Reason.STOP_ERROR || down.reason() == Downtime.Reason.BOOT_LOOP)
                 .map(Downtime::fromSeconds);
-        Stream<Long> symptoms = node.journal().updates().stream()
-                .flatMap(update -> node.updateFaults().stream()
-                        .filter(fault -> fault.kb().equals(update.kb()))
-                        .map(fault -> update.atSeconds() + fault.delay().toSeconds()))
-                .filter(time -> time < endSeconds
-                        && ActiveFault.of(node, time).stream()
-                                .anyMatch(fault -> fault.kind() != UpdateFault.Kind.STOP_ERROR));
+        Stream<Long> symptoms = faults.stream()
+                .filter(fault -> !fault.kind().stopsWindows())
+                .map(FaultPeriod::fromSeconds)
+                .filter(time -> time < endSeconds);
         return Stream.concat(crashes, symptoms).min(Comparator.naturalOrder()).map(Instant::ofEpochSecond);
     }
 

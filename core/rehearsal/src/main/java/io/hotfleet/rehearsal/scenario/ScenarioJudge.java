@@ -1,7 +1,5 @@
 package io.hotfleet.rehearsal.scenario;
 
-import io.hotfleet.domain.cluster.ClusterLoss;
-import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.fleet.FreezeCalendar;
@@ -13,10 +11,9 @@ import io.hotfleet.domain.message.ScenarioText;
 import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.inventory.Cluster;
-import io.hotfleet.node.workflow.NodeState;
-import io.hotfleet.planner.cluster.FleetOutages;
+import io.hotfleet.planner.ahead.MissingUpdate;
 import io.hotfleet.planner.cluster.Outage;
-import io.hotfleet.planner.cluster.OutageFigures;
+import io.hotfleet.rehearsal.scenario.ScenarioOutages.ServiceOutage;
 import io.hotfleet.rehearsal.scenario.ScenarioTerms.Member;
 import io.hotfleet.report.scenario.ClusterTimeline;
 import io.hotfleet.report.scenario.ScenarioVerdict.Finding;
@@ -26,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +31,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Computes the figures of a scenario that has ended, and compares them with its limits.
@@ -44,7 +45,8 @@ public final class ScenarioJudge {
 
     private final ScenarioTerms terms;
     private final Map<String, MachineLog> logs;
-    private final FleetOutages.Result outages;
+    private final ScenarioOutages outages;
+    private final Map<String, Message> engineCauses = new HashMap<>();
 
     /// @param weight what it adds to its figure
     private record Incident(Instant at, List<String> machines, long weight, Message message) {}
@@ -53,7 +55,7 @@ public final class ScenarioJudge {
     public record Judgement(
             Map<String, Long> figures, List<Finding> failures, List<Finding> notes, List<ClusterTimeline> clusters) {}
 
-    private ScenarioJudge(ScenarioTerms terms, Map<String, MachineLog> logs, FleetOutages.Result outages) {
+    private ScenarioJudge(ScenarioTerms terms, Map<String, MachineLog> logs, ScenarioOutages outages) {
         this.terms = terms;
         this.logs = logs;
         this.outages = outages;
@@ -61,21 +63,15 @@ public final class ScenarioJudge {
 
     /// @param logs of every machine, by its name
     /// @param witnessFailures those that events caused
-    public static Judgement judge(ScenarioTerms terms, Map<String, MachineLog> logs, List<Outage> witnessFailures) {
-        List<Outage> all = new ArrayList<>(witnessFailures);
-        logs.forEach((machine, log) -> log.downtimes()
-                .forEach(down -> all.add(Outage.ofMachine(
-                        machine,
-                        minute(down.fromSeconds()),
-                        minute(down.toSeconds()),
-                        down.reason().isOrderly()))));
-        FleetOutages.Result outages = FleetOutages.count(terms.layouts(), terms.groups(), all, Minutes.of(terms.end()));
-        return new ScenarioJudge(terms, logs, outages).judgement();
-    }
-
-    /// Outages are counted in whole minutes, rounded up as in the reports of simulated nodes.
-    public static long minute(long seconds) {
-        return seconds == NodeState.NEVER ? Minutes.NEVER : Minutes.notBefore(Instant.ofEpochSecond(seconds));
+    /// @param missing the engine's reasons; no figure depends on them
+    public static Judgement judge(
+            ScenarioTerms terms,
+            Map<String, MachineLog> logs,
+            List<Outage> witnessFailures,
+            List<MissingUpdate> missing) {
+        ScenarioJudge judge = new ScenarioJudge(terms, logs, new ScenarioOutages(terms, logs, witnessFailures));
+        missing.forEach(one -> one.machines().forEach(machine -> judge.engineCauses.put(machine, one.cause())));
+        return judge.judgement();
     }
 
     /// The first few names of a long list.
@@ -90,7 +86,7 @@ public final class ScenarioJudge {
     private Judgement judgement() {
         Map<String, Long> figures = new LinkedHashMap<>();
         List<Finding> failures = new ArrayList<>();
-        Set<Incident> named = new HashSet<>();
+        Set<Message> named = new HashSet<>();
         for (ScenarioFigure figure : ScenarioFigure.values()) {
             List<Incident> incidents =
                     incidents(figure).sorted(Comparator.comparing(Incident::at)).toList();
@@ -103,18 +99,25 @@ public final class ScenarioJudge {
                 if (sum > limit) {
                     Message text = ScenarioText.SCENARIO_EXCEEDED.of(figure.key(), value, limit, incident.message());
                     failures.add(Finding.of(figure.key(), incident.at(), incident.machines(), text));
-                    named.add(incident);
+                    named.add(incident.message());
                     break;
                 }
             }
         }
+        terms.faulty().stream()
+                .filter(this::matchesNoMachine)
+                .forEach(faulty -> failures.add(Finding.of(
+                        null,
+                        null,
+                        List.of(),
+                        ScenarioText.SCENARIO_FAULTY_UNMATCHED.of(faulty.place(), faulty.text()))));
         return new Judgement(
                 figures,
                 failures,
                 Stream.of(unlimitedHarm().stream(), otherOutages(named), poolNotes().stream())
                         .flatMap(notes -> notes)
                         .toList(),
-                terms.clusters().stream().map(this::timeline).toList());
+                terms.clusters().stream().map(outages::timeline).toList());
     }
 
     /// `harmed` has no default limit, because even the best policy lets a faulty update reach its pilots.
@@ -127,13 +130,32 @@ public final class ScenarioJudge {
     }
 
     /// The outages that no failure names, so that a scenario without a limit for them does not hide them.
-    private Stream<Finding> otherOutages(Set<Incident> named) {
-        return Stream.concat(incidents(ScenarioFigure.SERVICE_DOWN_MINUTES), incidents(ScenarioFigure.GROUPS_DOWN))
-                .filter(outage -> named.stream().noneMatch(one -> one.message().equals(outage.message())))
-                .sorted(Comparator.comparing(Incident::at))
-                .limit(OUTAGE_NOTES_MAX)
-                .map(outage -> Finding.of(
-                        null, outage.at(), outage.machines(), ScenarioText.SCENARIO_OUTAGE.of(outage.message())));
+    private Stream<Finding> otherOutages(Set<Message> named) {
+        Set<String> unjudged = new HashSet<>();
+        List<Finding> notes = new ArrayList<>();
+        for (ServiceOutage outage : outages.all()) {
+            boolean isJudged = terms.expect().keySet().stream().anyMatch(outage::countsFor);
+            // The headline takes its names from these notes, so the first of each subject is never omitted.
+            boolean isFirst = !isJudged && unjudged.add(outage.subject());
+            if (!named.contains(outage.message()) && (isFirst || notes.size() < OUTAGE_NOTES_MAX)) {
+                Message text = isJudged
+                        ? ScenarioText.SCENARIO_OUTAGE.of(outage.message())
+                        : ScenarioText.SCENARIO_OUTAGE_UNJUDGED.of(outage.message(), outage.subject());
+                notes.add(Finding.of(null, outage.loss().from(), outage.loss().machines(), text));
+            }
+        }
+        return notes.stream();
+    }
+
+    /// An update that a stopped rollout or a freeze has kept from its machines does match them.
+    private boolean matchesNoMachine(ScenarioTerms.FaultyTerm faulty) {
+        Set<String> candidates = Set.copyOf(faulty.machines());
+        return terms.machines().stream()
+                        .filter(machine -> candidates.contains(machine.name()))
+                        .noneMatch(machine -> lacksFixes(machine)
+                                || log(machine.name()).periods().stream()
+                                        .anyMatch(period -> faulty.kb().equals(period.kb())))
+                && (candidates.isEmpty() || harmed().isEmpty());
     }
 
     /// Without `storageResync`, the figures of a pool in which a node had an outage may be too low.
@@ -156,9 +178,12 @@ public final class ScenarioJudge {
 
     private Stream<Incident> incidents(ScenarioFigure figure) {
         return switch (figure) {
-            case QUORUM_LOSSES -> clustersByName().flatMap(this::quorumLosses);
-            case GROUPS_DOWN -> terms.groups().stream().flatMap(this::timesDown);
-            case SERVICE_DOWN_MINUTES -> clustersByName().flatMap(this::minutesWithoutService);
+            case QUORUM_LOSSES, GROUPS_DOWN ->
+                outages.all().stream()
+                        .filter(outage -> outage.countsFor(figure))
+                        .map(outage -> incident(outage, 1));
+            case SERVICE_DOWN_MINUTES -> minutesWithoutService();
+            case DOWN_AT_END -> downAtEnd().stream();
             case RESTARTS_PER_MACHINE ->
                 terms.machines().stream()
                         .map(this::restarts)
@@ -171,36 +196,26 @@ public final class ScenarioJudge {
         };
     }
 
-    /// Of two losses in the same minute, a rehearsal also names that of the first cluster by name.
-    private Stream<Cluster> clustersByName() {
-        return terms.clusters().stream().sorted(Comparator.comparing(Cluster::name));
-    }
-
-    private Stream<Incident> quorumLosses(Cluster cluster) {
-        return losses(cluster).stream()
-                .filter(loss -> loss.kind() == ClusterLoss.LossKind.QUORUM)
-                .map(loss -> new Incident(loss.from(), loss.down(), 1, loss.message(cluster.name())));
-    }
-
-    /// The losses of a cluster and of its pool may overlap, so each counts only the minutes that it adds.
-    private Stream<Incident> minutesWithoutService(Cluster cluster) {
+    /// The outages of a cluster, its pool and its availability groups may overlap, so each counts only the minutes that
+    /// it adds.
+    private Stream<Incident> minutesWithoutService() {
         List<Incident> incidents = new ArrayList<>();
-        Instant counted = Instant.EPOCH;
-        for (ClusterLoss loss : losses(cluster)) {
-            Instant from = Collections.max(List.of(counted, loss.from()));
-            counted = Collections.max(List.of(from, end(loss)));
-            long minutes = Duration.between(from, counted).toMinutes();
-            incidents.add(new Incident(loss.from(), loss.down(), minutes, loss.message(cluster.name())));
+        Map<String, Instant> counted = new HashMap<>();
+        for (ServiceOutage outage : outages.all()) {
+            if (outage.cluster() != null) {
+                Instant from = Collections.max(List.of(
+                        counted.getOrDefault(outage.cluster(), Instant.EPOCH),
+                        outage.loss().from()));
+                Instant to = Collections.max(List.of(from, outage.loss().to()));
+                counted.put(outage.cluster(), to);
+                incidents.add(incident(outage, Duration.between(from, to).toMinutes()));
+            }
         }
         return incidents.stream();
     }
 
-    private Stream<Incident> timesDown(MachineGroup group) {
-        return outages.groups().getOrDefault(group.name(), List.of()).stream().map(outage -> {
-            Instant at = Minutes.instant(outage.from());
-            Message text = ScenarioText.SCENARIO_GROUP_DOWN.of(at, group.name(), names(group.machines()));
-            return new Incident(at, group.machines(), 1, text);
-        });
+    private static Incident incident(ServiceOutage outage, long weight) {
+        return new Incident(outage.loss().from(), outage.loss().machines(), weight, outage.message());
     }
 
     private List<Incident> restarts(Member machine) {
@@ -208,7 +223,9 @@ public final class ScenarioJudge {
         for (Downtime down : log(machine.name()).downtimes()) {
             if (down.reason().isRestart()) {
                 Instant at = Instant.ofEpochSecond(down.fromSeconds());
-                Message text = ScenarioText.SCENARIO_RESTART.of(at, machine.name(), restarts.size() + 1);
+                Message text = ScenarioText.SCENARIO_CAUSE.of(
+                        ScenarioText.SCENARIO_RESTART.of(at, machine.name(), restarts.size() + 1),
+                        ScenarioOutages.text(down.reason()).of(machine.name()));
                 restarts.add(new Incident(at, List.of(machine.name()), 1, text));
             }
         }
@@ -224,7 +241,7 @@ public final class ScenarioJudge {
     /// A restart counts if any minute of it is outside the window, or inside a freeze.
     private Optional<Incident> outsideWindow(Member machine, Downtime restart, FreezeCalendar freezes) {
         long from = Minutes.of(Instant.ofEpochSecond(restart.fromSeconds()));
-        long to = Math.min(minute(restart.toSeconds()), Minutes.of(terms.end()));
+        long to = Math.min(Minutes.notBefore(restart.toSeconds()), Minutes.of(terms.end()));
         List<String> names = List.of(machine.name());
         MaintenanceWindow window = terms.window(machine);
         if (window != null) {
@@ -242,16 +259,75 @@ public final class ScenarioJudge {
         });
     }
 
+    private boolean lacksFixes(Member machine) {
+        return Collections.disjoint(
+                log(machine.name()).running(), terms.fixedBy().getOrDefault(machine.product(), List.of()));
+    }
+
     private Optional<Incident> notUpdated() {
-        List<String> machines = terms.machines().stream()
-                .filter(machine -> Collections.disjoint(
-                        log(machine.name()).running(), terms.fixedBy().getOrDefault(machine.product(), List.of())))
-                .map(Member::name)
-                .toList();
-        Message text = ScenarioText.SCENARIO_NOT_UPDATED.of(terms.end(), terms.lastMonth(), names(machines));
+        return atEnd(
+                this::lacksFixes,
+                names -> ScenarioText.SCENARIO_NOT_UPDATED.of(terms.end(), terms.lastMonth(), names),
+                this::whyNotUpdated);
+    }
+
+    private Optional<Incident> downAtEnd() {
+        Function<Member, Optional<Message>> cause = machine -> outages.whyDown(machine.name(), terms.end());
+        return atEnd(
+                machine -> cause.apply(machine).isPresent(),
+                names -> ScenarioText.SCENARIO_DOWN_AT_END.of(names, terms.end()),
+                cause);
+    }
+
+    /// One incident for all machines that end in some state, with their most common causes.
+    private Optional<Incident> atEnd(
+            Predicate<Member> state, UnaryOperator<Message> sentence, Function<Member, Optional<Message>> cause) {
+        List<Member> members = terms.machines().stream().filter(state).toList();
+        List<String> machines = members.stream().map(Member::name).toList();
+        Map<Message, List<String>> byCause = new LinkedHashMap<>();
+        members.forEach(machine -> cause.apply(machine)
+                .ifPresent(why -> byCause.computeIfAbsent(why, absent -> new ArrayList<>())
+                        .add(machine.name())));
+        Message text = sentence.apply(names(machines));
+        for (Map.Entry<Message, List<String>> one : byCause.entrySet().stream()
+                .sorted(Comparator.comparingInt(entry -> -entry.getValue().size()))
+                .limit(NAMES_SHOWN_MAX)
+                .toList()) {
+            text = one.getValue().equals(machines)
+                    ? ScenarioText.SCENARIO_CAUSE.of(text, one.getKey())
+                    : ScenarioText.SCENARIO_CAUSE_FOR.of(text, names(one.getValue()), one.getKey());
+        }
         return machines.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Incident(terms.end(), machines, machines.size(), text));
+    }
+
+    private Optional<Message> whyNotUpdated(Member machine) {
+        Optional<Message> known = Optional.ofNullable(engineCauses.get(machine.name()));
+        List<String> fixes = terms.fixedBy().getOrDefault(machine.product(), List.of());
+        boolean hasInstalled = log(machine.name()).periods().stream()
+                .anyMatch(period -> period.kb() != null && fixes.contains(period.kb()));
+        return outages.whyDown(machine.name(), terms.end())
+                .or(() -> known.filter(cause -> cause.is(ScenarioText.SCENARIO_NO_WINDOW))
+                        .flatMap(cause -> missedWindow(machine)))
+                .or(() -> known)
+                .or(() -> hasInstalled ? Optional.of(ScenarioText.SCENARIO_HOTPATCH_INACTIVE.of()) : Optional.empty());
+    }
+
+    /// The engine forgets an outage once it is over, although it may have cost a window.
+    private Optional<Message> missedWindow(Member machine) {
+        MaintenanceWindow window = terms.window(machine);
+        for (String peer : outages.withPeers(machine.name())) {
+            for (Downtime down : log(peer).downtimes().reversed()) {
+                long from = Minutes.notBefore(down.fromSeconds());
+                Instant open = Minutes.instant(
+                        window == null ? from : Math.max(from, window.at(from).start()));
+                if (down.reason() != Downtime.Reason.UPDATE && down.covers(open.getEpochSecond())) {
+                    return outages.whyDown(peer, open).map(why -> ScenarioText.SCENARIO_MISSED_WINDOW.of(why, open));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<Incident> harmed() {
@@ -264,44 +340,6 @@ public final class ScenarioJudge {
                 .min(Comparator.naturalOrder())
                 .map(at -> new Incident(
                         at, machines, machines.size(), ScenarioText.SCENARIO_HARMED.of(at, names(machines))));
-    }
-
-    private ClusterTimeline timeline(Cluster cluster) {
-        List<Outage> witnessDown = FleetOutages.allDown(
-                cluster.name(),
-                List.of(outages.witnesses().getOrDefault(cluster.name(), List.of())),
-                Minutes.of(terms.start()),
-                Minutes.of(terms.end()));
-        return new ClusterTimeline(
-                cluster.name(),
-                Objects.requireNonNullElse(cluster.witness(), "none"),
-                cluster.nodes().stream()
-                        .map(node -> new ClusterTimeline.Lane(node, log(node).periods()))
-                        .toList(),
-                witnessDown.stream()
-                        .map(outage -> new ClusterTimeline.Period(
-                                ClusterTimeline.Activity.DOWN,
-                                Minutes.instant(outage.from()),
-                                Minutes.instant(outage.to()),
-                                null))
-                        .toList(),
-                losses(cluster).stream()
-                        .map(loss -> new ClusterTimeline.Loss(
-                                loss.from(),
-                                end(loss),
-                                loss.kind() == ClusterLoss.LossKind.QUORUM,
-                                loss.down(),
-                                loss.witnessDown()))
-                        .toList());
-    }
-
-    private List<ClusterLoss> losses(Cluster cluster) {
-        OutageFigures figures = Objects.requireNonNull(outages.clusters().get(cluster.name()));
-        return figures.losses();
-    }
-
-    private Instant end(ClusterLoss loss) {
-        return loss.to() == null || loss.to().isAfter(terms.end()) ? terms.end() : loss.to();
     }
 
     private MachineLog log(String machine) {

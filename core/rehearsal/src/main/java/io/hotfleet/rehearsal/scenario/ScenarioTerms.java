@@ -1,5 +1,6 @@
 package io.hotfleet.rehearsal.scenario;
 
+import io.hotfleet.assessment.SimulatedStart;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.RegularOffer;
 import io.hotfleet.domain.catalog.Release;
@@ -7,6 +8,7 @@ import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.ScenarioFigure;
+import io.hotfleet.domain.fleet.UpdateFault;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.Fleet;
@@ -14,7 +16,9 @@ import io.hotfleet.inventory.FleetRings;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.Scenario;
 import io.hotfleet.planner.cluster.ClusterLayout;
+import io.hotfleet.planner.simulation.Hosting;
 import io.hotfleet.rehearsal.simulation.PlannerInput;
+import io.hotfleet.report.scenario.ScenarioVerdict;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.ArrayList;
@@ -23,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +46,17 @@ public record ScenarioTerms(
         List<Cluster> clusters,
         List<ClusterLayout> layouts,
         List<MachineGroup> groups,
-        Map<String, List<String>> fixedBy) {
+        Map<String, List<String>> fixedBy,
+        List<Hosting> hosts,
+        List<FaultyTerm> faulty) {
+    /// The terms of 0.5.0 have neither hosts nor faulty updates.
+    public ScenarioTerms {
+        hosts = Objects.requireNonNullElse(hosts, List.of());
+        faulty = Objects.requireNonNullElse(faulty, List.of());
+    }
+
+    /// @param machines those of its role and product that begin without it
+    public record FaultyTerm(String place, String text, String kb, List<String> machines) {}
 
     /// @param window its own or its cluster's; null if it has its ring's, or none
     public record Member(
@@ -69,14 +84,65 @@ public record ScenarioTerms(
                 scenario.to(),
                 scenario.seed(),
                 scenario.expect().isEmpty()
-                        ? new EnumMap<>(Map.of(ScenarioFigure.QUORUM_LOSSES, 0L, ScenarioFigure.GROUPS_DOWN, 0L))
+                        ? new EnumMap<>(Map.of(
+                                ScenarioFigure.QUORUM_LOSSES,
+                                0L,
+                                ScenarioFigure.GROUPS_DOWN,
+                                0L,
+                                ScenarioFigure.SERVICE_DOWN_MINUTES,
+                                0L))
                         : scenario.expect(),
                 policy,
                 members,
                 fleet.clusters(),
                 PlannerInput.layouts(fleet),
                 fleet.groups(),
-                fixedBy);
+                fixedBy,
+                PlannerInput.hosts(fleet),
+                scenario.faulty().stream()
+                        .map(faulty -> faultyTerm(faulty, fleet, catalogue))
+                        .toList());
+    }
+
+    private static FaultyTerm faultyTerm(Scenario.Faulty faulty, Fleet fleet, Catalogue catalogue) {
+        UpdateFault fault = UpdateFault.parse("faulty", faulty.text());
+        return new FaultyTerm(
+                faulty.place().toString(),
+                faulty.text(),
+                fault.kb(),
+                fleet.machines().stream()
+                        .filter(machine -> fault.affects(machine.facts().roles())
+                                && catalogue
+                                        .find(machine.facts().product(), fault.kb())
+                                        .isPresent()
+                                && !SimulatedStart.has(machine.facts(), fault.kb(), catalogue))
+                        .map(Machine::name)
+                        .toList());
+    }
+
+    /// The verdict of a run.
+    ///
+    /// @param judgement without figures while the scenario runs
+    public ScenarioVerdict verdict(String fleet, long run, Instant reached, ScenarioJudge.Judgement judgement) {
+        boolean finished = !judgement.figures().isEmpty();
+        Map<String, Long> limits = new TreeMap<>();
+        expect.forEach((figure, limit) -> limits.put(figure.key(), limit));
+        return new ScenarioVerdict(
+                fleet,
+                run,
+                finished,
+                finished ? judgement.failures().isEmpty() : null,
+                start,
+                end,
+                finished ? end : reached,
+                zone(),
+                seed,
+                machines.size(),
+                judgement.figures(),
+                limits,
+                judgement.failures(),
+                judgement.notes(),
+                judgement.clusters());
     }
 
     /// Null for any time.

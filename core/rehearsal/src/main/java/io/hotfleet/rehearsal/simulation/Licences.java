@@ -23,9 +23,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
 
 /// What licensing-service keeps for a rehearsal: the timeline of each machine's facts. Machines with the same history
 /// share one timeline, whose entitlement and cost are computed once. A machine is its index in the fleet.
+@NullMarked
 public final class Licences {
     private final Period period;
     private final Account[] accounts;

@@ -8,6 +8,7 @@ import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.track.Standing;
 import io.hotfleet.inventory.Cluster;
+import io.hotfleet.inventory.FailureDomain;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.planner.cluster.ClusterLayout;
@@ -30,9 +31,11 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// Translates a fleet file into the planner's types, as the requests to patch-service do.
+@NullMarked
 public final class PlannerInput {
     private PlannerInput() {}
 
@@ -64,7 +67,24 @@ public final class PlannerInput {
     }
 
     public static List<Hosting> hosts(Fleet fleet) {
-        return List.of();
+        List<Hosting> hosts = new ArrayList<>();
+        for (FailureDomain domain : fleet.failsTogether()) {
+            String host = domain.host();
+            if (host != null) {
+                boolean isClustered = fleet.clusters().stream()
+                        .anyMatch(cluster ->
+                                cluster.nodes().size() > 1 && cluster.nodes().contains(host));
+                hosts.add(new Hosting(
+                        host,
+                        isClustered,
+                        domain.machines(),
+                        fleet.clusters().stream()
+                                .filter(cluster -> domain.witnesses().contains(cluster.name()))
+                                .map(Cluster::nodes)
+                                .toList()));
+            }
+        }
+        return hosts;
     }
 
     /// A hotpatching fleet whose machines keep the facts that they begin with.

@@ -178,6 +178,13 @@ class StrategyRun implements Conditions, VirtualTime.Observer {
         }
     }
 
+    @Override
+    public void began(SimulatedMachine machine, AgentJob job) {
+        if (job.command() == null) {
+            fleet.occupy(machine.number(), job.end());
+        }
+    }
+
     /// An installation by hand is repeated after the outage that has interrupted it.
     @Override
     public void abandoned(SimulatedMachine machine, AgentJob job) {

@@ -48,7 +48,7 @@ class ScenarioJudgeTest {
         ordered("sql-2", "17T22:52", "17T23:00");
 
         assertThat(judge().failures()).isEmpty();
-        assertThat(judge().figures()).hasSize(7).containsEntry("restartsPerMachine", 1L);
+        assertThat(judge().figures()).hasSize(8).containsEntry("restartsPerMachine", 1L);
     }
 
     @Test
@@ -127,7 +127,7 @@ class ScenarioJudgeTest {
         assertFails("harmed", 1, "18T01:00", "dc-2");
         assertThat(judge().notes()).isEmpty();
 
-        Judgement withoutLimit = ScenarioJudge.judge(terms(FILE.replace(", harmed: 0", "")), logs, witness);
+        Judgement withoutLimit = ScenarioJudge.judge(terms(FILE.replace(", harmed: 0", "")), logs, witness, List.of());
         assertThat(withoutLimit.failures()).isEmpty();
         assertThat(withoutLimit.notes())
                 .extracting(Finding::text)
@@ -140,14 +140,15 @@ class ScenarioJudgeTest {
     void aFileWithoutLimitsStillFailsOnALostQuorum() {
         ScenarioTerms terms = terms(FILE.substring(0, FILE.indexOf("  expect:")));
         terms.machines().forEach(machine -> log(machine.name()));
-        assertThat(ScenarioJudge.judge(terms, logs, witness).failures()).isEmpty();
+        assertThat(ScenarioJudge.judge(terms, logs, witness, List.of()).failures())
+                .isEmpty();
 
         down("sql-1", "18T10:00", "18T11:00", Reason.OFFLINE);
         down("sql-2", "18T10:00", "18T11:00", Reason.OFFLINE);
 
-        assertThat(ScenarioJudge.judge(terms, logs, witness).failures())
+        assertThat(ScenarioJudge.judge(terms, logs, witness, List.of()).failures())
                 .extracting(Finding::figure)
-                .containsExactly("quorumLosses");
+                .containsExactly("quorumLosses", "serviceDownMinutes");
     }
 
     @Test
@@ -191,7 +192,7 @@ class ScenarioJudgeTest {
     private Judgement judge() {
         ScenarioTerms terms = terms(FILE);
         terms.machines().forEach(machine -> log(machine.name()));
-        return ScenarioJudge.judge(terms, logs, witness);
+        return ScenarioJudge.judge(terms, logs, witness, List.of());
     }
 
     private static ScenarioTerms terms(String yaml) {

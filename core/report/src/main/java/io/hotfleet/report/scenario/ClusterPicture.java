@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -90,9 +91,14 @@ final class ClusterPicture {
         if (cluster.losses().isEmpty()) {
             return "<span>" + tr("It served throughout.") + "</span>";
         }
-        Duration down = cluster.losses().stream()
-                .map(loss -> Duration.between(loss.from(), loss.to()))
-                .reduce(Duration.ZERO, Duration::plus);
+        // The losses of the quorum, the pool and availability groups can overlap.
+        Duration down = Duration.ZERO;
+        Instant counted = Instant.EPOCH;
+        for (Loss loss : cluster.losses()) {
+            Instant from = Collections.max(List.of(counted, loss.from()));
+            counted = Collections.max(List.of(from, loss.to()));
+            down = down.plus(Duration.between(from, counted));
+        }
         return "<strong>" + tr("Out of service: %s.", TimeText.of(down, Language.locale())) + "</strong>";
     }
 
@@ -179,6 +185,7 @@ final class ClusterPicture {
     static String bar(TimeAxis axis, Instant from, Instant to, Activity activity, int row, String title) {
         int height =
                 switch (activity) {
+                    case DRAINING -> 2;
                     case INSTALLING -> 6;
                     case RESTARTING -> 12;
                     case DOWN -> 18;
@@ -188,6 +195,7 @@ final class ClusterPicture {
 
     static String name(Activity activity) {
         return switch (activity) {
+            case DRAINING -> tr("draining");
             case INSTALLING -> tr("installing");
             case RESTARTING -> tr("restarting or shut down");
             case DOWN -> tr("down after a failure");
@@ -207,6 +215,9 @@ final class ClusterPicture {
             absent.addFirst(tr("Witness"));
         }
         String names = Words.names(absent, NAMES_MAX);
+        if (loss.group() != null) {
+            return escaped(tr("Availability group %s down %s. Unavailable: %s.", loss.group(), when, names));
+        }
         return escaped(
                 loss.quorum()
                         ? tr("Quorum lost %s. Unavailable: %s.", when, names)

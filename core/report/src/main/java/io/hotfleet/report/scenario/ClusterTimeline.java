@@ -43,6 +43,8 @@ public record ClusterTimeline(
 
     @Schema(name = "TimelineActivity")
     public enum Activity {
+        /// The node is up, and moves its roles away.
+        DRAINING,
         /// The node is up, and installs an update.
         INSTALLING,
         /// It has left in order: it restarts or is shut down.
@@ -59,12 +61,17 @@ public record ClusterTimeline(
             @Schema(description = "The end, at the latest that of the scenario.")
             Instant to,
 
-            @Schema(description = "Whether quorum was lost. If not, a storage pool or all nodes were down.")
+            @Schema(description = "Whether quorum was lost. If not, a storage pool or an availability group was down.")
             boolean quorum,
 
             @Schema(description = "The nodes that were down at its beginning.")
             List<String> machines,
 
             @Schema(description = "Whether the witness was unavailable at its beginning.")
-            boolean witnessDown) {}
+            boolean witnessDown,
+
+            @Schema(description = "The availability group whose replicas were all down, if that is the loss.")
+            @JsonInclude(JsonInclude.Include.NON_NULL)
+            @Nullable
+            String group) {}
 }

@@ -1,6 +1,7 @@
 package io.hotfleet.report.scenario;
 
 import io.hotfleet.domain.fleet.ScenarioFigure;
+import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.ScenarioText;
 import io.hotfleet.domain.message.TimeText;
@@ -14,7 +15,6 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /// A verdict in words and tables that fit on one screen, in the language that is being rendered.
 public record ScenarioSections(ScenarioVerdict result) {
@@ -30,10 +30,21 @@ public record ScenarioSections(ScenarioVerdict result) {
             return List.of(text(ScenarioText.SCENARIO_RUNNING.of(result.at())));
         }
         int failures = result.failures().size();
-        if (failures > 0) {
-            return List.of(text(ScenarioText.SCENARIO_FAILED.of(result.machines(), result.seed(), failures)));
-        }
-        return List.of(text(ScenarioText.SCENARIO_PASSED.of(result.machines(), result.seed())));
+        Message headline = failures > 0
+                ? ScenarioText.SCENARIO_FAILED.of(result.machines(), result.seed(), failures)
+                : ScenarioText.SCENARIO_PASSED.of(result.machines(), result.seed());
+        List<String> unjudged = result.notes().stream()
+                .map(ScenarioVerdict.Finding::message)
+                .filter(note -> note.is(ScenarioText.SCENARIO_OUTAGE_UNJUDGED))
+                .map(note -> note.arguments().getLast().toString())
+                .distinct()
+                .toList();
+        return List.of(text(
+                unjudged.isEmpty()
+                        ? headline
+                        : CommonText.SPACED.of(
+                                headline,
+                                ScenarioText.SCENARIO_UNJUDGED.of(String.join(", ", unjudged), unjudged.size()))));
     }
 
     public List<Section> sections() {
@@ -53,7 +64,11 @@ public record ScenarioSections(ScenarioVerdict result) {
     private Section.Table figures() {
         List<Row> rows = new ArrayList<>();
         for (ScenarioFigure figure : ScenarioFigure.values()) {
-            long value = Objects.requireNonNull(result.figures().get(figure.key()));
+            Long value = result.figures().get(figure.key());
+            if (value == null) {
+                // The verdict was stored before this figure existed.
+                continue;
+            }
             Long limit = result.expect().get(figure.key());
             String meaning = text(meaning(figure).of());
             if (limit == null) {
@@ -80,6 +95,7 @@ public record ScenarioSections(ScenarioVerdict result) {
             case RESTARTS_PER_MACHINE -> ScenarioText.SCENARIO_COUNTS_RESTARTS;
             case RESTARTS_OUTSIDE_WINDOWS -> ScenarioText.SCENARIO_COUNTS_OUTSIDE;
             case NOT_UPDATED -> ScenarioText.SCENARIO_COUNTS_NOT_UPDATED;
+            case DOWN_AT_END -> ScenarioText.SCENARIO_COUNTS_DOWN;
             case HARMED -> ScenarioText.SCENARIO_COUNTS_HARMED;
         };
     }

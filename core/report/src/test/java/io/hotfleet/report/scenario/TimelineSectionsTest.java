@@ -33,7 +33,7 @@ class TimelineSectionsTest {
                     new Lane("sql-1", List.of(period(INSTALLING, 0, 20), period(RESTARTING, 20, 30))),
                     new Lane("sql-2", List.of(period(DOWN, 21, 27)))),
             List.of(),
-            List.of(new Loss(minute(21), minute(27), true, List.of("sql-1", "sql-2"), false)));
+            List.of(new Loss(minute(21), minute(27), true, List.of("sql-1", "sql-2"), false, null)));
 
     @Test
     void minutesOfOneNightAreEnlargedWithinAYear() {
@@ -72,7 +72,7 @@ class TimelineSectionsTest {
         List<ClusterTimeline> clusters = new ArrayList<>(
                 IntStream.range(0, 309).mapToObj(i -> year("c" + i, List.of())).toList());
         Instant late = minute(330 * DAY + 21);
-        clusters.add(year("unlucky", List.of(new Loss(late, late.plusSeconds(60), false, List.of("n1"), true))));
+        clusters.add(year("unlucky", List.of(new Loss(late, late.plusSeconds(60), false, List.of("n1"), true, null))));
 
         String html = page(clusters);
 
@@ -91,7 +91,7 @@ class TimelineSectionsTest {
     void namesStayText() {
         String name = "<i>'x'&";
         Lane lane = new Lane(name, List.of(new Period(INSTALLING, NIGHT, minute(1), name)));
-        Loss loss = new Loss(NIGHT, minute(1), true, List.of(name), false);
+        Loss loss = new Loss(NIGHT, minute(1), true, List.of(name), false, null);
 
         assertThat(page(List.of(new ClusterTimeline(name, name, List.of(lane), List.of(), List.of(loss)))))
                 .contains("&lt;i>&#39;x&#39;&amp;")

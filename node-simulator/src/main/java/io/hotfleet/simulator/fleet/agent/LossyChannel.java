@@ -62,6 +62,11 @@ final class LossyChannel {
         }
     }
 
+    /// Whether a node with these faults may have to repeat a report.
+    static boolean losesReports(Map<Fault, Integer> faults) {
+        return faults.containsKey(Fault.REPORT_LOST) || faults.containsKey(Fault.REPORT_REORDERED);
+    }
+
     /// What arrives in this exchange.
     Arrival arrive() {
         Arrival arrival = new Arrival(List.copyOf(arriving), late);

@@ -1,9 +1,11 @@
 package io.hotfleet.simulator.fleet.agent;
 
+import io.hotfleet.node.protocol.UpdateCommand;
 import io.hotfleet.postgres.Statements;
 import io.vertx.sqlclient.Row;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -18,6 +20,8 @@ class NodeLinks {
 
     private static final String DUE =
             "select node, due_seconds from live_link where fleet = $1 and due_seconds is not null";
+    private static final String LAST_REPORTS =
+            "select node, told from live_link where fleet = $1 and node = any($2) and not away";
 
     private static final String WAKE = """
             insert into live_link (fleet, node, seq, told, due_seconds) select $1, unnest($2::text[]), 0, '', $3
@@ -45,6 +49,18 @@ class NodeLinks {
         Map<String, Long> due = new HashMap<>();
         sql.query(DUE, fleet).forEach(row -> due.put(row.getString(0), row.getLong(1)));
         return due;
+    }
+
+    /// The nodes that are up, and whose last report was not about their command.
+    List<String> silentAbout(long fleet, List<UpdateCommand> commands) {
+        Map<String, Long> ids = new HashMap<>();
+        commands.forEach(command -> ids.put(command.machine(), command.id()));
+        return ids.isEmpty()
+                ? List.of()
+                : sql.query(LAST_REPORTS, fleet, ids.keySet().toArray(String[]::new)).stream()
+                        .filter(row -> !row.getString(1).startsWith(ids.get(row.getString(0)) + " "))
+                        .map(row -> row.getString(0))
+                        .toList();
     }
 
     /// The nodes stay due until they are put to [#sleep], so a turn that fails is made up for.

@@ -98,6 +98,10 @@ class NodePresence {
     }
 
     static UpdateReport online(String name, int seq, Instant at, Node node) {
+        return state(Outcome.ONLINE, name, seq, at, node);
+    }
+
+    static UpdateReport state(Outcome outcome, String name, int seq, Instant at, Node node) {
         Counters memory = MemoryView.counters(node.memory());
         return new UpdateReport(
                 name,
@@ -105,7 +109,7 @@ class NodePresence {
                 at,
                 0,
                 null,
-                Outcome.ONLINE,
+                outcome,
                 null,
                 0,
                 0,

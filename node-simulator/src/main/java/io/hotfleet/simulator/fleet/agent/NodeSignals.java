@@ -1,6 +1,5 @@
 package io.hotfleet.simulator.fleet.agent;
 
-import io.hotfleet.domain.fleet.UpdateFault;
 import io.hotfleet.health.Hours;
 import io.hotfleet.node.signal.SimulatedSignals;
 import io.hotfleet.node.workflow.Node;
@@ -54,7 +53,7 @@ class NodeSignals {
         SimulatedFleet fleet = present.fleet();
         int end = Hours.of(Instant.ofEpochSecond(present.nowSeconds()));
         int from = Math.max(Hours.of(since), end - Hours.WEEK);
-        boolean faulty = fleet.faults().stream().anyMatch(fault -> fault.kind() != UpdateFault.Kind.STOP_ERROR);
+        boolean faulty = fleet.faults().stream().anyMatch(fault -> !fault.kind().stopsWindows());
         if (from >= end) {
             return;
         }

@@ -1,13 +1,17 @@
 package io.hotfleet.simulator.fleet.agent;
 
 import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.simulation.Downtime;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.node.protocol.UpdateCommand;
 import io.hotfleet.node.protocol.UpdateReport;
 import io.hotfleet.node.protocol.UpdateReport.Outcome;
+import io.hotfleet.node.signal.FaultPeriod;
 import io.hotfleet.node.workflow.Fault;
 import io.hotfleet.node.workflow.Node;
 import io.hotfleet.node.workflow.NodeState;
+import io.hotfleet.planner.round.NextChange;
 import io.hotfleet.rest.client.CallRefused;
 import io.hotfleet.simulator.client.Batches;
 import io.hotfleet.simulator.client.LiveFeed;
@@ -32,6 +36,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.NullMarked;
 
@@ -93,7 +98,12 @@ class NodeWatch {
             open.forEach(command -> commanded.add(command.machine()));
             SortedSet<String> names = new TreeSet<>(commanded);
             names.addAll(due.keySet());
-            names.removeIf(node -> due.getOrDefault(node, 0L) > present.nowSeconds());
+            names.removeIf(node -> !isDue(node));
+            // A node that is due only later, for a crash or to free old code, still hears a new command.
+            names.addAll(links.silentAbout(fleet, open));
+            open.stream()
+                    .filter(command -> command.at().getEpochSecond() >= present.nowSeconds() - MINUTE_SECONDS)
+                    .forEach(command -> names.add(command.machine()));
             inputs.forEach(input -> names.add(input.key().node()));
             names.removeIf(node -> present.fleet().find(node).isEmpty());
             Map<String, List<InputForm>> fresh = inputs.stream()
@@ -119,6 +129,11 @@ class NodeWatch {
         public boolean hears(String node) {
             NodeLinks.Link link = awake.get(node);
             return link != null && !link.presence().away();
+        }
+
+        @Override
+        public boolean isDue(String node) {
+            return due.getOrDefault(node, 0L) <= present.nowSeconds();
         }
 
         /// Returns when one of the share's nodes has something to do next.
@@ -162,6 +177,10 @@ class NodeWatch {
             // After VBS is switched on, licensing-service may have what a file has declared in advance.
             if (vbs.equals(known)
                     && inputs.stream().noneMatch(input -> input.type() == InputForm.Type.VBS && input.on())) {
+                if (news.changes().isEmpty() && !commanded.contains(name) && due.containsKey(name)) {
+                    // It may have freed old code.
+                    reports.add(NodePresence.state(Outcome.PROGRESS, name, number(name), present.now(), node));
+                }
                 return new NodeLinks.Link(news.after(), link.vbs());
             }
             change(name, Fact.VBS, vbs);
@@ -183,16 +202,29 @@ class NodeWatch {
                 return now + 1;
             }
             if (ReportDraft.isUnderWay(node.state()) || node.willCrash()) {
-                long check = RestartChecks.lastCheckSeconds(present, node);
-                return check > now ? Math.min(check, node.nextDueSeconds()) : node.nextDueSeconds();
+                return node.nextDueSeconds();
             }
-            boolean mayBeLost = commanded.contains(name)
-                    && (node.faults().containsKey(Fault.REPORT_LOST)
-                            || node.faults().containsKey(Fault.REPORT_REORDERED));
+            boolean mayBeLost = commanded.contains(name) && LossyChannel.losesReports(node.faults());
             // The result is repeated, with pauses that double.
             return mayBeLost && present.fleet().script().isPresent()
                     ? now + Math.max(MINUTE_SECONDS, now - node.state().sinceSeconds())
-                    : 0;
+                    : nextQuietChange(node);
+        }
+
+        /// When the node leaves its cluster, or has freed old code. A scenario reports the latter once a day, in a step
+        /// that it takes anyway.
+        private long nextQuietChange(Node node) {
+            long freed = Minutes.notBefore(node.memory().nextReleaseSeconds());
+            long reported = present.fleet()
+                    .script()
+                    .map(script -> Math.min(NextChange.dailyVerdict(freed - 1), Minutes.of(script.until())))
+                    .orElse(freed);
+            return Stream.concat(
+                            Stream.of(Minutes.seconds(reported)).filter(_ -> freed < Minutes.NEVER),
+                            FaultPeriod.absences(node).stream().map(Downtime::fromSeconds))
+                    .filter(at -> at > present.nowSeconds())
+                    .min(Long::compare)
+                    .orElse(0L);
         }
 
         private void change(String node, Fact fact, String value) {

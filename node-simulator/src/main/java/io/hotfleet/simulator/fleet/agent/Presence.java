@@ -2,6 +2,7 @@ package io.hotfleet.simulator.fleet.agent;
 
 import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.node.workflow.Journal.Cause;
+import io.hotfleet.planner.simulation.AgentLink;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -52,9 +53,6 @@ record Presence(boolean away, int transitions, long watchedSeconds) {
     }
 
     private static Cause cause(Downtime.Reason reason) {
-        if (reason.isOrderly()) {
-            return Cause.CLEAN;
-        }
-        return reason == Downtime.Reason.STOP_ERROR ? Cause.STOP_ERROR : Cause.POWER_LOSS;
+        return Cause.valueOf(AgentLink.cause(reason).name());
     }
 }

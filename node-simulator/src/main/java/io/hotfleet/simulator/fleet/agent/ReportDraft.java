@@ -10,6 +10,8 @@ import io.hotfleet.node.workflow.Journal.How;
 import io.hotfleet.node.workflow.Journal.Update;
 import io.hotfleet.node.workflow.Node;
 import io.hotfleet.node.workflow.NodeState;
+import io.hotfleet.planner.intake.NotOffered;
+import io.hotfleet.planner.simulation.AgentAnswer;
 import io.hotfleet.simulator.fleet.FleetService.Present;
 import java.util.Optional;
 
@@ -21,17 +23,21 @@ record ReportDraft(Outcome outcome, String state, int installSeconds, int downSe
 
     private static final int MINUTE_SECONDS = 60;
 
-    /// Like the real agent, a node does not begin an installation on a full disk.
-    static final ReportDraft DISK_FULL = new ReportDraft(Outcome.DEFERRED, "the disk is full", 0, 0, "DISK_FULL");
-
-    static final ReportDraft HALTED = deferred("a block, hold or freeze has stopped the command");
-
     ReportDraft(Outcome outcome, String state, int installSeconds, int downSeconds) {
         this(outcome, state, installSeconds, downSeconds, null);
     }
 
-    static ReportDraft deferred(String why) {
-        return new ReportDraft(Outcome.DEFERRED, why, 0, 0);
+    /// What the source offers instead is sent in the text, which every version of patch-service reads.
+    static ReportDraft of(AgentAnswer answer) {
+        String state = answer.offered() == null
+                ? answer.state()
+                : NotOffered.COMPLETE_SEARCH + String.join(", ", answer.offered());
+        return new ReportDraft(
+                Outcome.valueOf(answer.outcome().name()),
+                state,
+                0,
+                0,
+                answer.code() == null ? null : answer.code().name());
     }
 
     /// @param why in one word

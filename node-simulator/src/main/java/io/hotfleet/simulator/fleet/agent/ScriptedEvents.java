@@ -1,18 +1,23 @@
 package io.hotfleet.simulator.fleet.agent;
 
-import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.node.protocol.UpdateReport;
+import io.hotfleet.node.signal.FaultPeriod;
 import io.hotfleet.node.workflow.NodeState;
+import io.hotfleet.planner.simulation.Hosting;
+import io.hotfleet.planner.simulation.UpdateWork;
+import io.hotfleet.rehearsal.scenario.ScenarioScript.Event;
+import io.hotfleet.rehearsal.scenario.ScenarioScript.Kind;
+import io.hotfleet.rehearsal.scenario.ScenarioScript.Occurrence;
 import io.hotfleet.simulator.client.LiveFeed;
 import io.hotfleet.simulator.fleet.FleetService.Present;
 import io.hotfleet.simulator.fleet.ScenarioProgress;
-import io.hotfleet.simulator.fleet.ScenarioProgress.Occurrence;
-import io.hotfleet.simulator.fleet.ScenarioScript.Event;
-import io.hotfleet.simulator.fleet.ScenarioScript.Kind;
 import io.hotfleet.simulator.fleet.node.FactInputs;
 import io.hotfleet.simulator.fleet.node.InputForm;
 import io.hotfleet.simulator.fleet.node.InputLog;
+import io.hotfleet.simulator.fleet.node.NodeCache;
 import io.hotfleet.simulator.fleet.sharding.Shard;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
@@ -32,8 +37,11 @@ class ScriptedEvents {
     private final InputLog log;
     private final NodeFacts facts;
     private final LiveFeed feed;
+    private final NodeCache nodes;
 
-    ScriptedEvents(ScenarioProgress scenario, InputLog log, NodeFacts facts, @RestClient LiveFeed feed) {
+    ScriptedEvents(
+            ScenarioProgress scenario, InputLog log, NodeFacts facts, NodeCache nodes, @RestClient LiveFeed feed) {
+        this.nodes = nodes;
         this.scenario = scenario;
         this.log = log;
         this.facts = facts;
@@ -58,17 +66,64 @@ class ScriptedEvents {
             for (int i = 0; i < inputs.size(); i++) {
                 String key = "scenario event %d %s %d"
                         .formatted(moment.occurrence().number(), moment.begins() ? "begins" : "ends", i);
-                for (String node : own) {
-                    log.append(new InputLog.Key(fleet, node), moment.atSeconds(), inputs.get(i), key, true);
+                for (String node : event.machines()) {
+                    if (share.has(fleet, node) || present.fleet().isShared(node)) {
+                        append(present, node, moment.atSeconds(), inputs.get(i), key);
+                    }
                 }
             }
-            if (event.kind() == Kind.FACTS && moment.begins()) {
-                facts.change(present, own, FactChanges.fromJson(event.facts()));
+            if (event.kind() == Kind.FACTS
+                    && moment.begins()
+                    && !event.declaredFacts().isEmpty()) {
+                facts.change(present, own, event.declaredFacts());
             } else if (event.kind() == Kind.WITNESS_OFFLINE
                     && own.contains(event.machines().getFirst())) {
                 reportWitness(present, event.machines().getFirst(), moment.atSeconds());
             }
         }
+        present.fleet().hosts().forEach(hosting -> followHost(present, share, sinceSeconds, hosting));
+    }
+
+    private void append(Present present, String node, long atSeconds, InputForm input, String key) {
+        InputForm paced = input;
+        if (input.type() == InputForm.Type.OFFER) {
+            Release release = present.fleet()
+                    .releases()
+                    .require(present.fleet().find(node).orElseThrow().product(), input.kb());
+            paced = input.taking(
+                    present.fleet().durations().of(node, UpdateWork.byHand(release, !release.patchesInMemory())));
+            scenario.installing(present, node, atSeconds);
+        }
+        log.append(new InputLog.Key(present.fleet().number(), node), atSeconds, paced, key, true);
+    }
+
+    /// The newest downtime goes first, so that guests stay off between two that follow each other.
+    private void followHost(Present present, Shard share, long sinceSeconds, Hosting hosting) {
+        long fleet = present.fleet().number();
+        for (Downtime down : stops(present, hosting).reversed()) {
+            for (InputForm.Type change : List.of(InputForm.Type.OFFLINE, InputForm.Type.ONLINE)) {
+                long at = change == InputForm.Type.OFFLINE ? down.fromSeconds() : down.toSeconds();
+                // A command that is only a restart takes its node down at the end of the last step.
+                if (at < sinceSeconds || at > present.nowSeconds()) {
+                    continue;
+                }
+                String key = "scenario event of host %s %s %d %s"
+                        .formatted(hosting.host(), down.reason(), down.fromSeconds(), change);
+                hosting.guests().stream()
+                        .filter(guest -> share.has(fleet, guest))
+                        .forEach(guest -> append(present, guest, at, InputForm.of(change), key));
+                hosting.witnessed().stream()
+                        .map(List::getFirst)
+                        .filter(node -> at > sinceSeconds && share.has(fleet, node))
+                        .forEach(node -> reportWitness(present, node, at));
+            }
+        }
+    }
+
+    private List<Downtime> stops(Present present, Hosting hosting) {
+        return nodes.now(present, present.fleet().find(hosting.host()).orElseThrow(), FaultPeriod::absences).stream()
+                .filter(hosting::stopsGuests)
+                .toList();
     }
 
     /// When the next event begins or ends, as far as that is known.
@@ -81,7 +136,12 @@ class ScriptedEvents {
     }
 
     private void reportWitness(Present present, String node, long atSeconds) {
-        String code = scenario.lacksWitness(present, node, atSeconds) ? "WITNESS_OFFLINE" : "WITNESS_ONLINE";
+        boolean isHostDown = present.fleet().hosts().stream()
+                .filter(hosting -> hosting.witnessed().stream().anyMatch(cluster -> cluster.contains(node)))
+                .flatMap(hosting -> stops(present, hosting).stream())
+                .anyMatch(down -> down.covers(atSeconds));
+        String code =
+                isHostDown || scenario.lacksWitness(present, node, atSeconds) ? "WITNESS_OFFLINE" : "WITNESS_ONLINE";
         int seq = log.nextReport(new InputLog.Key(present.fleet().number(), node), code, true)
                 .orElseThrow();
         feed.report(
@@ -106,7 +166,8 @@ class ScriptedEvents {
             case RESTART -> List.of(InputForm.of(InputForm.Type.RESTART));
             case FAULT -> List.of(InputForm.fault(event.fault(), event.value()));
             case HEAL -> List.of(InputForm.heal(event.fault()));
-            case INSTALL -> List.of(InputForm.offer(String.valueOf(event.facts().get(Fact.KB.json()))));
+            case INSTALL -> List.of(InputForm.offer(event.installedKb()));
+            case LICENCE_ENDS -> List.of(InputForm.of(InputForm.Type.ENTITLEMENT));
             case FACTS -> FactInputs.of(FactChanges.fromJson(event.facts()).values());
             case WITNESS_OFFLINE -> List.of();
         };
@@ -116,7 +177,7 @@ class ScriptedEvents {
         return switch (event.kind()) {
             case OFFLINE, SHUTDOWN -> List.of(InputForm.of(InputForm.Type.ONLINE));
             case FAULT -> List.of(InputForm.heal(event.fault()));
-            case RESTART, HEAL, INSTALL, FACTS, WITNESS_OFFLINE -> List.of();
+            case RESTART, HEAL, INSTALL, FACTS, WITNESS_OFFLINE, LICENCE_ENDS -> List.of();
         };
     }
 }

@@ -61,12 +61,11 @@ class ShareTurns {
         boolean added = isNew && present.fleet().script().isEmpty();
         signals.send(present, share, added ? Instant.EPOCH : Instant.ofEpochSecond(held.reportedSeconds()));
         memory.introduced.add(share);
-        events.carryOut(present, share, held.reportedSeconds());
         if (withOthers || !memory.searches.isEmpty()) {
             offers.send(present, share, memory.searches);
         }
         NodeWatch.Turn turn = watch.turn(present, share);
-        agent.exchange(present, share, turn);
+        agent.exchange(present, share, turn, () -> events.carryOut(present, share, held.reportedSeconds()));
         long next = turn.end();
         // The turn may have begun a restart that an event waits for.
         return new Progress(present.nowSeconds(), Math.min(next, events.next(present)));

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.partitioningBy;
 import static java.util.stream.Collectors.toSet;
 
 import io.hotfleet.domain.simulation.Downtime;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.node.memory.MemoryView;
 import io.hotfleet.node.memory.MemoryView.Counters;
 import io.hotfleet.node.protocol.UpdateCommand;
@@ -12,12 +13,14 @@ import io.hotfleet.node.workflow.Fault;
 import io.hotfleet.node.workflow.Node;
 import io.hotfleet.node.workflow.NodeState;
 import io.hotfleet.node.workflow.Offer.SignatureCheck;
+import io.hotfleet.planner.simulation.AgentAnswer;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import io.hotfleet.rest.client.CallRefused;
 import io.hotfleet.simulator.client.LiveFeed;
 import io.hotfleet.simulator.client.LiveFeed.CommandPage;
+import io.hotfleet.simulator.client.LiveFeed.Halted;
 import io.hotfleet.simulator.client.LiveFeed.Taken;
 import io.hotfleet.simulator.fleet.AttachedFleets;
 import io.hotfleet.simulator.fleet.FleetService;
@@ -25,24 +28,22 @@ import io.hotfleet.simulator.fleet.FleetService.Present;
 import io.hotfleet.simulator.fleet.SimulatedFleet;
 import io.hotfleet.simulator.fleet.SimulatedFleet.Place;
 import io.hotfleet.simulator.fleet.agent.LossyChannel.Arrival;
-import io.hotfleet.simulator.fleet.node.InputForm;
 import io.hotfleet.simulator.fleet.node.InputLog;
 import io.hotfleet.simulator.fleet.node.InputLog.Key;
 import io.hotfleet.simulator.fleet.node.InputLog.Logged;
 import io.hotfleet.simulator.fleet.node.InputLog.Unreported;
 import io.hotfleet.simulator.fleet.node.NodeCache;
 import io.hotfleet.simulator.fleet.sharding.Shard;
-import io.hotfleet.simulator.packages.FleetPackages;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 /// Where live fleets meet patch-service: commands go into the nodes' logs, answers go back as reports.
@@ -58,11 +59,10 @@ class UpdateAgent {
     private final NodeCache nodes;
     private final InputLog log;
     private final LiveFeed feed;
-    private final FleetPackages packages;
     private final UnpromptedReports unprompted;
     private final AttachedFleets attached;
     private final NodeWatch watch;
-    private final RestartChecks checks;
+    private final CommandInputs inputs;
     /// What is on its way when the process ends is lost, as it would be.
     private final Map<Way, LossyChannel> channels = new ConcurrentHashMap<>();
 
@@ -71,20 +71,18 @@ class UpdateAgent {
             NodeCache nodes,
             InputLog log,
             @RestClient LiveFeed feed,
-            FleetPackages packages,
             UnpromptedReports unprompted,
             AttachedFleets attached,
             NodeWatch watch,
-            RestartChecks checks) {
+            CommandInputs inputs) {
         this.watch = watch;
-        this.checks = checks;
+        this.inputs = inputs;
         this.attached = attached;
         this.unprompted = unprompted;
         this.fleets = fleets;
         this.nodes = nodes;
         this.log = log;
         this.feed = feed;
-        this.packages = packages;
     }
 
     /// What one exchange did.
@@ -98,6 +96,9 @@ class UpdateAgent {
     /// @param atSeconds when the answer became true
     private record Observation(
             ReportDraft answer, long atSeconds, Map<Fault, Integer> faults, String vbs, Counters memory) {}
+
+    /// What all answers of one exchange share.
+    private record Reply(LossyChannel channel, Halted halted, boolean isPaced) {}
 
     private record Way(long fleet, int share) {}
 
@@ -118,21 +119,27 @@ class UpdateAgent {
         void begin(List<UpdateCommand> open, List<Unreported> inputs);
 
         boolean hears(String node);
+
+        /// Whether the node may have anything to do at the present.
+        default boolean isDue(String node) {
+            return true;
+        }
     }
 
     /// @param share the nodes that exchange; whoever else holds one of them at the same moment does no harm
     Exchange exchange(FleetId fleet, Shard share) {
         Present present = fleets.require(fleet);
         if (!fleets.isAttached(fleet)) {
-            return exchange(present, share, Attention.ALL);
+            return exchange(present, share, Attention.ALL, () -> {});
         }
         NodeWatch.Turn turn = watch.turn(present, share);
-        Exchange done = exchange(present, share, turn);
+        Exchange done = exchange(present, share, turn, () -> {});
         turn.end();
         return done;
     }
 
-    Exchange exchange(Present present, Shard share, Attention attention) {
+    /// @param events adds those of a scenario that happen at the present
+    Exchange exchange(Present present, Shard share, Attention attention, Runnable events) {
         FleetId fleet = present.fleet().id();
         FleetId there = present.fleet()
                 .patchFleet()
@@ -144,12 +151,27 @@ class UpdateAgent {
                 _ -> new LossyChannel(present.fleet().seed()));
         synchronized (channel) {
             try {
-                List<UpdateCommand> open = open(there, present, share);
+                List<UpdateCommand> all = open(there);
+                List<UpdateCommand> open = new ArrayList<>(all.stream()
+                        .filter(command -> share.has(present.fleet().number(), command.machine()))
+                        .toList());
                 if (!open.stream().allMatch(command -> knowsRelease(present, command))
                         && attached.addNewReleases(fleet)) {
+                    events.run();
                     // The next exchange has the fleet's new definition.
                     return new Exchange(open.size(), 0, 0, 0, 0);
                 }
+                Reply reply =
+                        new Reply(channel, all.isEmpty() ? Halted.NONE : halted(there), attention != Attention.ALL);
+                if (present.fleet().script().isPresent()) {
+                    open.removeAll(catchUp(present, share, all, attention, reply));
+                    deliver(there, channel.arrive().prompt());
+                } else {
+                    open.forEach(command -> present.fleet()
+                            .find(command.machine())
+                            .ifPresent(place -> inputs.checkAgain(present, place, command, reply.halted())));
+                }
+                events.run();
                 int unreachable = 0;
                 // A report that has its number goes first, or a later one would make it stale. The others go last,
                 // so that a crash follows the installation that caused it.
@@ -158,13 +180,17 @@ class UpdateAgent {
                         waiting.stream().collect(partitioningBy(input -> input.reportSeq() != null));
                 int sent = unprompted.send(present, there, byNumbered.get(true));
                 attention.begin(open, waiting);
-                halt(present, there, open, attention);
                 for (UpdateCommand command : open) {
                     Optional<Place> place = present.fleet().find(command.machine());
                     if (place.isEmpty() || !attention.hears(command.machine()) || isCutOff(present, place.get())) {
                         unreachable++;
                     } else if (command.at().getEpochSecond() <= present.nowSeconds()) {
-                        sent += report(present, place.get(), command, channel);
+                        sent += report(
+                                present,
+                                place.get(),
+                                command,
+                                observation(present, place.get(), command, reply),
+                                channel);
                     }
                 }
                 Arrival arrival = channel.arrive();
@@ -175,12 +201,6 @@ class UpdateAgent {
                 throw new ProblemException(ProblemType.PATCH_SERVICE_REFUSED, e.getMessage());
             }
         }
-    }
-
-    private List<UpdateCommand> open(FleetId there, Present present, Shard share) {
-        return open(there).stream()
-                .filter(command -> share.has(present.fleet().number(), command.machine()))
-                .toList();
     }
 
     /// All that is not answered yet.
@@ -199,35 +219,46 @@ class UpdateAgent {
                 "patch-service lists more than " + PAGES_MAX * LiveFeed.PAGE + " open commands");
     }
 
-    /// Stops the nodes whose agent would now be refused the renewal of its slot.
-    private void halt(Present present, FleetId there, List<UpdateCommand> open, Attention attention) {
-        Set<Long> halted = open.isEmpty() ? Set.of() : halted(there);
-        for (UpdateCommand command : open) {
-            if (!halted.contains(command.id()) || !attention.hears(command.machine())) {
+    /// Does what the agents of a scenario have done before the present minute's events. The scheduler issued the new
+    /// commands at the end of the last step, so they begin then, as they do in memory. Returns those that were refused
+    /// and need no further answer.
+    private Set<UpdateCommand> catchUp(
+            Present present, Shard share, List<UpdateCommand> all, Attention attention, Reply reply) {
+        Present before = new Present(present.fleet(), present.nowSeconds() - Minutes.seconds(1));
+        Set<UpdateCommand> answered = new HashSet<>();
+        for (UpdateCommand command : all) {
+            boolean isOwn = share.has(present.fleet().number(), command.machine());
+            Place place = present.fleet().find(command.machine()).orElse(null);
+            if (place == null
+                    || !(isOwn || present.fleet().isShared(place.node()))
+                    || !knowsRelease(present, command)) {
                 continue;
             }
-            present.fleet().find(command.machine()).ifPresent(place -> {
-                Key node = new Key(present.fleet().number(), place.node());
-                if (log.find(node, key(command)).isPresent()
-                        && !isCutOff(present, place)
-                        && nodes.now(present, place, Node::canStop)) {
-                    InputForm input = InputForm.of(InputForm.Type.RESTART_REFUSED);
-                    log.append(node, present.nowSeconds(), input, haltKey(command), false);
+            boolean isNew = command.at().equals(before.now());
+            if (isNew && !isOwn) {
+                inputs.take(before, place, command, reply.halted(), true);
+            } else if (isNew) {
+                Optional<AgentAnswer> refusal = inputs.take(before, place, command, reply.halted(), true)
+                        .filter(_ -> inputs.taken(before, command).isEmpty());
+                Observation first = plain(before, place, ReportDraft.of(refusal.orElse(AgentAnswer.STARTED)));
+                report(before, place, command, first, reply.channel());
+                if (refusal.isPresent() && !LossyChannel.losesReports(first.faults())) {
+                    answered.add(command);
                 }
-            });
+            }
+            if (command.restart() && (isNew || attention.isDue(place.node()))) {
+                inputs.checkAgain(present, place, command, reply.halted());
+            }
         }
+        return answered;
     }
 
-    private Set<Long> halted(FleetId there) {
+    private Halted halted(FleetId there) {
         try {
-            return feed.halted(there).commands();
+            return feed.halted(there);
         } catch (CallRefused byOlderService) {
-            return Set.of();
+            return Halted.NONE;
         }
-    }
-
-    private static String haltKey(UpdateCommand command) {
-        return key(command) + " halted";
     }
 
     private static boolean knowsRelease(Present present, UpdateCommand command) {
@@ -246,8 +277,8 @@ class UpdateAgent {
     }
 
     /// @return 1 if the node had something new to say
-    private int report(Present present, Place place, UpdateCommand command, LossyChannel channel) {
-        Observation observation = observation(present, place, command);
+    private int report(
+            Present present, Place place, UpdateCommand command, Observation observation, LossyChannel channel) {
         ReportDraft answer = observation.answer();
         String told = command.id() + " " + answer.outcome() + " " + answer.state();
         OptionalInt seq = log.nextReport(new Key(present.fleet().number(), place.node()), told, answer.hasEnded());
@@ -288,27 +319,30 @@ class UpdateAgent {
                 .toList();
     }
 
-    private Observation observation(Present present, Place place, UpdateCommand command) {
-        boolean known = knowsRelease(present, command);
-        if (known && wouldRemoveAnother(present, place, command)) {
-            return nodes.now(
-                    present,
-                    place,
-                    node -> new Observation(
-                            ReportDraft.failed("other-hotpatch-installed"),
-                            present.nowSeconds(),
-                            node.faults(),
-                            null,
-                            Counters.NONE));
+    private Observation plain(Present present, Place place, ReportDraft answer) {
+        return nodes.now(
+                present,
+                place,
+                node -> new Observation(
+                        answer,
+                        present.nowSeconds(),
+                        node.faults(),
+                        node.state() instanceof NodeState.Restarting ? null : ReportDraft.vbs(node),
+                        MemoryView.counters(node.memory())));
+    }
+
+    private Observation observation(Present present, Place place, UpdateCommand command, Reply reply) {
+        if (!knowsRelease(present, command)) {
+            return plain(present, place, ReportDraft.failed("release-unknown"));
         }
-        Optional<ReportDraft> refusal = refusal(present, place, command);
+        if (wouldRemoveAnother(present, place, command)) {
+            return plain(present, place, ReportDraft.failed("other-hotpatch-installed"));
+        }
+        Optional<AgentAnswer> refusal = inputs.take(present, place, command, reply.halted(), reply.isPaced());
         if (refusal.isPresent()) {
-            return nodes.now(
-                    present,
-                    place,
-                    node -> new Observation(refusal.get(), present.nowSeconds(), node.faults(), null, Counters.NONE));
+            return plain(present, place, ReportDraft.of(refusal.get()));
         }
-        Optional<Logged> taken = known ? Optional.of(take(present, place, command)) : Optional.empty();
+        Optional<Logged> taken = inputs.taken(present, command);
         return nodes.now(present, place, node -> {
             ReportDraft answer = taken.map(logged ->
                             ReportDraft.of(command, logged.atSeconds(), node, isPresent(present, place, command, node)))
@@ -321,7 +355,7 @@ class UpdateAgent {
                                                     place.product(),
                                                     node.installation().newest()))
                             : draft)
-                    .orElse(ReportDraft.failed("release-unknown"));
+                    .orElseThrow();
             boolean down = node.state() instanceof NodeState.Restarting;
             String vbs = down ? null : ReportDraft.vbs(node);
             // patch-service counts the downtime back from the report's time.
@@ -331,37 +365,6 @@ class UpdateAgent {
                     .orElse(present.nowSeconds());
             return new Observation(answer, at, node.faults(), vbs, MemoryView.counters(node.memory()));
         });
-    }
-
-    /// The agent checks before it takes a command, and again in the last step before the command's restart.
-    private Optional<ReportDraft> refusal(Present present, Place place, UpdateCommand command) {
-        Key node = new Key(present.fleet().number(), place.node());
-        if (nodes.now(present, place, Node::wasStopped)
-                && log.find(node, haltKey(command)).isPresent()) {
-            return Optional.of(ReportDraft.HALTED);
-        }
-        long now = present.nowSeconds();
-        boolean isFull = command.action() == UpdateCommand.Action.INSTALL
-                && nodes.now(present, place, Node::faults).containsKey(Fault.DISK_FULL);
-        boolean isChecked = command.restart() && present.fleet().script().isPresent();
-        if (!isFull && !isChecked) {
-            return Optional.empty();
-        }
-        if (log.find(node, key(command)).isEmpty()) {
-            return isFull
-                    ? Optional.of(ReportDraft.DISK_FULL)
-                    : checks.refusal(present, place.node(), now).map(ReportDraft::deferred);
-        }
-        String refusedKey = key(command) + " refused";
-        Optional<Logged> refused = log.find(node, refusedKey);
-        if (refused.isEmpty()
-                && nodes.now(present, place, state -> RestartChecks.lastCheckSeconds(present, state)) == now
-                && checks.refusal(present, place.node(), now).isPresent()) {
-            refused =
-                    Optional.of(log.append(node, now, InputForm.of(InputForm.Type.RESTART_REFUSED), refusedKey, false));
-        }
-        return refused.flatMap(logged -> checks.refusal(present, place.node(), logged.atSeconds()))
-                .map(ReportDraft::deferred);
     }
 
     /// A withdrawal removes whatever hotpatch the node has, and somebody may have given it another one by hand.
@@ -384,47 +387,6 @@ class UpdateAgent {
                         .releases()
                         .offer(place.product(), command.kb(), SignatureCheck.INTACT)
                         .isIn(node.running());
-    }
-
-    /// The command as an input of the node; one that it has taken before is not taken again.
-    private Logged take(Present present, Place place, UpdateCommand command) {
-        Key key = new Key(present.fleet().number(), place.node());
-        String once = key(command);
-        Optional<Logged> before = log.find(key, once);
-        if (before.isPresent()) {
-            return before.get();
-        }
-        boolean crashes = command.action() == UpdateCommand.Action.INSTALL
-                && present.fleet().faults().stream().anyMatch(fault -> fault.crashesAfter(command.kb()));
-        return log.append(key, present.nowSeconds(), input(key, place, command), once, crashes);
-    }
-
-    private static String key(UpdateCommand command) {
-        return "patch-service command " + command.id() + " at " + command.at();
-    }
-
-    /// A package is verified when its command is taken; what was found is in the log, so that the past never changes.
-    private InputForm input(Key key, Place place, UpdateCommand command) {
-        return switch (command.action()) {
-            case INSTALL -> offer(key, place, command);
-            case FIX -> InputForm.of(InputForm.Type.RESTART);
-            case UNINSTALL ->
-                command.removesCumulative() ? InputForm.removal(command.kb()) : InputForm.of(InputForm.Type.WITHDRAWAL);
-        };
-    }
-
-    private InputForm offer(Key key, Place place, UpdateCommand command) {
-        if (command.onlyOthers()) {
-            return InputForm.of(InputForm.Type.RESTART)
-                    .with(Stream.concat(Stream.of(command.kb()), command.others().stream())
-                            .toList());
-        }
-        if (!command.hotpatches()) {
-            return InputForm.offer(command.kb()).with(command.others());
-        }
-        String digest = command.packageDigest();
-        return InputForm.offer(
-                command.kb(), digest, packages.verify(key.fleet(), place.product(), command.kb(), digest));
     }
 
     private Taken deliver(FleetId there, List<UpdateReport> arriving) {

@@ -3,15 +3,15 @@ package io.hotfleet.simulator.fleet.node;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.node.workflow.Fault;
+import io.hotfleet.node.workflow.NodeInput;
 import io.hotfleet.node.workflow.Vbs;
 import io.hotfleet.postgres.Statements;
 import io.hotfleet.simulator.fleet.FleetService.Present;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// A node owns its VBS and its connection to Arc, so a file or an event that changes these facts gives it inputs.
@@ -25,6 +25,8 @@ public class FactInputs {
             insert into live_link (fleet, node, seq, told, declared_vbs, declared_arc) values ($1, $2, 0, '', $3, $4)
             on conflict (fleet, node) do update set declared_vbs = $3, declared_arc = $4""";
 
+    private static final Instant NO_END = Instant.parse("9999-12-31T23:59:59Z");
+
     private final Statements sql;
     private final InputLog log;
 
@@ -37,21 +39,15 @@ public class FactInputs {
 
     /// VBS starts and stops with the node's next restart.
     public static List<InputForm> of(Map<Fact, String> changed) {
-        List<InputForm> inputs = new ArrayList<>(
-                switch (changed.getOrDefault(Fact.VBS, Facts.UNKNOWN)) {
-                    case "running" -> List.of(InputForm.vbs(Vbs.Enabler.HVCI, true), InputForm.heal(Fault.VBS_LOST));
-                    case "configured" -> List.of(InputForm.fault(Fault.VBS_LOST, 0));
-                    case "off" ->
-                        Stream.of(Vbs.Enabler.values())
-                                .map(enabler -> InputForm.vbs(enabler, false))
-                                .toList();
-                    default -> List.of();
-                });
-        // Like a node that begins without Arc, one that a file disconnects needs no fault: it gets no entitlement.
-        if ("connected".equals(changed.get(Fact.ARC))) {
-            inputs.add(InputForm.heal(Fault.ARC_DISCONNECTED));
-        }
-        return inputs;
+        return NodeInput.ofFacts(changed).stream()
+                .map(input -> switch (input) {
+                    case NodeInput.VbsSwitched(Vbs.Enabler enabler, boolean on) -> InputForm.vbs(enabler, on);
+                    case NodeInput.Injected(Fault fault, int value) -> InputForm.fault(fault, value);
+                    case NodeInput.Healed(Fault fault) -> InputForm.heal(fault);
+                    case NodeInput.Entitled _ -> InputForm.entitlement(NO_END);
+                    default -> throw new IllegalStateException("A change of facts cannot cause " + input);
+                })
+                .toList();
     }
 
     /// Gives each node what the files have changed since they were last applied. What happened to the node in the

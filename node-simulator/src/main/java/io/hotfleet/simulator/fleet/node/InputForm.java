@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.hotfleet.domain.simulation.UpdateCycle;
 import io.hotfleet.hotpatch.manifest.Manifest;
 import io.hotfleet.hotpatch.signature.SignatureFault;
 import io.hotfleet.node.workflow.Fault;
@@ -15,6 +16,7 @@ import io.hotfleet.node.workflow.NodeInput;
 import io.hotfleet.node.workflow.Offer;
 import io.hotfleet.node.workflow.Offer.SignatureCheck;
 import io.hotfleet.node.workflow.Vbs;
+import io.hotfleet.planner.simulation.AgentAnswer;
 import io.hotfleet.postgres.StoredJson;
 import io.hotfleet.simulator.fleet.FleetReleases;
 import io.hotfleet.simulator.fleet.Spelling;
@@ -31,6 +33,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 /// @param digest of a package that was found intact; absent where what is in the release is made up
 /// @param until end of an entitlement; absent for none
 /// @param others the other updates that an offer or a restart installs
+/// @param cycle how long the agent takes for this work; absent if the node draws its own times
+/// @param answer why the agent has refused a restart
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @RegisterForReflection(registerFullHierarchy = true)
 public record InputForm(
@@ -43,7 +47,9 @@ public record InputForm(
         String enabler,
         Boolean on,
         Instant until,
-        List<String> others) {
+        List<String> others,
+        @Schema(hidden = true) UpdateCycle cycle,
+        @Schema(hidden = true) AgentAnswer answer) {
 
     private InputForm(
             Type type,
@@ -55,7 +61,7 @@ public record InputForm(
             String enabler,
             Boolean on,
             Instant until) {
-        this(type, kb, signature, digest, fault, value, enabler, on, until, null);
+        this(type, kb, signature, digest, fault, value, enabler, on, until, null, null, null);
     }
 
     private static final String SEAL = "seal";
@@ -135,7 +141,17 @@ public record InputForm(
     }
 
     public InputForm with(List<String> kbs) {
-        return kbs.isEmpty() ? this : new InputForm(type, kb, signature, digest, fault, value, enabler, on, until, kbs);
+        return kbs.isEmpty()
+                ? this
+                : new InputForm(type, kb, signature, digest, fault, value, enabler, on, until, kbs, cycle, answer);
+    }
+
+    public InputForm taking(UpdateCycle times) {
+        return new InputForm(type, kb, signature, digest, fault, value, enabler, on, until, others, times, answer);
+    }
+
+    public static InputForm refusal(AgentAnswer why) {
+        return new InputForm(Type.RESTART_REFUSED, null, null, null, null, null, null, null, null, null, null, why);
     }
 
     /// Whether it injects or clears this fault.
@@ -166,24 +182,28 @@ public record InputForm(
 
     /// @param packages what is in those that the fleet's nodes were offered, by their digests
     NodeInput input(FleetReleases releases, String product, Function<String, Manifest> packages) {
-        return switch (type) {
-            case OFFER ->
-                new NodeInput.Offered(
-                        digest == null
-                                ? releases.offer(
-                                        product, kb, Spelling.choice(SignatureCheck.class, signature, "signature"))
-                                : releases.offer(packages.apply(digest)),
-                        others == null ? List.of() : others);
-            case FAULT -> new NodeInput.Injected(Spelling.choice(Fault.class, fault, "fault"), value);
-            case HEAL -> new NodeInput.Healed(Spelling.choice(Fault.class, fault, "fault"));
-            case RESTART -> others == null ? new NodeInput.RestartAsked() : new NodeInput.OthersOffered(others);
-            case WITHDRAWAL -> kb == null ? new NodeInput.WithdrawalAsked() : new NodeInput.RemovalAsked(kb);
-            case OFFLINE, SHUTDOWN -> new NodeInput.SwitchedOff(type == Type.SHUTDOWN);
-            case RESTART_REFUSED -> new NodeInput.RestartRefused();
-            case ONLINE -> new NodeInput.SwitchedOn();
-            case ENTITLEMENT -> new NodeInput.Entitled(until == null ? 0 : until.getEpochSecond());
-            case VBS -> new NodeInput.VbsSwitched(Spelling.choice(Vbs.Enabler.class, enabler, "enabler"), on);
-        };
+        NodeInput input =
+                switch (type) {
+                    case OFFER ->
+                        new NodeInput.Offered(
+                                digest == null
+                                        ? releases.offer(
+                                                product,
+                                                kb,
+                                                Spelling.choice(SignatureCheck.class, signature, "signature"))
+                                        : releases.offer(packages.apply(digest)),
+                                others == null ? List.of() : others);
+                    case FAULT -> new NodeInput.Injected(Spelling.choice(Fault.class, fault, "fault"), value);
+                    case HEAL -> new NodeInput.Healed(Spelling.choice(Fault.class, fault, "fault"));
+                    case RESTART -> others == null ? new NodeInput.RestartAsked() : new NodeInput.OthersOffered(others);
+                    case WITHDRAWAL -> kb == null ? new NodeInput.WithdrawalAsked() : new NodeInput.RemovalAsked(kb);
+                    case OFFLINE, SHUTDOWN -> new NodeInput.SwitchedOff(type == Type.SHUTDOWN);
+                    case RESTART_REFUSED -> new NodeInput.RestartRefused();
+                    case ONLINE -> new NodeInput.SwitchedOn();
+                    case ENTITLEMENT -> new NodeInput.Entitled(until == null ? 0 : until.getEpochSecond());
+                    case VBS -> new NodeInput.VbsSwitched(Spelling.choice(Vbs.Enabler.class, enabler, "enabler"), on);
+                };
+        return cycle == null ? input : new NodeInput.Paced(input, cycle);
     }
 
     String json() {

@@ -1,5 +1,6 @@
 package io.hotfleet.simulator.fleet.node;
 
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.postgres.Statements;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
@@ -32,7 +33,12 @@ public class InputLog {
     }
 
     /// @param seq counts the inputs of one node from 1; their times never go back
-    public record Logged(int seq, long atSeconds, InputForm input) {}
+    public record Logged(int seq, long atSeconds, InputForm input) {
+        /// When the work of this input has drained the node.
+        public long drainedSeconds() {
+            return input.cycle() == null ? atSeconds : input.cycle().drainedSeconds(Minutes.notBefore(atSeconds));
+        }
+    }
 
     /// Whose log it is.
     public record Key(long fleet, String node) {}

@@ -39,12 +39,27 @@ public class NodeCache {
     /// Looks at a node as it is at the fleet's present. `view` must take with it only what does not change.
     public <T> T now(Present present, Place place, Function<Node, T> view) {
         Key key = new Key(present.fleet().number(), place.node());
-        Standing standing;
-        synchronized (kept) {
-            standing = kept.computeIfAbsent(key, _ -> new Standing());
-        }
+        Standing standing = standing(key);
         synchronized (standing) {
             return view.apply(standing.at(present, place, key));
+        }
+    }
+
+    /// Like [#now], but without the inputs after the present, which another simulator may have added already.
+    public <T> T exactly(Present present, Place place, Function<Node, T> view) {
+        Key key = new Key(present.fleet().number(), place.node());
+        Standing standing = standing(key);
+        synchronized (standing) {
+            Node node = standing.at(present, place, key);
+            return standing.atSeconds > present.nowSeconds()
+                    ? then(present, place, present.nowSeconds(), view)
+                    : view.apply(node);
+        }
+    }
+
+    private Standing standing(Key key) {
+        synchronized (kept) {
+            return kept.computeIfAbsent(key, _ -> new Standing());
         }
     }
 

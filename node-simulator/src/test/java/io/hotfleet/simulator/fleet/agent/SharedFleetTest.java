@@ -56,7 +56,7 @@ class SharedFleetTest {
     NodeWatch watch;
 
     @Inject
-    RestartChecks checks;
+    CommandInputs checks;
 
     @Inject
     InputLog log;
@@ -204,7 +204,7 @@ class SharedFleetTest {
     private UpdateAgent simulator(LiveFeed feed) {
         NodeCache nodes = new NodeCache(log, packages, config);
         return new UpdateAgent(
-                fleets, nodes, log, feed, packages, new UnpromptedReports(nodes, log, feed), attached, watch, checks);
+                fleets, nodes, log, feed, new UnpromptedReports(nodes, log, feed), attached, watch, checks);
     }
 
     private static void play(String fleet, Runnable exchange) {

@@ -64,7 +64,16 @@ public record FleetBody(
         faults.throwIfAny();
         List<Release> rows = ReleaseOverlay.read(releases, "/releases");
         return new FleetDefinition(
-                strategy, from, to, seed, policy, assumptions, rows, clock, heartbeatSeconds, rebootTimeoutSeconds);
+                strategy,
+                from,
+                to,
+                seed,
+                policy,
+                assumptions == null ? null : assumptions.ofLiveFleet(),
+                rows,
+                clock,
+                heartbeatSeconds,
+                rebootTimeoutSeconds);
     }
 
     private void checkLive(Faults faults, boolean live) {

@@ -64,6 +64,11 @@ record DeclarationBody(
     private static final int REAL_HEARTBEAT_SECONDS = 300;
     private static final int SIMULATED_HEARTBEAT_SECONDS = 60;
 
+    DeclarationBody {
+        boolean isScenario = simulation != null && simulation.until() != null;
+        assumptions = assumptions == null || isScenario ? assumptions : assumptions.ofLiveFleet();
+    }
+
     /// @param at what the fleet's clock shows when the fleet is created
     /// @param releases for this fleet only; used only when it is created
     /// @param until the end of a scenario, whose clock moves only in steps; used only when the fleet is created

@@ -1,8 +1,11 @@
-package io.hotfleet.simulator.scenario;
+package io.hotfleet.rehearsal.scenario;
 
 import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.eligibility.Eligibility;
+import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.inventory.FileEvent;
@@ -13,12 +16,12 @@ import io.hotfleet.inventory.MachineEvent;
 import io.hotfleet.inventory.Scenario;
 import io.hotfleet.inventory.document.Location;
 import io.hotfleet.inventory.document.Value;
+import io.hotfleet.node.view.NodeView;
 import io.hotfleet.node.workflow.Fault;
 import io.hotfleet.node.workflow.Step;
+import io.hotfleet.rehearsal.scenario.ScenarioScript.Kind;
 import io.hotfleet.rehearsal.simulation.FeatureUpgrade;
-import io.hotfleet.simulator.fleet.ScenarioScript;
-import io.hotfleet.simulator.fleet.ScenarioScript.Kind;
-import io.hotfleet.simulator.fleet.Spelling;
+import io.hotfleet.rehearsal.simulation.PlannerInput;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +30,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Turns the events of a scenario's files into the script of its nodes. An error names the event's line.
@@ -38,7 +40,10 @@ record ScriptReader(Fleet fleet, Scenario scenario, Catalogue catalogue) {
     /// The events of the files keep their positions in the script.
     ScenarioScript script() {
         if (scenario.events().size() > EVENTS_MAX) {
-            throw invalid(scenario.events().get(EVENTS_MAX), "exceeds a scenario's limit of " + EVENTS_MAX + " events");
+            throw invalid(
+                    scenario.events().get(EVENTS_MAX),
+                    "exceeds a scenario's limit of " + EVENTS_MAX
+                            + " events, in which each member of failsTogether counts as one");
         }
         List<ScenarioScript.Event> events =
                 new ArrayList<>(scenario.events().stream().map(this::event).toList());
@@ -53,26 +58,36 @@ record ScriptReader(Fleet fleet, Scenario scenario, Catalogue catalogue) {
                 .filter(node -> !withOutage.contains(node))
                 .toList();
         if (!down.isEmpty()) {
-            events.add(new ScenarioScript.Event(scenario.start(), null, null, down, Kind.OFFLINE, null, 0, Map.of()));
+            events.add(new ScenarioScript.Event(
+                    scenario.start(), null, null, null, 0, down, Kind.OFFLINE, null, 0, Map.of()));
         }
-        return new ScenarioScript(scenario.lastMinute(), events, peers());
+        scenario.events().forEach(event -> events.addAll(effectsOnNode(event)));
+        return new ScenarioScript(
+                scenario.lastMinute(),
+                events,
+                PlannerInput.peers(fleet),
+                PlannerInput.hosts(fleet),
+                PlannerInput.restartingSoftly(fleet),
+                fleet.assumptions().softRestart(),
+                true);
     }
 
-    private List<ScenarioScript.Peers> peers() {
-        Set<String> machines = fleet.machines().stream().map(Machine::name).collect(Collectors.toSet());
-        List<ScenarioScript.Peers> peers = new ArrayList<>();
-        for (Cluster cluster : fleet.clusters()) {
-            int resyncMinutes =
-                    cluster.storageSpacesDirect() ? fleet.assumptions().storageResyncMinutes() : 0;
-            peers.add(new ScenarioScript.Peers(cluster.nodes(), resyncMinutes));
-            String host = cluster.witnessHost();
-            if (host != null && machines.contains(host)) {
-                peers.add(new ScenarioScript.Peers(
-                        Stream.concat(Stream.of(host), cluster.nodes().stream()).toList(), 0));
-            }
+    /// A node loses its entitlement or its connection to Arc with the fact, unless its product needs neither.
+    private List<ScenarioScript.Event> effectsOnNode(FileEvent event) {
+        if (!(event.action() instanceof FileEvent.Change(FactChanges facts))) {
+            return List.of();
         }
-        fleet.groups().forEach(group -> peers.add(new ScenarioScript.Peers(group.machines(), 0)));
-        return peers;
+        List<Gate> closed =
+                Eligibility.decide(machine(event).facts().with(facts.values())).decidingFirst();
+        List<String> target = List.of(event.target());
+        List<ScenarioScript.Event> effects = new ArrayList<>();
+        if (facts.values().containsKey(Fact.LICENCE) && closed.contains(Gate.LICENCE)) {
+            effects.add(scripted(event, target, Kind.LICENCE_ENDS, Map.of()));
+        }
+        if ("disconnected".equals(facts.values().get(Fact.ARC)) && closed.contains(Gate.ARC)) {
+            effects.add(scripted(event, target, Kind.FAULT, Fault.ARC_DISCONNECTED, 0, Map.of()));
+        }
+        return effects;
     }
 
     private ScenarioScript.Event event(FileEvent event) {
@@ -81,6 +96,7 @@ record ScriptReader(Fleet fleet, Scenario scenario, Catalogue catalogue) {
             case FileEvent.Offline(boolean shutdown) ->
                 scripted(event, target, shutdown ? Kind.SHUTDOWN : Kind.OFFLINE, Map.of());
             case FileEvent.WitnessOffline() -> scripted(event, nodesOf(event.target()), Kind.WITNESS_OFFLINE, Map.of());
+            case FileEvent.DomainOffline() -> throw new IllegalStateException("The merge expands this event");
             case FileEvent.Restart() -> scripted(event, target, Kind.RESTART, Map.of());
             case FileEvent.Change(FactChanges facts) -> scripted(event, target, Kind.FACTS, facts.json());
             case FileEvent.Install(String kb) ->
@@ -89,25 +105,37 @@ record ScriptReader(Fleet fleet, Scenario scenario, Catalogue catalogue) {
                 scripted(event, target, Kind.INSTALL, Map.of("kb", upgrade(event, version)));
             case FileEvent.Fault stated -> {
                 Fault fault = choice(field(event, "fault", stated.name()), Fault.class);
-                if (event.to() != null && !fault.isLasting()) {
+                if ((event.to() != null || minutes(event) > 0) && !fault.isLasting()) {
                     throw invalid(event, "has a fault that strikes once; use at in place of from and to");
                 }
-                yield new ScenarioScript.Event(
-                        at(event),
-                        trigger(event),
-                        event.to(),
-                        target,
-                        Kind.FAULT,
-                        fault,
-                        value(event, stated, fault),
-                        Map.of());
+                yield scripted(event, target, Kind.FAULT, fault, value(event, stated, fault), Map.of());
             }
         };
     }
 
     private static ScenarioScript.Event scripted(
             FileEvent event, List<String> machines, Kind kind, Map<String, Object> facts) {
-        return new ScenarioScript.Event(at(event), trigger(event), event.to(), machines, kind, null, 0, facts);
+        return scripted(event, machines, kind, null, 0, facts);
+    }
+
+    private static ScenarioScript.Event scripted(
+            FileEvent event,
+            List<String> machines,
+            Kind kind,
+            @Nullable Fault fault,
+            int value,
+            Map<String, Object> facts) {
+        return new ScenarioScript.Event(
+                at(event),
+                trigger(event, FileEvent.Phase.RESTARTING),
+                trigger(event, FileEvent.Phase.INSTALLING),
+                event.to(),
+                minutes(event),
+                machines,
+                kind,
+                fault,
+                value,
+                facts);
     }
 
     private static int value(FileEvent event, FileEvent.Fault stated, Fault fault) {
@@ -119,7 +147,7 @@ record ScriptReader(Fleet fleet, Scenario scenario, Catalogue catalogue) {
         }
         if (stated.value() == null) {
             if (fault.needsValue()) {
-                throw invalid(event, "has no value, which the fault " + Spelling.of(fault) + " needs");
+                throw invalid(event, "has no value, which the fault " + NodeView.word(fault) + " needs");
             }
             return 0;
         }
@@ -184,8 +212,14 @@ record ScriptReader(Fleet fleet, Scenario scenario, Catalogue catalogue) {
         return event.start() instanceof FileEvent.At(Instant time) ? time : null;
     }
 
-    private static @Nullable String trigger(FileEvent event) {
-        return event.start() instanceof FileEvent.WhenRestarting(String machine) ? machine : null;
+    private static @Nullable String trigger(FileEvent event, FileEvent.Phase phase) {
+        return event.start() instanceof FileEvent.When when && when.phase() == phase ? when.machine() : null;
+    }
+
+    private static long minutes(FileEvent event) {
+        return event.start() instanceof FileEvent.When when && when.lasts() != null
+                ? when.lasts().toMinutes()
+                : 0;
     }
 
     private static FleetInvalid invalid(FileEvent event, String what) {
@@ -203,7 +237,7 @@ record ScriptReader(Fleet fleet, Scenario scenario, Catalogue catalogue) {
 
     private static <E extends Enum<E>> E choice(Value value, Class<E> type) {
         List<E> constants = List.of(type.getEnumConstants());
-        List<String> words = constants.stream().map(Spelling::of).toList();
+        List<String> words = constants.stream().map(NodeView::word).toList();
         return constants.get(words.indexOf(value.choice(words)));
     }
 }

@@ -1,0 +1,198 @@
+package io.hotfleet.rehearsal.scenario;
+
+import io.hotfleet.domain.cluster.ClusterLoss;
+import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.fleet.ScenarioFigure;
+import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.OutageText;
+import io.hotfleet.domain.message.ScenarioText;
+import io.hotfleet.domain.simulation.Downtime;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.inventory.Cluster;
+import io.hotfleet.planner.cluster.FleetOutages;
+import io.hotfleet.planner.cluster.Outage;
+import io.hotfleet.planner.cluster.Quorum;
+import io.hotfleet.planner.simulation.FleetDowntimes;
+import io.hotfleet.planner.simulation.Hosting;
+import io.hotfleet.report.scenario.ClusterTimeline;
+import io.hotfleet.report.scenario.ClusterTimeline.Loss;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The times in which the clusters and groups of a scenario did not serve, each with its cause.
+public final class ScenarioOutages {
+    private final ScenarioTerms terms;
+    private final Map<String, MachineLog> logs;
+    private final FleetOutages.Result counted;
+    private final Map<String, Cluster> clusterOf = new HashMap<>();
+    private final List<ServiceOutage> all = new ArrayList<>();
+
+    /// @param subject the name of the cluster or group
+    /// @param cluster whose minutes it adds to; null for a group that is no availability group
+    public record ServiceOutage(String subject, @Nullable String cluster, Loss loss, Message message) {
+        public boolean isOfGroup() {
+            return loss.group() != null;
+        }
+
+        boolean countsFor(ScenarioFigure figure) {
+            return switch (figure) {
+                case QUORUM_LOSSES -> loss.quorum();
+                case GROUPS_DOWN -> isOfGroup();
+                case SERVICE_DOWN_MINUTES -> cluster != null;
+                default -> false;
+            };
+        }
+    }
+
+    /// @param logs of every machine, by its name
+    /// @param witnessFailures those that events caused
+    ScenarioOutages(ScenarioTerms terms, Map<String, MachineLog> logs, List<Outage> witnessFailures) {
+        this.terms = terms;
+        this.logs = logs;
+        this.counted = FleetDowntimes.count(
+                terms.layouts(),
+                terms.groups(),
+                terms.hosts(),
+                machine -> log(machine).downtimes(),
+                witnessFailures,
+                Minutes.of(terms.end()));
+        terms.clusters().forEach(cluster -> cluster.nodes().forEach(node -> clusterOf.put(node, cluster)));
+        counted.clusters()
+                .forEach((cluster, figures) -> figures.losses().forEach(loss -> all.add(ofCluster(cluster, loss))));
+        terms.groups().forEach(group -> counted.groups()
+                .getOrDefault(group.name(), List.of())
+                .forEach(time -> all.add(ofGroup(group, time))));
+        all.sort(Comparator.comparing(outage -> outage.loss().from()));
+    }
+
+    /// In order of time.
+    public List<ServiceOutage> all() {
+        return all;
+    }
+
+    ClusterTimeline timeline(Cluster cluster) {
+        List<Outage> witnessDown = FleetOutages.allDown(
+                cluster.name(),
+                List.of(counted.witnesses().getOrDefault(cluster.name(), List.of())),
+                Minutes.of(terms.start()),
+                Minutes.of(terms.end()));
+        return new ClusterTimeline(
+                cluster.name(),
+                Objects.requireNonNullElse(cluster.witness(), "none"),
+                cluster.nodes().stream()
+                        .map(node -> new ClusterTimeline.Lane(node, log(node).periods()))
+                        .toList(),
+                witnessDown.stream()
+                        .map(outage -> new ClusterTimeline.Period(
+                                ClusterTimeline.Activity.DOWN,
+                                Minutes.instant(outage.from()),
+                                Minutes.instant(outage.to()),
+                                null))
+                        .toList(),
+                all.stream()
+                        .filter(outage -> cluster.name().equals(outage.cluster()))
+                        .map(ServiceOutage::loss)
+                        .toList());
+    }
+
+    /// Empty if the machine was up. One that is in no cluster does not need the Cluster service.
+    Optional<Message> whyDown(String machine, Instant at) {
+        for (Hosting hosting : terms.hosts()) {
+            Optional<Downtime> ofHost = log(hosting.host()).downtimeAt(at).filter(hosting::stopsGuests);
+            if (ofHost.isPresent() && hosting.guests().contains(machine)) {
+                return Optional.of(ScenarioText.SCENARIO_DOWN_WITH_HOST.of(
+                        machine, text(ofHost.get().reason()).of(hosting.host())));
+            }
+        }
+        return log(machine)
+                .downtimeAt(at)
+                .map(Downtime::reason)
+                .filter(reason -> reason != Downtime.Reason.CLUSTER_SERVICE || clusterOf.containsKey(machine))
+                .map(reason -> text(reason).of(machine));
+    }
+
+    /// The machine itself, and the other nodes of its cluster.
+    List<String> withPeers(String machine) {
+        return Stream.concat(
+                        Stream.of(machine),
+                        Stream.ofNullable(clusterOf.get(machine))
+                                .flatMap(cluster -> Stream.concat(
+                                        cluster.nodes().stream(), Stream.ofNullable(cluster.witnessHost()))))
+                .distinct()
+                .toList();
+    }
+
+    private ServiceOutage ofCluster(String cluster, ClusterLoss loss) {
+        boolean isQuorum = loss.kind() == ClusterLoss.LossKind.QUORUM;
+        List<Message> causes =
+                causes(loss.down().isEmpty() ? List.of() : withPeers(loss.down().getFirst()), loss.from());
+        if (isQuorum) {
+            Quorum votes = Objects.requireNonNull(counted.logs().get(cluster)).votesAt(Minutes.of(loss.from()));
+            causes.add(ScenarioText.SCENARIO_VOTES.of(votes.present(), votes.basisTotal(), votes.basisTotal() / 2 + 1));
+        }
+        Instant to = loss.to() == null || loss.to().isAfter(terms.end()) ? terms.end() : loss.to();
+        return new ServiceOutage(
+                cluster,
+                cluster,
+                new Loss(loss.from(), to, isQuorum, loss.down(), loss.witnessDown(), null),
+                explained(loss.message(cluster), causes));
+    }
+
+    /// An availability group outside any cluster adds its own minutes.
+    private ServiceOutage ofGroup(MachineGroup group, Outage time) {
+        Instant from = Minutes.instant(time.from());
+        Instant to = Minutes.instant(time.to());
+        String owner = group.machines().stream()
+                .map(clusterOf::get)
+                .filter(Objects::nonNull)
+                .map(Cluster::name)
+                .findFirst()
+                .orElse(group.name());
+        Message what = OutageText.LOSS_LASTED.of(
+                ScenarioText.SCENARIO_GROUP_DOWN.of(from, group.name(), ScenarioJudge.names(group.machines())),
+                Duration.between(from, to));
+        return new ServiceOutage(
+                group.name(),
+                group.kind() == MachineGroup.Kind.AVAILABILITY_GROUP ? owner : null,
+                new Loss(from, to, false, group.machines(), false, group.name()),
+                explained(what, causes(group.machines(), from)));
+    }
+
+    private List<Message> causes(List<String> machines, Instant at) {
+        return machines.stream()
+                .flatMap(machine -> whyDown(machine, at).stream())
+                .limit(Quorum.NODES_MAX)
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    private static Message explained(Message what, List<Message> causes) {
+        return causes.isEmpty() ? what : ScenarioText.SCENARIO_CAUSE.of(what, Message.joined("; ", causes));
+    }
+
+    static ScenarioText text(Downtime.Reason reason) {
+        return switch (reason) {
+            case UPDATE -> ScenarioText.SCENARIO_DOWN_FOR_UPDATE;
+            case REQUESTED -> ScenarioText.SCENARIO_DOWN_REQUESTED;
+            case STOP_ERROR -> ScenarioText.SCENARIO_DOWN_STOP_ERROR;
+            case POWER_LOSS -> ScenarioText.SCENARIO_DOWN_POWER_LOSS;
+            case OFFLINE -> ScenarioText.SCENARIO_DOWN_OFFLINE;
+            case SHUTDOWN -> ScenarioText.SCENARIO_DOWN_SHUTDOWN;
+            case BOOT_LOOP -> ScenarioText.SCENARIO_DOWN_BOOT_LOOP;
+            case CLUSTER_SERVICE -> ScenarioText.SCENARIO_DOWN_CLUSTER_SERVICE;
+        };
+    }
+
+    private MachineLog log(String machine) {
+        return Objects.requireNonNull(logs.get(machine), machine);
+    }
+}

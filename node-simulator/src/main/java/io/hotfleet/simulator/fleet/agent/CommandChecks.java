@@ -1,0 +1,85 @@
+package io.hotfleet.simulator.fleet.agent;
+
+import io.hotfleet.domain.simulation.Downtime;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.node.protocol.UpdateCommand;
+import io.hotfleet.node.signal.FaultPeriod;
+import io.hotfleet.node.workflow.Fault;
+import io.hotfleet.node.workflow.Node;
+import io.hotfleet.planner.simulation.AgentAnswer;
+import io.hotfleet.planner.simulation.RestartCheck;
+import io.hotfleet.rehearsal.scenario.ScenarioScript;
+import io.hotfleet.simulator.client.LiveFeed.Halted;
+import io.hotfleet.simulator.fleet.FleetService.Present;
+import io.hotfleet.simulator.fleet.ScenarioProgress;
+import io.hotfleet.simulator.fleet.SimulatedFleet.Place;
+import io.hotfleet.simulator.fleet.node.NodeCache;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/// Gives the simulated agent's checks what they need to know of a node and its peers. A scenario has its peers in its
+/// script. For any other fleet, patch-service says which are down.
+@NullMarked
+@ApplicationScoped
+class CommandChecks {
+    private final ScenarioProgress scenario;
+    private final NodeCache nodes;
+
+    CommandChecks(ScenarioProgress scenario, NodeCache nodes) {
+        this.scenario = scenario;
+        this.nodes = nodes;
+    }
+
+    /// Why the node does not begin the command now.
+    Optional<AgentAnswer> atStart(Present present, Place place, UpdateCommand command, Halted halted) {
+        return peers(present, command, halted)
+                .or(() -> fullDisk(present, place, command))
+                .or(() -> Optional.ofNullable(halted.superseded().get(command.id()))
+                        .map(AgentAnswer::notOffered));
+    }
+
+    /// Why it does not continue to its restart.
+    Optional<AgentAnswer> beforeRestart(Present present, Place place, UpdateCommand command, Halted halted) {
+        return halted.commands().contains(command.id())
+                ? Optional.of(AgentAnswer.HALTED)
+                : peers(present, command, halted).or(() -> fullDisk(present, place, command));
+    }
+
+    private Optional<AgentAnswer> fullDisk(Present present, Place place, UpdateCommand command) {
+        boolean isFull = command.action() == UpdateCommand.Action.INSTALL
+                && nodes.exactly(present, place, Node::faults).containsKey(Fault.DISK_FULL);
+        return isFull ? Optional.of(AgentAnswer.DISK_FULL) : Optional.empty();
+    }
+
+    private Optional<AgentAnswer> peers(Present present, UpdateCommand command, Halted halted) {
+        ScenarioScript script = present.fleet().script().orElse(null);
+        if (script == null) {
+            return Optional.ofNullable(halted.peersDown().get(command.id()))
+                    .map(peer -> AgentAnswer.ofCluster(peer + " is down"));
+        }
+        boolean canFail = !script.events().isEmpty()
+                || !script.hosts().isEmpty()
+                || !present.fleet().faults().isEmpty();
+        if (!command.restart() || !canFail) {
+            return Optional.empty();
+        }
+        String machine = command.machine();
+        List<RestartCheck.Peers> own = script.peers().stream()
+                .filter(peers -> peers.machines().contains(machine) || machine.equals(peers.witnessHost()))
+                .toList();
+        return new RestartCheck(own, script.hosts())
+                .refusal(machine, Minutes.notBefore(present.nowSeconds()), new RestartCheck.Surroundings() {
+                    @Override
+                    public List<Downtime> downtimes(String peer) {
+                        return nodes.exactly(present, present.fleet().find(peer).orElseThrow(), FaultPeriod::absences);
+                    }
+
+                    @Override
+                    public boolean lacksWitness(String node, long minute) {
+                        return scenario.lacksWitness(present, node, Minutes.seconds(minute));
+                    }
+                });
+    }
+}
