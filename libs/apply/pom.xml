@@ -19,6 +19,10 @@
     </dependency>
     <dependency>
       <groupId>io.hotfleet</groupId>
+      <artifactId>planner</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotfleet</groupId>
       <artifactId>rest-client</artifactId>
     </dependency>
     <dependency>

@@ -76,6 +76,7 @@ record CommandGroup(String heading, List<Class<?>> commands) {
                     List.of(
                             DemoCommand.class,
                             SimulateCommand.class,
+                            StressCommand.class,
                             UpCommand.class,
                             DownCommand.class,
                             StatusCommand.class,

@@ -8,6 +8,7 @@ import io.hotfleet.domain.pricing.PricePlan;
 import io.hotfleet.domain.time.ComingYear;
 import io.hotfleet.report.check.CheckReport;
 import io.hotfleet.report.check.Explanation;
+import io.hotfleet.report.stress.StressReport;
 import io.quarkus.qute.TemplateInstance;
 import io.quarkus.runtime.annotations.RegisterResources;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -96,10 +97,25 @@ class NewRehearsalResource {
         return switch (format) {
             case "csv" -> reader.csv("check", rehearsals.check(request), selection, List.of());
             case "html" -> CsvDownload.attachment("check.html", MediaType.TEXT_HTML, rehearsals.checkAsPage(request));
+            case "stress" ->
+                CsvDownload.attachment(
+                        "stress.html",
+                        MediaType.TEXT_HTML,
+                        rehearsals.stressAsPage(
+                                form.uploads().attribute("lang", "de".equals(lang) ? "de" : "en", null)));
             case "xlsx" -> CsvDownload.attachment("check.xlsx", Rehearsals.XLSX, rehearsals.checkAsWorkbook(request));
             case "ps1" -> CsvDownload.attachment("fix.ps1", Rehearsals.POWERSHELL, rehearsals.checkAsScript(request));
             default -> throw new NotFoundException();
         };
+    }
+
+    record StressResult(StressReport report) implements TemplateInstance {}
+
+    @POST
+    @Path("stress")
+    @Consumes(MediaType.MULTIPART_FORM_DATA)
+    public TemplateInstance stress(@BeanParam RehearsalForm form) {
+        return new StressResult(rehearsals.stress(form.uploads()));
     }
 
     @POST

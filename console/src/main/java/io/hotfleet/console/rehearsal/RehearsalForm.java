@@ -127,7 +127,7 @@ public final class RehearsalForm {
         return parts;
     }
 
-    private ClientMultipartForm uploads() {
+    ClientMultipartForm uploads() {
         if (!example && chosenFiles().isEmpty()) {
             throw ProblemException.invalid("/files", "is missing; select at least one inventory file");
         }

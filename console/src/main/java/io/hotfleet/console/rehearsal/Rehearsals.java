@@ -4,6 +4,7 @@ import io.hotfleet.console.session.AsViewer;
 import io.hotfleet.domain.apply.ApplyResult;
 import io.hotfleet.report.check.Explanation;
 import io.hotfleet.report.rehearsal.RehearsalView;
+import io.hotfleet.report.stress.StressReport;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.client.Repeated;
 import jakarta.ws.rs.Consumes;
@@ -82,6 +83,20 @@ interface Rehearsals {
     @Produces(POWERSHELL)
     @Repeated(service = "node-simulator", wholeFleet = true)
     byte[] checkAsScript(ClientMultipartForm files);
+
+    @POST
+    @Path("stress-tests")
+    @Consumes(MediaType.MULTIPART_FORM_DATA)
+    @Produces(MediaType.APPLICATION_JSON)
+    @Repeated(service = "node-simulator", wholeFleet = true)
+    StressReport stress(ClientMultipartForm files);
+
+    @POST
+    @Path("stress-tests")
+    @Consumes(MediaType.MULTIPART_FORM_DATA)
+    @Produces(MediaType.TEXT_HTML)
+    @Repeated(service = "node-simulator", wholeFleet = true)
+    byte[] stressAsPage(ClientMultipartForm files);
 
     @POST
     @Path("apply")

@@ -5,6 +5,8 @@ import io.hotfleet.report.scenario.ClusterTimeline;
 import io.hotfleet.report.scenario.ScenarioSections;
 import io.hotfleet.report.scenario.ScenarioVerdict;
 import io.hotfleet.report.scenario.TimelineSections;
+import io.hotfleet.report.stress.StressReport;
+import io.hotfleet.report.stress.StressSections;
 import io.hotfleet.report.wording.Language;
 import io.quarkus.qute.RawString;
 import io.quarkus.qute.TemplateExtension;
@@ -13,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/// The parts of a scenario's page that the report renders, in the page's language.
+/// The parts of a scenario or a stress test that the report renders, in the page's language.
 @TemplateExtension
 final class ScenarioParts {
     private ScenarioParts() {}
@@ -33,6 +35,18 @@ final class ScenarioParts {
     static RawString asTimeline(
             ScenarioVerdict verdict, List<ClusterTimeline> clusters, @TemplateAttribute("locale") Object locale) {
         return language(locale).render(() -> HtmlReport.fragment(TimelineSections.of(verdict, clusters)));
+    }
+
+    static String asTitle(StressReport report, @TemplateAttribute("locale") Object locale) {
+        return language(locale).render(new StressSections(report)::title);
+    }
+
+    static List<String> inWords(StressReport report, @TemplateAttribute("locale") Object locale) {
+        return language(locale).render(new StressSections(report)::verdict);
+    }
+
+    static RawString asSections(StressReport report, @TemplateAttribute("locale") Object locale) {
+        return language(locale).render(() -> HtmlReport.fragment(new StressSections(report).withPictures()));
     }
 
     static long percentDone(ScenarioVerdict verdict) {

@@ -68,7 +68,7 @@ public record RehearsalParameters(Period period, long seed, String pricePlan, in
         return period;
     }
 
-    private static YearMonth month(String field, String text) {
+    public static YearMonth month(String field, String text) {
         try {
             YearMonth month = YearMonth.parse(text);
             if (!month.isBefore(EARLIEST) && !month.isAfter(LATEST)) {

@@ -260,6 +260,7 @@ public record Operations(List<Operation> rows) {
             POST   /api/v1/actuals viewer
             POST   /api/v1/apply operator
             POST   /api/v1/checks viewer
+            POST   /api/v1/stress-tests viewer
             POST   /api/v1/compliance viewer
             POST   /api/v1/explanations viewer
             GET    /api/v1/fleets viewer

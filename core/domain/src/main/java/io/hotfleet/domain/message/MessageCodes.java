@@ -22,6 +22,7 @@ final class MessageCodes {
             ProblemText.values(),
             RolloutReason.values(),
             ScenarioText.values(),
+            StressText.values(),
             SetupText.values(),
             TrackText.values(),
             WaitText.values(),

@@ -103,8 +103,10 @@ public final class FleetText {
                             written(assumed.restart()),
                             "drainPerRole",
                             written(assumed.drainPerRole()),
+                            "storageResync",
+                            assumed.storageResync() == null ? null : written(assumed.storageResync()),
                             "roleInterruption",
-                            interruptions));
+                            interruptions.isEmpty() ? null : interruptions));
         }
     }
 

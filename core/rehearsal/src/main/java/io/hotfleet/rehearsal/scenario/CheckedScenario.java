@@ -4,10 +4,13 @@ import io.hotfleet.assessment.SimulatedStart;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.UpdateFault;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.inventory.FileEvent;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.Scenario;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -59,5 +62,44 @@ public record CheckedScenario(
                         .map(event -> event.place().toString())
                         .toList(),
                 warnings);
+    }
+
+    /// The same fleet with other events and faulty updates. If it ends later than its files say, no later month's
+    /// updates appear.
+    public CheckedScenario variant(List<FileEvent> events, List<String> faulty, Instant end, Catalogue catalogue) {
+        ScenarioScript read =
+                new ScriptReader(start.fleet(), Scenario.of(start.fleet()).with(events), catalogue).script();
+        return new CheckedScenario(
+                start,
+                new ScenarioScript(
+                        end.minusSeconds(Minutes.seconds(1)),
+                        read.events(),
+                        read.peers(),
+                        read.hosts(),
+                        read.restartingSoftly(),
+                        read.softRestart(),
+                        true),
+                new ScenarioTerms(
+                        terms.start(),
+                        end,
+                        terms.lastMonth(),
+                        terms.seed(),
+                        terms.expect(),
+                        terms.policy(),
+                        terms.machines(),
+                        terms.clusters(),
+                        terms.layouts(),
+                        terms.groups(),
+                        terms.fixedBy(),
+                        terms.hosts(),
+                        faulty.stream()
+                                .map(text -> ScenarioTerms.faultyTerm(
+                                        new Scenario.Faulty(
+                                                Scenario.of(start.fleet()).place(), text),
+                                        start.fleet(),
+                                        catalogue))
+                                .toList()),
+                List.of(),
+                List.of());
     }
 }

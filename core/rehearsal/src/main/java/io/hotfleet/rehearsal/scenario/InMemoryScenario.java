@@ -94,12 +94,15 @@ public final class InMemoryScenario implements Conditions, VirtualTime.Observer 
     /// @throws FleetInvalid if the files cannot be run, or have a fault that needs the services
     public static ScenarioVerdict verdict(Fleet files, Catalogue catalogue) {
         InMemoryScenario scenario = new InMemoryScenario(CheckedScenario.of(files, catalogue), catalogue);
-        return scenario.verdict(scenario.run(Minutes.NEVER));
+        return scenario.verdict(scenario.run());
     }
 
-    /// @param lastMinute ends the run before the scenario's own end
-    public EndedScenario run(long lastMinute) {
+    public EndedScenario run() {
         requireFaultsInMemory();
+        if (checked.terms().end().isAfter(Scenario.of(input.fleet()).end())) {
+            fleet.redefine(
+                    fleet.model().plan().definition().through(checked.terms().lastMonth()), catalogue);
+        }
         if (fleet.context().policy().needsApproval()) {
             // Nobody is there to approve a scenario's rollouts.
             fleet.setPolicy(fleet.context().policy().with(PolicySetting.APPROVAL_REQUIRED, false));
@@ -108,7 +111,7 @@ public final class InMemoryScenario implements Conditions, VirtualTime.Observer 
         site.connect(checked.script().peers(), checked.script().hosts());
         scheduleEvents();
         time.observe(this);
-        long last = Math.min(lastMinute, Minutes.of(checked.script().until()));
+        long last = Minutes.of(checked.script().until());
         time.changeAt(last, () -> {});
         time.runUntil(last + 1, site::receive);
         Map<String, MachineLog> logs = new HashMap<>();
@@ -205,7 +208,7 @@ public final class InMemoryScenario implements Conditions, VirtualTime.Observer 
     }
 
     private void watchSignals(boolean showsInSignals) {
-        if (showsInSignals && !hasSymptoms) {
+        if (showsInSignals && !hasSymptoms && fleet.context().policy().holdsOnFindings()) {
             hasSymptoms = true;
             LongStream.iterate(
                             NextChange.dailyVerdict(time.minute()),

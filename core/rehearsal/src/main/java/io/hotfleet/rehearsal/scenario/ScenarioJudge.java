@@ -260,8 +260,7 @@ public final class ScenarioJudge {
     }
 
     private boolean lacksFixes(Member machine) {
-        return Collections.disjoint(
-                log(machine.name()).running(), terms.fixedBy().getOrDefault(machine.product(), List.of()));
+        return terms.lacksFixes(machine, log(machine.name()));
     }
 
     private Optional<Incident> notUpdated() {

@@ -80,7 +80,7 @@ public final class ScenarioOutages {
         return all;
     }
 
-    ClusterTimeline timeline(Cluster cluster) {
+    public ClusterTimeline timeline(Cluster cluster) {
         List<Outage> witnessDown = FleetOutages.allDown(
                 cluster.name(),
                 List.of(counted.witnesses().getOrDefault(cluster.name(), List.of())),

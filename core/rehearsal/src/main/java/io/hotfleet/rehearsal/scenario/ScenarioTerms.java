@@ -22,6 +22,7 @@ import io.hotfleet.report.scenario.ScenarioVerdict;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -104,7 +105,7 @@ public record ScenarioTerms(
                         .toList());
     }
 
-    private static FaultyTerm faultyTerm(Scenario.Faulty faulty, Fleet fleet, Catalogue catalogue) {
+    static FaultyTerm faultyTerm(Scenario.Faulty faulty, Fleet fleet, Catalogue catalogue) {
         UpdateFault fault = UpdateFault.parse("faulty", faulty.text());
         return new FaultyTerm(
                 faulty.place().toString(),
@@ -189,5 +190,9 @@ public record ScenarioTerms(
                         regular.stream().anyMatch(fix -> fix.kb().equals(release.kb()) || release.carries(fix)))
                 .map(Release::kb)
                 .toList();
+    }
+
+    public boolean lacksFixes(Member machine, MachineLog log) {
+        return Collections.disjoint(log.running(), fixedBy.getOrDefault(machine.product(), List.of()));
     }
 }

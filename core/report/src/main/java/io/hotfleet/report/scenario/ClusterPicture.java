@@ -1,5 +1,6 @@
 package io.hotfleet.report.scenario;
 
+import static io.hotfleet.report.scenario.TimelineSections.escaped;
 import static io.hotfleet.report.wording.Language.tr;
 
 import io.hotfleet.domain.message.TimeText;
@@ -216,7 +217,7 @@ final class ClusterPicture {
         }
         String names = Words.names(absent, NAMES_MAX);
         if (loss.group() != null) {
-            return escaped(tr("Availability group %s down %s. Unavailable: %s.", loss.group(), when, names));
+            return escaped(tr("Group %s down %s. Unavailable: %s.", loss.group(), when, names));
         }
         return escaped(
                 loss.quorum()
@@ -229,9 +230,5 @@ final class ClusterPicture {
                 "on %s, for %s",
                 TimeText.withSeconds(from, Language.locale(), zone),
                 TimeText.of(Duration.between(from, to), Language.locale()));
-    }
-
-    private static String escaped(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace("'", "&#39;");
     }
 }

@@ -35,7 +35,11 @@ public final class TimelineSections {
         if (clusters.isEmpty()) {
             return List.of();
         }
-        String html = html(verdict, clusters.subList(0, Math.min(clusters.size(), CLUSTERS_MAX)));
+        String html = html(
+                verdict.from(),
+                verdict.to(),
+                verdict.zone(),
+                clusters.subList(0, Math.min(clusters.size(), CLUSTERS_MAX)));
         Section section = Section.of("timeline", tr("Timeline"), new Section.Picture(new RawString(html)));
         if (clusters.size() <= CLUSTERS_MAX) {
             return List.of(section);
@@ -51,8 +55,8 @@ public final class TimelineSections {
                 .toList();
     }
 
-    private static String html(ScenarioVerdict verdict, List<ClusterTimeline> clusters) {
-        TimeAxis whole = new TimeAxis(verdict.from(), verdict.to(), ZoneId.of(verdict.zone()));
+    public static String html(Instant from, Instant to, String zone, List<ClusterTimeline> clusters) {
+        TimeAxis whole = new TimeAxis(from, to, ZoneId.of(zone));
         int rows = clusters.stream().mapToInt(cluster -> cluster.nodes().size()).sum();
         int episodesMax = Math.max(1, ROWS_MAX / Math.max(1, rows));
         StringBuilder html = new StringBuilder("<div class='scenario-time'>").append(legend());
@@ -72,5 +76,10 @@ public final class TimelineSections {
         }
         String band = swatch.bar("LOSS", swatch.from(), swatch.to(), 0, ClusterPicture.ROW, "");
         return legend + item.formatted(band, tr("quorum lost, or out of service")) + "</ul>";
+    }
+
+    /// For text, and for an attribute in single quotes.
+    public static String escaped(String text) {
+        return text.replace("&", "&amp;").replace("<", "&lt;").replace("'", "&#39;");
     }
 }

@@ -1,0 +1,106 @@
+package io.hotfleet.cli.command;
+
+import io.hotfleet.assessment.Assessments;
+import io.hotfleet.cli.output.OutputFile;
+import io.hotfleet.cli.output.ReportOutputs;
+import io.hotfleet.cli.vendor.LocalVendorData;
+import io.hotfleet.domain.vendor.VendorData;
+import io.hotfleet.rehearsal.stress.FleetStress;
+import io.hotfleet.report.stress.StressReport;
+import io.hotfleet.report.stress.StressSections;
+import io.hotfleet.report.wording.Language;
+import io.hotfleet.stack.client.InputFile;
+import io.hotfleet.stack.terminal.Messages;
+import io.hotfleet.stack.terminal.ProgressLine;
+import java.nio.file.Path;
+import java.time.YearMonth;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@NullMarked
+@Command(
+        name = "stress",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = "Find the single failure that would stop a cluster or group on patch night.",
+        footer = {
+            "",
+            "It tries every single failure at every distinct moment of the night, and needs no services.",
+            "",
+            "Example: hotfleet stress examples/stress/two-sites.yaml --html two-sites.html"
+        })
+final class StressCommand implements Callable<Integer> {
+    @Parameters(
+            paramLabel = "FLEET",
+            arity = "1..*",
+            description = "files or folders that describe the fleet; later ones take precedence; - for standard input")
+    private List<String> files = List.of();
+
+    @Option(
+            names = "--month",
+            paramLabel = "YYYY-MM",
+            description = "the month to test, with its freezes (default: the latest baseline month, without freezes)")
+    private @Nullable YearMonth month;
+
+    @Option(
+            names = "--out",
+            paramLabel = "FOLDER",
+            description = "write each worst case as the scenario NAME.yaml, and with its remedy as NAME-fixed.yaml")
+    private @Nullable Path out;
+
+    @Option(
+            names = "--fail",
+            description = "exit with 1 if a subject fails or was not tested; pairs and faulty updates do not count")
+    private boolean fail;
+
+    @Option(names = "--json", paramLabel = "FILE", description = "the result as JSON; - for standard output")
+    private @Nullable String json;
+
+    @Option(
+            names = "--html",
+            paramLabel = "FILE",
+            description = "the result as HTML, with each subject's grid and timeline; - for standard output")
+    private @Nullable String html;
+
+    @Mixin
+    private LanguageOption language = new LanguageOption();
+
+    @Mixin
+    private QuietOption quiet = new QuietOption();
+
+    @Mixin
+    private ColumnOption columns = new ColumnOption();
+
+    @Override
+    public Integer call() {
+        List<InputFile> inputs = columns.files(files);
+        Optional<EvidenceFolder> folder = Optional.ofNullable(out).map(EvidenceFolder::create);
+        Map<String, OutputFile> outputs = ReportOutputs.checked(
+                new ReportOutputs.Form("application/json", json), new ReportOutputs.Form("text/html", html));
+        ReportOutputs.requireApart(outputs, inputs);
+        Language chosen = language.language();
+        VendorData vendor = LocalVendorData.current();
+        ProgressLine progress = new ProgressLine(quiet.on());
+        StressReport report = FleetStress.run(
+                new Assessments(vendor).fleet(LocalFiles.sources(inputs), false),
+                Optional.ofNullable(month),
+                vendor,
+                (percent, subject) -> progress.show(percent, subject, ""));
+        Messages.clear();
+        int written = folder.map(evidence -> evidence.write(report, inputs)).orElse(0);
+        ReportOutputs.write(outputs, new StressSections(report).document(chosen));
+        if (written > 0 && !quiet.on()) {
+            Messages.print(
+                    "wrote the scenarios to %s; replay one with 'hotfleet simulate FILE --in-memory'".formatted(out));
+        }
+        return fail && !report.passes() ? 1 : 0;
+    }
+}

@@ -1,0 +1,47 @@
+package io.hotfleet.rehearsal.stress;
+
+import io.hotfleet.domain.fleet.UpdateFault;
+import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.StressText;
+import java.time.Instant;
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.List;
+
+/// A faulty update that stops a subject.
+///
+/// @param faulty as a scenario states it
+/// @param stopped when the subject stops
+record FaultyTrial(YearMonth month, boolean isHotpatch, UpdateFault.Kind kind, List<String> faulty, Instant stopped) {
+    private static final List<UpdateFault.Kind> KINDS =
+            List.of(UpdateFault.Kind.STOP_ERROR, UpdateFault.Kind.BOOT_LOOP, UpdateFault.Kind.CLUSTER_SERVICE);
+
+    /// Tries each kind with the night's updates, and returns those that stop the subject.
+    static List<FaultyTrial> failing(PatchNight night, boolean isHotpatch) {
+        List<FaultyTrial> failing = new ArrayList<>();
+        for (UpdateFault.Kind kind : KINDS) {
+            if (kind == UpdateFault.Kind.CLUSTER_SERVICE && night.bed.clusters().isEmpty()) {
+                continue;
+            }
+            List<String> faulty =
+                    night.updates().stream().map(kb -> kb + ":" + kind.word()).toList();
+            night.losses(night.run(List.of(), faulty)).stream()
+                    .filter(loss -> !night.ownLosses.contains(loss))
+                    .findFirst()
+                    .ifPresent(
+                            loss -> failing.add(new FaultyTrial(night.month, isHotpatch, kind, faulty, loss.from())));
+        }
+        return failing;
+    }
+
+    Message words() {
+        StressText effect =
+                switch (kind) {
+                    case BOOT_LOOP -> StressText.STRESS_BOOT_LOOP;
+                    case CLUSTER_SERVICE -> StressText.STRESS_CLUSTER_SERVICE;
+                    default -> StressText.STRESS_STOP_ERROR;
+                };
+        return StressText.STRESS_FAULTY_CASE.of(
+                (isHotpatch ? StressText.STRESS_A_HOTPATCH : StressText.STRESS_A_BASELINE).of(), effect.of());
+    }
+}
