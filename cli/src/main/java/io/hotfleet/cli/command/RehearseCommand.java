@@ -93,7 +93,7 @@ final class RehearseCommand implements Callable<Integer> {
             names = "--faulty",
             paramLabel = "KB",
             description =
-                    "show instead how far this update would get if it crashed every machine. KB:FAULT@ROLE+DELAY, such as KB5131077:leak@sql-server+6h, chooses another fault: crash (of a process), service, port, volume, event, cpu, leak or traffic")
+                    "show instead how far this update would get if it crashed every machine. KB:FAULT@ROLE+DELAY, such as KB5131077:leak@sql-server+6h, chooses another fault: boot-loop, cluster-service, crash (of a process), service, port, volume, event, cpu, leak or traffic")
     private String faulty;
 
     @Mixin

@@ -94,7 +94,13 @@ public final class Journal {
     }
 
     public boolean hasOther(String kb) {
-        return updates.stream().anyMatch(update -> update.how == How.OTHER && update.kb.equals(kb));
+        return hasOther(kb, Long.MAX_VALUE);
+    }
+
+    public boolean hasOther(String kb, long beforeSeconds) {
+        return updates.stream()
+                .anyMatch(
+                        update -> update.how == How.OTHER && update.kb.equals(kb) && update.atSeconds < beforeSeconds);
     }
 
     public List<Update> updates() {

@@ -87,7 +87,8 @@ class NodeOffers {
                 .findFirst();
     }
 
-    /// Replays only a node that has had a command for other updates since the release.
+    /// Replays only a node that has had a command for other updates since the release. An installation that ends just
+    /// now does not count, because the agent may still return its command.
     private boolean lacks(Present present, Place place, OtherUpdate update, long commandedSeconds) {
         return update.appears()
                         .isAfter(present.fleet()
@@ -95,7 +96,8 @@ class NodeOffers {
                                 .require(place.product(), place.kb())
                                 .appears())
                 && (commandedSeconds < update.appears().getEpochSecond()
-                        || nodes.now(present, place, node -> !node.journal().hasOther(update.kb())));
+                        || nodes.now(
+                                present, place, node -> !node.journal().hasOther(update.kb(), present.nowSeconds())));
     }
 
     private void put(Present present, String node, @Nullable OtherUpdate missing) {
