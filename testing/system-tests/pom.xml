@@ -33,6 +33,12 @@
     </dependency>
     <dependency>
       <groupId>io.hotfleet</groupId>
+      <artifactId>inventory</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hotfleet</groupId>
       <artifactId>domain</artifactId>
       <scope>test</scope>
     </dependency>

@@ -70,7 +70,7 @@ class HostileFileTest {
                         "x.yaml",
                         "- a",
                         "x.yaml:1: is not a fleet file, which has the sections "
-                                + "fleet, defaults, clusters, servers, neverTogether, assumptions, policy, order, events, zone, schedules, tables, scenario"),
+                                + "fleet, defaults, clusters, servers, neverTogether, failsTogether, assumptions, policy, order, events, zone, schedules, tables, scenario"),
                 argumentSet(
                         "broken YAML",
                         "x.yaml",

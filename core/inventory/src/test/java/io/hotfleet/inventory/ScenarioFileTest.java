@@ -99,4 +99,20 @@ class ScenarioFileTest {
                 .hasMessageStartingWith("fleet.yaml:2")
                 .hasMessageContaining(cause);
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            failsTogether: [{name: rack, machines: [sql-9]}]                                    | sql-9
+            failsTogether: [{name: rack, machines: [sql-1], host: hv}]                          | hv
+            failsTogether: [{name: rack, machines: [sql-1], host: sql-1}]                       | sql-1
+            failsTogether: [{name: rack, machines: [sql-1], witnesses: [sqll]}]                 | sqll
+            events: [{from: 2026-10-14, for: 2h, failsTogether: rack, offline: true}]           | rack
+            events: [{from: 2026-10-14, for: soon, machine: sql-1, offline: true}]              | soon
+            events: [{from: 2026-10-14, to: 2026-10-15, for: 2h, machine: sql-1, offline: true}] | for
+            events: [{whenInstalling: sql-9, machine: sql-1, offline: true}]                    | sql-9
+            """)
+    void refusesASharedOrTimedFailureWithItsLine(String line, String named) {
+        assertThatThrownBy(() -> Sources.read(CLUSTER + line + "\nscenario: {from: 2026-10}"))
+                .hasMessageContainingAll(":2", named);
+    }
 }

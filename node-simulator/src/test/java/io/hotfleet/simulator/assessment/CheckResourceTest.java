@@ -182,4 +182,19 @@ class CheckResourceTest {
         given().get("/api/v1/schemas/report").then().statusCode(200).body("type", equalTo("object"));
         given().get("/api/v1/schemas/other").then().statusCode(404);
     }
+
+    @Test
+    void stressTestsUploadedFiles() {
+        given().multiPart("files", new File("../examples/stress/two-sites.yaml"))
+                .post("/api/v1/stress-tests")
+                .then()
+                .statusCode(200)
+                .body("subjects[0].survives", equalTo(false))
+                .body("subjects[0].remedy", containsString("move the witness"));
+        given().multiPart("files", "fleet.yaml", FLEET)
+                .multiPart("month", "October")
+                .post("/api/v1/stress-tests")
+                .then()
+                .statusCode(400);
+    }
 }

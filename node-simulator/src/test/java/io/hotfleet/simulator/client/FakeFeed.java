@@ -41,6 +41,8 @@ public class FakeFeed implements LiveFeed {
     private final List<UpdateReport> applied = new ArrayList<>();
     private final Set<String> states = new HashSet<>();
     private final Set<Long> halted = new HashSet<>();
+    private final Map<Long, List<String>> superseded = new HashMap<>();
+    private final Map<Long, String> peersDown = new HashMap<>();
     private long id;
     private boolean rejectsCauses;
 
@@ -126,6 +128,14 @@ public class FakeFeed implements LiveFeed {
         return new CommandPage(List.copyOf(open.values()), null);
     }
 
+    public synchronized void supersede(String machine, String by) {
+        superseded.put(open.get(machine).id(), List.of(by));
+    }
+
+    public synchronized void losePeer(String machine, String peer) {
+        peersDown.put(open.get(machine).id(), peer);
+    }
+
     /// As after a block, hold or freeze.
     public synchronized void halt(String machine) {
         halted.add(open.get(machine).id());
@@ -133,7 +143,7 @@ public class FakeFeed implements LiveFeed {
 
     @Override
     public synchronized Halted halted(FleetId fleet) {
-        return new Halted(Set.copyOf(halted), null, null);
+        return new Halted(Set.copyOf(halted), Map.copyOf(superseded), Map.copyOf(peersDown));
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -30,7 +31,7 @@ final class FailureDomains {
                     .map(cluster -> clusters.withWitness(cluster.name(), cluster.place()))
                     .distinct()
                     .toList();
-            String host = Stream.ofNullable(entry.host())
+            String host = Optional.ofNullable(entry.host()).stream()
                     .flatMap(member -> GroupMerge.requireKnown(member, lookup).stream())
                     .findFirst()
                     .orElse(null);

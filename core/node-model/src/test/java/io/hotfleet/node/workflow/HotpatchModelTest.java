@@ -59,8 +59,19 @@ class HotpatchModelTest {
     }
 
     @Test
-    void reapplyPatchesTheKernelAtTheNextBootAndKeepsItsHooks() {
+    void reapplyPatchesTheRunningKernelAndKeepsItsHooks() {
         Node node = patched(PolicyForm.of(HotpatchModel.REAPPLY));
+
+        node.advance(DAY - HOUR);
+        assertThat(node.state()).isInstanceOf(NodeState.Active.class);
+
+        restart(node, DAY);
+        assertThat(memory(node).hooks()).extracting(Hook::image).contains(KERNEL);
+    }
+
+    @Test
+    void aFleetStoredWithoutTheLiveKernelPatchesItAtTheNextBoot() {
+        Node node = patched(PolicyForm.DEFAULT);
 
         node.advance(DAY - HOUR);
         assertThat(node.state()).isInstanceOf(NodeState.PartlyActive.class);

@@ -251,11 +251,10 @@ public final class UnitDecider {
                     held = held == null || isTrial ? obstacle : held;
                 } else if (work.retryAt(node, minute) > minute) {
                     retry = Math.min(retry, work.retryAt(node, minute));
-                } else if (isTurnKept && work.restart()) {
-                    continue;
-                } else if (!goesLast(node.marks(), work)) {
-                    return timed(unit, work, minute);
-                } else {
+                } else if (!isTurnKept || !work.restart()) {
+                    if (!goesLast(node.marks(), work)) {
+                        return timed(unit, work, minute);
+                    }
                     isTurnKept |= work.restart() && node.marks().waitsWithCluster();
                     if (deferred == null || node.marks().deferredAt() < deferredAt) {
                         deferred = work;

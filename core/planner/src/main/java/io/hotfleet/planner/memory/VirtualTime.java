@@ -96,6 +96,7 @@ public final class VirtualTime {
     }
 
     /// A step whose minute has passed is taken in the present one.
+    @SuppressWarnings("EnumOrdinal") // The constants are declared in the order of their turns, and are not stored.
     public void at(long when, Turn turn, Runnable step) {
         agenda.computeIfAbsent(Math.max(when, minute) * TURNS + turn.ordinal(), absent -> new ArrayDeque<>())
                 .add(step);

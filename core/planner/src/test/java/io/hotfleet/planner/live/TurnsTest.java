@@ -78,6 +78,19 @@ class TurnsTest extends FleetStory {
     }
 
     @Test
+    void aNodeKeepsItsTurnIfItsWholeClusterWaits() {
+        inJanuary();
+        create();
+        cluster("sql", 3);
+        settle();
+
+        answer("sql-1", Outcome.DEFERRED, "the cluster is not ready: virtual disk v is being repaired");
+        settle(SOAK);
+
+        assertThat(open()).containsExactly("sql-1 " + BASELINE + " restart");
+    }
+
+    @Test
     void aNodeThatDefersGoesLast() {
         create();
         cluster("sql", 3);

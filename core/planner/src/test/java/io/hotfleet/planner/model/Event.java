@@ -144,8 +144,12 @@ record Event(Kind kind, long seed) {
             case FAIL -> dice.pick(world.machines).failuresAhead = dice.of(1, 1, 4);
             case DEFER_ONCE ->
                 command(world, dice)
-                        .ifPresent(command ->
-                                agents.defer(world.machine(command.machine()), command, "Windows Update is busy"));
+                        .ifPresent(command -> agents.defer(
+                                world.machine(command.machine()),
+                                command,
+                                command.restart() && world.now % 2 == 0
+                                        ? "the cluster is not ready: the witness is not online"
+                                        : "Windows Update is busy"));
             case KEEP_DEFERRING -> dice.pick(world.machines).defers = true;
             case WRONG_CLOCK -> {
                 Machine one = dice.pick(world.machines);

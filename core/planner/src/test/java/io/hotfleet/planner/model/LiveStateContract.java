@@ -73,6 +73,7 @@ public abstract class LiveStateContract {
         run(in -> {
             assertThat(in.state().position()).isEqualTo(new UnitStore.Position(now + 1, 17, 0));
             assertThat(due(in, now + 9)).containsExactly(3, 2);
+            assertThat(in.state().firstDue()).isEqualTo(now + 7);
             UnitStore.Due page = in.state().loadOverdue(now + 10, Set.of(3), 1);
             assertThat(page.units()).extracting(unit -> unit.unit().number()).containsExactly(2);
             assertThat(page.more()).isTrue();

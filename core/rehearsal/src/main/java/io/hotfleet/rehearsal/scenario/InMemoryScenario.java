@@ -22,6 +22,8 @@ import io.hotfleet.planner.machine.OtherOffer;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.memory.VirtualTime;
 import io.hotfleet.planner.memory.VirtualTime.Turn;
+import io.hotfleet.planner.rollout.Rollout;
+import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.round.NextChange;
 import io.hotfleet.planner.simulation.AgentAnswer;
 import io.hotfleet.planner.simulation.AgentJob;
@@ -37,6 +39,7 @@ import io.hotfleet.rehearsal.simulation.SimulationInput;
 import io.hotfleet.rehearsal.simulation.UpdateHarm;
 import io.hotfleet.report.scenario.ScenarioVerdict;
 import io.hotfleet.report.scenario.ScenarioVerdict.Finding;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -66,6 +69,7 @@ public final class InMemoryScenario implements Conditions, VirtualTime.Observer 
     private final Set<Integer> scheduled = new HashSet<>();
     private final List<Occurrence> begun = new ArrayList<>();
     private boolean hasSymptoms;
+    private long stoppedAt = Minutes.NEVER;
 
     public InMemoryScenario(CheckedScenario checked, Catalogue catalogue) {
         Fleet files = checked.start().fleet();
@@ -98,6 +102,11 @@ public final class InMemoryScenario implements Conditions, VirtualTime.Observer 
     }
 
     public EndedScenario run() {
+        return run(Duration.between(checked.terms().start(), checked.terms().end()));
+    }
+
+    /// @param afterStop for how long it continues while every open rollout is stopped
+    public EndedScenario run(Duration afterStop) {
         requireFaultsInMemory();
         if (checked.terms().end().isAfter(Scenario.of(input.fleet()).end())) {
             fleet.redefine(
@@ -113,7 +122,7 @@ public final class InMemoryScenario implements Conditions, VirtualTime.Observer 
         time.observe(this);
         long last = Minutes.of(checked.script().until());
         time.changeAt(last, () -> {});
-        time.runUntil(last + 1, site::receive);
+        time.runUntil(last + 1, site::receive, () -> time.minute() - stoppedAt > afterStop.toMinutes());
         Map<String, MachineLog> logs = new HashMap<>();
         for (String name : input.names()) {
             logs.put(
@@ -205,6 +214,16 @@ public final class InMemoryScenario implements Conditions, VirtualTime.Observer 
                     .filter(rollout -> !rollout.state().undoes())
                     .forEach(rollout -> watch.judge(rollout, fleet.real()));
         }
+    }
+
+    @Override
+    public void afterRounds() {
+        List<RolloutState> open = fleet.rollouts().stream()
+                .map(Rollout::state)
+                .filter(state -> !state.ended())
+                .toList();
+        boolean isStopped = !open.isEmpty() && open.stream().allMatch(RolloutState.Stopped.class::isInstance);
+        stoppedAt = isStopped ? Math.min(stoppedAt, time.minute()) : Minutes.NEVER;
     }
 
     private void watchSignals(boolean showsInSignals) {

@@ -106,7 +106,7 @@ final class PatchNight {
 
     EndedScenario run(List<FileEvent> events, List<String> faulty) {
         return new InMemoryScenario(scenario.variant(events, faulty, lastChange.plus(AFTERMATH), catalogue), catalogue)
-                .run();
+                .run(SingleFailure.LENGTH);
     }
 
     List<Loss> losses(EndedScenario run) {

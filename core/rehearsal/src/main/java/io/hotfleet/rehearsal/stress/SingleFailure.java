@@ -22,7 +22,7 @@ import java.util.function.UnaryOperator;
 ///
 /// @param target a machine, the cluster of a witness, or an entry of `failsTogether`
 record SingleFailure(Kind kind, String target) {
-    private static final Duration LENGTH = Duration.ofDays(1);
+    static final Duration LENGTH = Duration.ofDays(1);
 
     /// The likeliest first.
     enum Kind {

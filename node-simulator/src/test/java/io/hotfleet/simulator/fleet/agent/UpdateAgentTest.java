@@ -75,6 +75,19 @@ class UpdateAgentTest {
     }
 
     @Test
+    void aCommandIsReturnedIfItsUpdateIsSupersededOrAPeerIsDown() {
+        fleet("refused");
+        patch.ask(DAY, "KB2-CU", "web-1", "web-2", "web-3");
+        patch.supersede("web-1", "KB3");
+        patch.losePeer("web-2", "web-4");
+
+        play("refused", EXCHANGES);
+
+        assertThat(patch.ended()).isEqualTo(Map.of("web-1", "DEFERRED", "web-2", "DEFERRED", "web-3", "RESTARTED"));
+        assertThat(restarts()).containsExactly("web-3 KB2-CU commanded");
+    }
+
+    @Test
     void aHaltedCommandIsReturnedBeforeItsRestartOrHotpatch() {
         fleet("halted");
         patch.ask(DAY, "KB2-CU", "web-1", "web-2", "web-4");

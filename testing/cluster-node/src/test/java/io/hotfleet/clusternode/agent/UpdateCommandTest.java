@@ -41,7 +41,8 @@ class UpdateCommandTest {
                         null,
                         true,
                         "BASELINE",
-                        List.of()));
+                        List.of(),
+                        1));
         assertThat(command.hotpatches()).isFalse();
     }
 

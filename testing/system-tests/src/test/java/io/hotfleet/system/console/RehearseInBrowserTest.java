@@ -75,6 +75,16 @@ class RehearseInBrowserTest {
     }
 
     @Test
+    void uploadedFilesGetAStressTest() {
+        drop("clusters: [{name: sql, nodes: 3, witness: none}]");
+
+        page.click("[formaction^='/start/stress']");
+
+        assertThat(page.locator("#stress").innerText()).contains("sql stops if", "add a", "witness");
+        assertThat(page.locator("#stress svg").count()).isPositive();
+    }
+
+    @Test
     void exportsOfEveryKindAreToldOneByOne() throws IOException {
         page.navigate("/rehearsals");
         page.navigate("/start?check");

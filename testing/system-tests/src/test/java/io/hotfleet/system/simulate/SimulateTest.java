@@ -201,4 +201,43 @@ class SimulateTest {
     private Path file(String yaml) {
         return Simulation.write(folder, yaml);
     }
+
+    @Test
+    void aSetEventReachesTheNodeAndBothServices() {
+        Simulation.verdict(file(DEFAULTS + """
+                fleet: one-truth
+                servers: [app]
+                events:
+                  - {at: 2026-11-18, machine: app, set: {vbs: "off", licence: disabled}}
+                  - {at: 2026-11-19, machine: app, restart: true}
+                scenario: {from: 2026-11}
+                """));
+
+        JsonNode node = api("node-simulator").get("fleets/one-truth/nodes/app");
+        assertThat(node.at("/vbs/status").asInt(-1)).isZero();
+        assertThat(node.toString()).doesNotContain("9999-");
+        assertThat(api("licensing-service").get("fleets/one-truth/machines/app").toString())
+                .contains("\"vbs\":\"off\"", "LICENCE");
+        assertThat(api("patch-service").get("fleets/one-truth/machines/app").findValuesAsText("vbs"))
+                .containsOnly("off");
+    }
+
+    @Test
+    void theWorstCaseOfAStressTestFailsOnTheServicesAndPassesWithItsRemedy() {
+        Cli.Result result = Simulation.CLI.run(
+                "stress",
+                Cli.ROOT.resolve("examples/stress/two-sites.yaml").toString(),
+                "--fail",
+                "--out",
+                folder.toString());
+
+        assertThat(result.exitCode()).as("%s", result).isEqualTo(1);
+        assertThat(result.out()).contains("sql stops if site-a fails").endsWith("64 with hotpatching, 192 without.\n");
+        assertThat(Simulation.verdict(folder.resolve("sql.yaml"))
+                        .at("/figures/quorumLosses")
+                        .asInt())
+                .isOne();
+        assertThat(Simulation.verdict(folder.resolve("sql-fixed.yaml")).path("failures"))
+                .isEmpty();
+    }
 }

@@ -1,4 +1,4 @@
-package io.hotfleet.system.simulate;
+package io.hotfleet.inventory;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 
 /// A scenario with drains, pools, groups, witness hosts, guests, rings, freezes, faulty updates and events, all chosen
 /// by a seed. Most events fall into the first hours of the first patch night.
-final class RandomScenario {
+public final class RandomScenario {
     private static final List<String> WITNESSES = List.of("none", "cloud", "disk", "file-share, witnessHost: files");
 
     private final int seed;
@@ -16,23 +16,23 @@ final class RandomScenario {
     private final boolean isBaseline;
     private final List<String> events = new ArrayList<>();
 
-    RandomScenario(int seed) {
+    public RandomScenario(int seed) {
         this.seed = seed;
         this.random = new SplittableRandom(seed);
         this.isBaseline = random.nextInt(4) > 0;
     }
 
     /// Whether it has fixed durations and no faults, so that a plan and a rehearsal have its nights too.
-    boolean isCalm() {
+    public boolean isCalm() {
         return seed % 4 == 0;
     }
 
-    String month() {
+    public String month() {
         return isBaseline ? "2026-10" : "2026-11";
     }
 
     /// Call it once.
-    String file() {
+    public String file() {
         String clusters = cluster("a") + "\n  - " + cluster("b");
         boolean hasHost = !isCalm() && random.nextInt(3) == 0;
         String faulty = isCalm() || random.nextInt(3) > 0

@@ -1,0 +1,141 @@
+package io.hotfleet.rehearsal.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.hotfleet.inventory.Sources;
+import io.hotfleet.inventory.vendor.VendorFiles;
+import io.hotfleet.report.scenario.ClusterTimeline.Activity;
+import io.hotfleet.report.scenario.ClusterTimeline.Period;
+import io.hotfleet.report.scenario.ScenarioVerdict;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class InMemoryScenarioTest {
+    private static final String DEFAULTS = "defaults: {kb: up-to-date, window: \"saturday 20:00-02:00 UTC\"}\n";
+    private static final String CLUSTER = "clusters: [{name: db, nodes: 3, witness: cloud}]\n";
+
+    @Test
+    void aHotpatchThatCrashesAllNodesIsALoss() {
+        ScenarioVerdict verdict = run(CLUSTER + """
+                assumptions: {hotpatchInstall: {fixed: 2m}, restart: {fixed: 8m}}
+                scenario: {from: 2026-11, faulty: [KB5131077]}
+                """);
+
+        assertThat(verdict.figures()).containsEntry("quorumLosses", 1L).containsEntry("serviceDownMinutes", 8L);
+        assertThat(failures(verdict)).contains("db-1", "db-2", "db-3", "KB5131077", "vote");
+    }
+
+    @Test
+    void drainsFillTheWindow() {
+        ScenarioVerdict verdict = run("""
+                clusters:
+                  - {name: hv, nodes: 4, witness: disk, clusteredRoles: [{type: hyper-v, count: 240}],
+                     window: "saturday after patch tuesday 20:00-02:00 UTC"}
+                assumptions: {drainPerRole: {fixed: 1m}}
+                scenario: {from: 2026-10, expect: {notUpdated: 0}}
+                """);
+
+        Period first =
+                verdict.clusters().getFirst().nodes().getFirst().periods().getFirst();
+        assertThat(first.activity()).isEqualTo(Activity.DRAINING);
+        assertThat(Duration.between(first.from(), first.to())).hasMinutes(60);
+        assertThat(verdict.figures()).containsEntry("notUpdated", 1L);
+        assertThat(failures(verdict)).contains("hv-4", "window");
+    }
+
+    @Test
+    void anAvailabilityGroupWithoutReplicasDoesNotServe() {
+        assertThat(run("""
+                clusters: [{name: db, nodes: 3, witness: cloud, availabilityGroups: [{name: crm, replicas: [db-2, db-3]}]}]
+                events:
+                  - {from: 2026-11-19T08:00Z, for: 5h, machine: db-2, offline: true}
+                  - {from: 2026-11-19T09:00Z, for: 2h, machine: db-3, offline: true}
+                scenario: {from: 2026-11}
+                """).figures()).containsEntry("quorumLosses", 0L).containsEntry("serviceDownMinutes", 120L);
+    }
+
+    @Test
+    void aPoolThatGoesOfflineFailsWithoutAnyExpectation() {
+        assertThat(failures(run("""
+                clusters: [{name: s, nodes: 3, witness: cloud, storageSpacesDirect: true}]
+                events: [{whenRestarting: s-2, machine: s-3, fault: power-loss}]
+                scenario: {from: 2026-10}
+                """))).contains("serviceDownMinutes", "pool");
+    }
+
+    @Test
+    void aFaultyUpdateThatMatchesNoMachineFails() {
+        assertThat(failures(run(CLUSTER + "scenario: {from: 2026-11, faulty: [\"KB5131077@sql-sever\"]}")))
+                .contains("KB5131077");
+    }
+
+    @Test
+    void aNodeThatNeverFinishesItsRestartIsNotUpdated() {
+        assertThat(run(CLUSTER
+                                + "events: [{whenRestarting: db-3, machine: db-3, offline: true}]\nscenario: {from: 2026-10}")
+                        .figures())
+                .containsEntry("notUpdated", 1L)
+                .containsEntry("downAtEnd", 1L);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            events: [{at: 2026-10-14, machine: db-1, fault: disk-full}]            |                     | disk
+            policy: {freezes: [{name: audit, from: 2026-10-01, to: 2026-11-30}]}   |                     | audit
+            events: []                                                            | KB5126646:boot-loop | db-1
+            """)
+    void aMissingUpdateHasItsCause(String line, String faulty, String cause) {
+        assertThat(failures(run(CLUSTER
+                        + line
+                        + "\nscenario: {from: 2026-10, faulty: [%s], expect: {notUpdated: 0}}"
+                                .formatted(faulty == null ? "" : '"' + faulty + '"'))))
+                .containsPattern("Cause: .*" + cause);
+    }
+
+    @Test
+    void nodesKeepTheirOrderWhileThePoolResynchronises() {
+        ScenarioVerdict verdict = run("""
+                clusters: [{name: s, nodes: 4, witness: cloud, storageSpacesDirect: true}]
+                assumptions: {storageResync: {fixed: 3h}}
+                scenario: {from: 2026-10}
+                """);
+
+        assertThat(verdict.clusters().getFirst().nodes())
+                .extracting(lane ->
+                        lane.periods().getFirst().from().atZone(ZoneOffset.UTC).getDayOfMonth())
+                .containsExactly(17, 17, 24, 24);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"alone, 1", "hv-1, 0"})
+    void guestsGoDownWithARestartOnlyOfAStandAloneHost(String host, long losses) {
+        assertThat(run("""
+                servers: [alone]
+                clusters: [{name: hv, nodes: 3, witness: cloud}, {name: db, nodes: 2, witness: cloud, window: "sunday 10:00-16:00 UTC"}]
+                failsTogether: [{name: guests, machines: [db-1, db-2], host: %s}]
+                scenario: {from: 2026-10}
+                """.formatted(host)).figures()).containsEntry("quorumLosses", losses);
+    }
+
+    @Test
+    void aFaultThatNeedsTheServicesIsRefusedWithItsLine() {
+        assertThatThrownBy(() -> run(CLUSTER
+                        + "events: [{at: 2026-11-11, machine: db-1, fault: hook-fails}]\nscenario: {from: 2026-11}"))
+                .hasMessageContainingAll(":3", "without --in-memory");
+    }
+
+    private static ScenarioVerdict run(String file) {
+        return InMemoryScenario.verdict(
+                Sources.read(DEFAULTS + file), VendorFiles.shipped().catalogue());
+    }
+
+    private static String failures(ScenarioVerdict verdict) {
+        assertThat(verdict.passed()).isFalse();
+        return verdict.failures().stream().map(ScenarioVerdict.Finding::text).collect(Collectors.joining("\n"));
+    }
+}

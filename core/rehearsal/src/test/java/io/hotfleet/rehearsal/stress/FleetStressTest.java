@@ -1,0 +1,204 @@
+package io.hotfleet.rehearsal.stress;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hotfleet.assessment.SimulatedStart;
+import io.hotfleet.domain.vendor.VendorData;
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.Sources;
+import io.hotfleet.inventory.vendor.VendorFiles;
+import io.hotfleet.rehearsal.scenario.InMemoryScenario;
+import io.hotfleet.report.scenario.ClusterTimeline.Period;
+import io.hotfleet.report.scenario.ScenarioVerdict;
+import io.hotfleet.report.stress.StressReport;
+import io.hotfleet.report.stress.StressReport.Subject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.YearMonth;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class FleetStressTest {
+    private static final VendorData VENDOR = VendorFiles.shipped();
+    private static final YearMonth MONTH = YearMonth.of(2026, 10);
+    private static final String DEFAULTS = "defaults: {kb: up-to-date, window: \"saturday 20:00-04:00 UTC\"}\n";
+
+    static List<Arguments> clusters() {
+        List<Arguments> all = new ArrayList<>();
+        for (int nodes = 2; nodes <= 8; nodes++) {
+            for (String witness : List.of("none", "disk", "file-share", "cloud")) {
+                for (int mode = 0; mode < 4; mode++) {
+                    all.add(Arguments.of(nodes, witness, mode < 2, mode % 2 == 1));
+                }
+            }
+        }
+        return all;
+    }
+
+    /// One node has left in order, and one more node or the witness fails. The count follows Microsoft's "Understanding
+    /// cluster and pool quorum".
+    @ParameterizedTest(name = "{0} nodes, witness {1}, dynamic {2}, pool {3}")
+    @MethodSource("clusters")
+    void aCountOfVotesAgrees(int nodes, String witness, boolean dynamic, boolean pool) {
+        int witnessVote = witness.equals("none") ? 0 : 1;
+        int voters = (dynamic ? nodes - 1 : nodes) + witnessVote;
+        int left = nodes - 2;
+        boolean keepsQuorum = left > 0 && 2 * (left + witnessVote) > voters;
+        // The pool's owner breaks a tie between the drives.
+        boolean keepsPool = !pool || 2 * left >= nodes;
+        boolean canRestart = dynamic || 2 * (nodes - 1 + witnessVote) > voters;
+
+        Fleet files =
+                Sources.read("clusters: [{name: c, nodes: %d, witness: %s, dynamicQuorum: %b, storageSpacesDirect: %b}]"
+                        .formatted(nodes, witness, dynamic, pool));
+        TestBed bed = new TestBeds(SimulatedStart.of(files, VENDOR.catalogue(), MONTH), false)
+                .all()
+                .getFirst();
+        FailureGrid grid = new FailureGrid(new PatchNight(bed, MONTH, VENDOR));
+
+        assertThat(grid.night.obstacle.isEmpty()).isEqualTo(canRestart);
+        assertThat(grid.survives()).isEqualTo(canRestart && keepsQuorum && keepsPool);
+    }
+
+    static IntStream seeds() {
+        return IntStream.rangeClosed(1, Boolean.getBoolean("hotfleet.all-seeds") ? 200 : 6);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void survivorsOutlastRandomFailuresAndTheOthersHaveEvidence(int seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        int nodes = random.nextInt(2, 7);
+        String witness = pick(random, "none", "cloud", "disk", "file-share, witnessHost: files");
+        String file = """
+                servers: [files, host, web-1]
+                clusters: [{name: c, nodes: %d, witness: %s, dynamicQuorum: %b, storageSpacesDirect: %b}]
+                failsTogether: [{name: rack, machines: %s}]
+                neverTogether: [{name: web, machines: [web-1, c-2]}]
+                assumptions: {storageResync: %dm}
+                """.formatted(
+                        nodes,
+                        witness,
+                        random.nextInt(4) > 0,
+                        random.nextInt(3) == 0,
+                        pick(random, "[c-1, web-1]", "[c-1, c-2]", "[c-1, files]", "[c-2], host: host"),
+                        random.nextInt(2) * 40);
+
+        for (Subject subject : run(file).subjects()) {
+            Stream.of(subject.failure(), subject.faultyUpdate())
+                    .filter(Objects::nonNull)
+                    .forEach(FleetStressTest::assertEvidence);
+            if (!Boolean.TRUE.equals(subject.survives())) {
+                continue;
+            }
+            String scenario = DEFAULTS + file + "scenario: {from: 2026-10, seed: %d}\n".formatted(seed);
+            List<Period> busy = replay(scenario).clusters().getFirst().nodes().stream()
+                    .flatMap(lane -> lane.periods().stream())
+                    .toList();
+            for (int i = 0; i < 30; i++) {
+                Instant at = busy.get(random.nextInt(busy.size()))
+                        .from()
+                        .truncatedTo(ChronoUnit.MINUTES)
+                        .plus(Duration.ofMinutes(random.nextInt(-3, 12)));
+                String event = pick(
+                                random,
+                                "at: %s, machine: c-%d, fault: power-loss",
+                                "from: %s, for: 24h, machine: c-%d, offline: true",
+                                "from: %s, for: 3h, failsTogether: rack, offline: true",
+                                witness.equals("none")
+                                        ? "at: %s, machine: host, fault: power-loss"
+                                        : "from: %s, for: 24h, cluster: c, witness: offline")
+                        .formatted(at, random.nextInt(nodes) + 1);
+                assertThat(replay(scenario + "events: [{" + event + "}]")
+                                .clusters()
+                                .getFirst()
+                                .losses())
+                        .as(scenario + event)
+                        .isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void pairsHaveMinutesAtRiskButPass() {
+        StressReport report = run("servers: [dc-1, dc-2]\nneverTogether: [{name: dcs, machines: [dc-1, dc-2]}]");
+
+        assertThat(report.passes()).isTrue();
+        assertThat(report.subjects().getFirst().minutesAtRisk()).isEqualTo(2 * 8);
+        assertThat(report.year().minutesWithHotpatching()).isEqualTo(4 * 16);
+        assertThat(report.year().minutesWithoutHotpatching()).isEqualTo(12 * 16);
+    }
+
+    @Test
+    void aSharedHostStopsItsGuestsWithoutAFailure() throws IOException {
+        Subject subject = only(Files.readString(Path.of("../../examples/stress/shared-host.yaml"))
+                .replaceAll("defaults:.*", ""));
+
+        assertThat(subject.stoppedByPatching()).isTrue();
+        assertThat(subject.failure().fixedScenario()).isNotNull();
+        assertEvidence(subject.failure());
+    }
+
+    @Test
+    void aClusterThatIsHeldForItsQuorumIsNotTestedButGetsARemedy() {
+        Subject subject = only("clusters: [{name: c, nodes: 2, witness: none, dynamicQuorum: false}]");
+
+        assertThat(subject.survives()).isNull();
+        assertThat(subject.failsWithoutPatching()).isTrue();
+        assertThat(subject.remedy()).contains("witness");
+    }
+
+    @Test
+    void subjectsThatAreAlikeKeepTheirOwnNames() {
+        assertThat(run("clusters: [{name: a, nodes: 3, witness: none}, {name: b, nodes: 3, witness: none}]")
+                        .subjects())
+                .hasSize(2)
+                .allSatisfy(subject -> {
+                    assertThat(subject.failure().text()).contains(subject.name() + "-1");
+                    assertEvidence(subject.failure());
+                });
+    }
+
+    private static void assertEvidence(StressReport.Weakness weakness) {
+        assertThat(replay(weakness.scenario()).failures())
+                .as(weakness.scenario())
+                .anyMatch(failure -> failure.figure() != null);
+        if (weakness.remedy() != null && weakness.remaining() == null) {
+            assertThat(weakness.fixedScenario())
+                    .as(weakness.remedy() + weakness.scenario())
+                    .isNotNull();
+        }
+        if (weakness.fixedScenario() != null) {
+            assertThat(replay(weakness.fixedScenario()).failures()).isEmpty();
+        }
+    }
+
+    private static ScenarioVerdict replay(String file) {
+        return InMemoryScenario.verdict(Sources.read(file), VENDOR.catalogue());
+    }
+
+    private static Subject only(String file) {
+        return run(file).subjects().getFirst();
+    }
+
+    private static StressReport run(String file) {
+        return FleetStress.run(Sources.read(DEFAULTS + file), Optional.of(MONTH), VENDOR, (percent, subject) -> {});
+    }
+
+    private static String pick(SplittableRandom random, String... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+}
