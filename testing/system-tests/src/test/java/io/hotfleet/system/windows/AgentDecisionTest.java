@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,6 +31,30 @@ class AgentDecisionTest {
     Path folder;
 
     private Server server;
+
+    @ParameterizedTest(name = "{0}")
+    @CsvFileSource(files = "../contract/agent-decisions.csv", numLinesToSkip = 1)
+    void theAgentFollowsTheSharedTableOfDecisions(ArgumentsAccessor row) throws IOException {
+        boolean restarts = row.getString(1).equals("yes");
+        String steps = """
+                $case, $restart, $peerDown, $witnessDown, $poolResyncing, $superseded, $null = '%s' -split ', '
+                $Fake.s2d = $true
+                if ($peerDown -eq 'yes') { $Fake.nodes.peer = 'Down' }
+                if ($witnessDown -eq 'yes') { $Fake.witness = 4 }
+                if ($poolResyncing -eq 'yes') { $Fake.repairUntilMs = $Fake.nowMs + $HourMs }
+                if ($superseded -eq 'yes') { $Fake.offers += @{ KB5053598 = 'restart'; KB5053636 = 'hotpatch' } }
+                Run; if ($Fake.calls -contains 'restart') { Start-Fake; Run }""".formatted(row.toList());
+
+        JsonNode fake = restarts ? baseline(steps) : hotpatch(steps);
+
+        if (row.getString(6).equals("return")) {
+            assertEnded(fake, "DEFERRED", restarts ? BASELINE : HOTPATCH, "");
+        } else if (restarts) {
+            assertEnded(fake, "RESTARTED", BASELINE, UPDATED);
+        } else {
+            assertEnded(fake, "INSTALLED", HOTPATCH, "install");
+        }
+    }
 
     @ParameterizedTest
     @CsvSource({"restart, ''", "restart-untold, install"})
