@@ -8,7 +8,8 @@
     The scheduled task runs this script every minute. A run that fails exits with code 1.
 .PARAMETER IgnoreFailedCheck
     For the next hour, the agent skips the health script and releases the slot without checks. Use it to undo an
-    update that broke a check. The built-in checks before a drain still apply.
+    update that broke a check. It also restarts although Windows reports a running installation. The built-in checks of
+    the cluster before a drain still apply.
 .PARAMETER Repeat
     For the scheduled task. Runs every minute for an hour, or exits at once if another process is doing that.
 .EXAMPLE

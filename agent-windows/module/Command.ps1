@@ -76,7 +76,6 @@ function Invoke-Download([pscustomobject] $State, [pscustomobject] $Work) {
 }
 
 function Invoke-WorkChange([pscustomobject] $State, [pscustomobject] $Work) {
-    if ($Work.action -eq 'FIX' -or $Work.clears) { return 'restart' }
     if ($Work.action -eq 'UNINSTALL') { Invoke-Removal $State $Work } else { Invoke-Installation $State $Work }
 }
 
@@ -109,18 +108,24 @@ function Set-Step($State, [string] $Step) {
     Save-State $State
 }
 
+# The precondition of every step that changes the machine. Returns the next step, or nothing if this one may go on.
+function Resolve-Obstacle([pscustomobject] $State, [pscustomobject] $Work) {
+    $overdue = Read-Document 'overdue'
+    if ($overdue) { return Stop-Work $Work DEFERRED $overdue.text TIMED_OUT }
+    if ($Work.busyMs -and (Test-RestartedSince $Work.busyMs)) { return Stop-Work $Work DEFERRED 'Windows restarted during another installation' }
+    $obstacle = Get-Obstacle $State $Work
+    if ($obstacle) { return Stop-Work $Work DEFERRED $obstacle $(if ($obstacle -eq $ExchangeNeedsScript) { 'SCRIPT_REQUIRED' }) }
+    Resolve-BusyInstaller $Work
+}
+
 function Invoke-Step($State, $Work) {
-    # A user who was warned may have restarted the machine already, and so may a request that seemed to fail.
-    $announcedMs = [Math]::Max([long] $Work.warnedMs, [long] $Work.restartMs)
+    # A user who was warned may have restarted the machine already. So may a request that seemed to fail, or the
+    # installer for which the agent was waiting.
+    $announcedMs = $Work.warnedMs, $Work.restartMs, $Work.busyMs | Sort-Object { [long] $_ } | Select-Object -Last 1
     if ($Work.step -eq 'restart' -and $announcedMs -and (Test-RestartedSince $announcedMs)) { Set-RestartTime $State $announcedMs }
-    if ($Work.step -in $ChangingSteps) {
-        $overdue = Read-Document 'overdue'
-        if ($overdue) { return Stop-Work $Work DEFERRED $overdue.text TIMED_OUT }
-        $mayBeInstalling = $Work.step -eq 'install' -and ($Work.inInstaller -or $Work.others.tried -contains $true)
-        if ($mayBeInstalling -and -not (Test-Late $Work) -and (Wait-Windows $State $Work)) { return 'install' }
-        $obstacle = Get-Obstacle $State $Work
-        if ($obstacle) { return Stop-Work $Work DEFERRED $obstacle $(if ($obstacle -eq $ExchangeNeedsScript) { 'SCRIPT_REQUIRED' }) }
-    }
+    if ($Work.step -eq 'install' -and ($Work.action -eq 'FIX' -or $Work.clears)) { return 'restart' }
+    $next = if ($Work.step -in $ChangingSteps) { Resolve-Obstacle $State $Work }
+    if ($next) { return $next }
     switch ($Work.step) {
         'download' { Invoke-Download $State $Work }
         'drain' { Invoke-Drain $State $Work }

@@ -6,7 +6,7 @@ $WastedDrainMs = 6 * $HourMs
 
 # patch-service repeats a deferred command within minutes, but each drain interrupts the node's roles.
 function Add-WastedDrain([pscustomobject] $State, [pscustomobject] $Work) {
-    if ($Work.outcome -ne 'DEFERRED' -or -not $Work.pausedMs -or -not $Work.inInstaller) { return }
+    if ($Work.outcome -ne 'DEFERRED' -or -not $Work.pausedMs -or -not ($Work.inInstaller -or $Work.busyMs)) { return }
     $drain = [pscustomobject] @{ kb = $Work.kb; atMs = Get-NowMs; reason = $Work.reason; code = $Work.code }
     Set-StateValue $State wastedDrains @(@($State.wastedDrains) + $drain | Where-Object { $_ } | Select-Object -Last $WastedDrainsMax)
 }
@@ -49,22 +49,6 @@ function Enter-StorageMaintenance([pscustomobject] $State, [string] $Node) {
     $State.work.storage = 'entered'
 }
 
-# Windows Update goes on installing after the process that started it has ended.
-function Test-WindowsWorking {
-    if (Test-Servicing) { return $true }
-    try { (Get-InstallerState).IsBusy } catch {
-        # A disabled service installs nothing. After any other error the answer is unknown.
-        if ((Get-ErrorCode $_) -ne $ServiceDisabled) { throw }
-        $false
-    }
-}
-
-function Wait-Windows([pscustomobject] $State, [pscustomobject] $Work) {
-    if ((Test-HealthOverride) -or -not (Test-WindowsWorking)) { return $false }
-    if (Test-WaitOver $Work) { Add-HealthReport $State $StillInstalling $Work }
-    $true
-}
-
 function Restore-Node([pscustomobject] $Node, [bool] $WithStorage) {
     Invoke-Operation 'resumption' {
         if ($WithStorage) { Resume-Storage (Get-NodeStorage $Node.Name) }
@@ -73,7 +57,11 @@ function Restore-Node([pscustomobject] $Node, [bool] $WithStorage) {
 }
 
 function Invoke-Resume([pscustomobject] $State, [pscustomobject] $Work) {
-    if (($Work.paused -or $Work.inInstaller) -and (Wait-Windows $State $Work)) { return 'resume' }
+    if (($Work.paused -or $Work.inInstaller) -and (Wait-Windows $State $Work)) {
+        # A command that has given up waiting is reported now. The node keeps its slot until a later run has resumed it.
+        if ($Work.outcome -and $Work.busyMs) { return 'report' }
+        return 'resume'
+    }
     if ($Work.paused) {
         try { $node = Get-LocalNode } catch { $node = $null }
         if ($node.State -notin 'Up', 'Paused') { return Wait-Node $Work 'the node has not rejoined its cluster' }

@@ -59,7 +59,7 @@ function Stop-NotOffered([pscustomobject] $Work, [pscustomobject] $Search) {
 # cleared with the command's restart, but only once for each KB, so that a stuck flag causes no series of restarts.
 function Resolve-BlockedInstaller([pscustomobject] $State, [pscustomobject] $Work) {
     $installer = Get-InstallerState
-    if ($installer.IsBusy) { return Stop-Work $Work DEFERRED 'Windows Update is busy with another installation' INSTALLER_BUSY }
+    if ($installer.IsBusy) { return Stop-Work $Work DEFERRED $InstallerIsBusy INSTALLER_BUSY }
     if (-not $installer.NeedsRestart) { return }
     if (-not $Work.restart) { return Stop-Work $Work DEFERRED 'a restart is pending' RESTART_PENDING }
     if ($State.clearedFor -eq $Work.kb) { return Stop-Work $Work DEFERRED 'Windows still requires a restart first, although the agent has restarted it once; restart it manually' RESTART_PENDING }

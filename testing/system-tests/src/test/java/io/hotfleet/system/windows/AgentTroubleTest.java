@@ -87,6 +87,56 @@ class AgentTroubleTest {
                 .startsWith(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        $Fake.installerBusy = $true   | $Fake.service.command.action = 'FIX'
+        $Fake.servicing = 'servicing' | $Fake.service.command.action = 'FIX'
+        $Fake.installerBusy = $true   | Install-Fake KB5050009
+        $Fake.servicing = 'servicing' | $Fake.restartFirst = $true
+        $Fake.servicing = 'servicing' | $Fake.hotfixes += 'KB5050009'; $Fake.service.command.action = 'UNINSTALL'""")
+    void aRunningInstallationDefersEveryKindOfRestartUnlessOverridden(String busy, String work) throws IOException {
+        assertThat(shown(NODE + busy + ";" + work
+                        + "; Invoke-FakeRun; Show; Invoke-HotfleetRun -IgnoreFailedCheck; $Fake.calls[-1]"))
+                .containsExactly(
+                        ": DEFERRED INSTALLER_BUSY Windows Update is busy with another installation", "restart");
+    }
+
+    @Test
+    void noRestartIsRiskedWhileWindowsCannotSayWhetherItInstalls() throws IOException {
+        assertThat(shown("""
+                Initialize-FakeAgent FIX; Initialize-KnownUpdate (Read-State); $Fake.blockedClass = 'Microsoft.Update.Session'
+                Invoke-FakeRun -Times 3; Show"""))
+                .singleElement()
+                .asString()
+                .startsWith(": DEFERRED PREPARATION_FAILED")
+                .contains("unknown whether Windows is installing");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        drain   | $Fake.servicing = $null | drain install restart resume
+        install | $Fake.servicing = $null | drain install restart resume
+        install | Set-HealthOverride      | drain install restart resume
+        install | Start-Fake              | drain install resume""")
+    void afterTheDrainARunningInstallationIsAwaited(String begins, String end, String calls) throws IOException {
+        assertThat(shown(NODE + """
+                $Fake.after.%s = '$Fake.servicing = "servicing"'; Invoke-FakeRun 14 3; $Fake.calls[-1]
+                %s; Invoke-FakeRun -Times 2; Show""".formatted(begins, end))).containsExactly(begins, calls + ": RESTARTED");
+    }
+
+    @Test
+    void afterAnHourOfWaitingInAllTheCommandIsDeferredAndTheNodeIsResumedWhenWindowsIsDone() throws IOException {
+        assertThat(shown(NODE + """
+                $Fake.after.drain = $Fake.after.install = '$Fake.servicing = "servicing"'
+                Invoke-FakeRun 15 2; $Fake.servicing = $null; Invoke-FakeRun 15 2; Show
+                Invoke-FakeRun 15; $Fake.service.reports[0]
+                $Fake.servicing = $Fake.service.command = $null; Invoke-FakeRun; (Show) -replace ':.*'"""))
+                .containsExactly(
+                        "drain install (slot):",
+                        "DEFERRED INSTALLER_BUSY Windows is still installing updates after 60 minutes, so it was not restarted",
+                        "drain install resume");
+    }
+
     @Test
     void anUpdateThatNeedsAnotherDownloadIsInstalledByTheNextCommand() throws IOException {
         assertThat(shown(NODE + "$Fake.downloadsNeeded = 2; Invoke-FakeRun -Times 3; Show; $Fake.service.reports[0]"))
