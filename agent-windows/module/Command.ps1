@@ -139,11 +139,15 @@ function Invoke-Step($State, $Work) {
 }
 
 # The code of a deferral, if the error is the trouble of the machine or its source and says nothing about the update.
-function Get-TroubleCode([Management.Automation.ErrorRecord] $Failure) {
-    $code = Get-ErrorCode $Failure
+function Get-DeferralCode([string] $ErrorCode) {
     foreach ($pattern in $DeferredErrors.Keys) {
-        if ($code -match $pattern) { return $DeferredErrors[$pattern] }
+        if ($ErrorCode -match $pattern) { return $DeferredErrors[$pattern] }
     }
+}
+
+function Get-TroubleCode([Management.Automation.ErrorRecord] $Failure) {
+    $code = Get-DeferralCode (Get-ErrorCode $Failure)
+    if ($code) { return $code }
     if ($Failure.Exception.GetBaseException() -is [Net.WebException]) { 'SOURCE_UNREACHABLE' }
 }
 

@@ -3,6 +3,8 @@
 #
 # In a command for other updates alone, the command's KB is listed too, because several updates can have one KB.
 
+$OtherRetrySeconds = 60
+
 function New-OtherWork([pscustomobject] $Command) {
     $own = if ($Command.reason -eq 'OTHER_UPDATES') { $Command.kb }
     foreach ($kb in @($own) + @($Command.others)) {
@@ -54,6 +56,17 @@ function Save-OtherUpdate([pscustomobject] $Work, [pscustomobject] $Search) {
     }
 }
 
+# Also after a temporary error, because an update that misses this restart needs another.
+function Install-UpdateWithRetry([object] $Update) {
+    foreach ($attempt in 1..$StepAttemptsMax) {
+        try { return Install-Update $Update } catch {
+            if ($attempt -eq $StepAttemptsMax) { throw }
+            Write-AgentLog WARN "Installing $($Update.Title) will be retried: $(Format-Failure $_)"
+        }
+        Start-Sleep -Seconds $OtherRetrySeconds
+    }
+}
+
 # One at a time, because some updates must be installed alone. The attempt is saved first, so that an update that ends
 # the process cannot keep the Windows update from its restart.
 function Install-OtherUpdate([pscustomobject] $State, [pscustomobject] $Search) {
@@ -62,7 +75,7 @@ function Install-OtherUpdate([pscustomobject] $State, [pscustomobject] $Search) 
             foreach ($update in Get-OtherUpdate $State.work $other $Search) {
                 $other.tried = $true
                 Save-State $State
-                Install-Update $update
+                Install-UpdateWithRetry $update
             }
         } catch {
             Stop-Other $other (Format-Failure $_) -IsOwnTrouble:([bool] (Get-TroubleCode $_))

@@ -220,12 +220,12 @@ function Get-InstalledUpdate([switch] $SkipHistory) {
         Sort-Object Date, Kb
 }
 
-# The KBs whose last entry in the history is a failed installation since a time.
+# The KBs whose last entry in the history is a failed installation since a time, unless another one was in its way.
 function Get-FailedUpdate([long] $SinceMs) {
     $since = [DateTimeOffset]::FromUnixTimeMilliseconds($SinceMs).UtcDateTime
     $last = Get-LastEntry
     $last.Keys | Where-Object { $last[$_].Operation -eq $Installation -and $last[$_].ResultCode -eq $Failed -and $last[$_].Date -ge $since } |
-        Sort-Object
+        Where-Object { (Get-DeferralCode ('0x{0:X8}' -f $last[$_].HResult)) -ne 'INSTALLER_BUSY' } | Sort-Object
 }
 
 # Older versions of Windows Update have no optional installations, and reject criteria that name them.

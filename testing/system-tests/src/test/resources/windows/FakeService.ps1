@@ -18,6 +18,7 @@ function Receive-FakeReport($Report) {
     }
     if ($service.command -and $Report.command -eq $service.command.id -and $Report.outcome -ne 'PROGRESS') {
         $service.outcome = $Report.outcome
+        $service.others = "$($Report.others.outcome)"
         $service.offered = $Report.offered
         if ($Report.outcome -eq 'DEFERRED') { $service.command.id++; $service.issuedMs = $null } else { $service.command = $null }
     }

@@ -10,6 +10,10 @@ import org.jspecify.annotations.Nullable;
 /// The cause, remedy and outcome of common error codes of Windows Update and servicing. The agent's `ErrorCodes.ps1` is
 /// generated from this table.
 ///
+/// Of Microsoft's "Windows Update error codes by component", every code is deferred whose description names a passing
+/// state: something is busy, cancelled, shutting down or unreachable, or has to be repeated. An installer's timeout is
+/// not, because an update can cause it.
+///
 /// A stored error is a text whose last code is its error code. The errors of agents that send no such field are
 /// therefore diagnosed too.
 @NullMarked
@@ -31,12 +35,22 @@ public enum WindowsError implements MessageCode {
             "Ein für Updates nötiger Dienst ist deaktiviert. Aktivieren Sie wuauserv, BITS und TrustedInstaller, und prüfen Sie, ob eine Richtlinie sie deaktiviert."),
     WINDOWS_SERVICE_STOPPED(
             Outcome.PREPARATION_FAILED,
-            "0x8024001E 0x8024A10A",
+            "0x8024001E 0x8024A10A 0x80248000 0x8007045B",
             "The Windows Update service stopped during the work. If this recurs, look in the System log for what stops it.",
             "Der Dienst Windows Update wurde während des Vorgangs beendet. Suchen Sie im Wiederholungsfall im Systemprotokoll nach dem Auslöser."),
+    WINDOWS_INTERRUPTED(
+            Outcome.PREPARATION_FAILED,
+            "0x8024000B 0x80242008 0x8024801C 0x8024A004",
+            "The operation was cancelled, paused or reset. If this recurs, check whether a person or a second tool controls Windows Update.",
+            "Der Vorgang wurde abgebrochen, angehalten oder zurückgesetzt. Prüfen Sie im Wiederholungsfall, ob eine Person oder ein zweites Tool Windows Update steuert."),
+    WINDOWS_NO_TRANSFER(
+            Outcome.PREPARATION_FAILED,
+            "0x80246008",
+            "Windows Update could not reach the service BITS. If this recurs, check that the service can start.",
+            "Windows Update hat den Dienst BITS nicht erreicht. Prüfen Sie im Wiederholungsfall, ob der Dienst starten kann."),
     WINDOWS_NO_CONNECTION(
             Outcome.SOURCE_UNREACHABLE,
-            "0x80072EE2 0x80072EFD 0x80072EFE 0x80D02002 0x8024001F 0x80240438 0x8024401C",
+            "0x80072EE2 0x80072EFD 0x80072EFE 0x80D02002 0x8024001F 0x80240438 0x8024401C 0x80246005",
             "The connection to the update source failed or timed out. Check the firewall and the WinHTTP proxy.",
             "Die Verbindung zur Updatequelle ist fehlgeschlagen oder abgelaufen. Prüfen Sie die Firewall und den WinHTTP-Proxy."),
     WINDOWS_NAME_UNKNOWN(
@@ -56,7 +70,7 @@ public enum WindowsError implements MessageCode {
             "Die WSUS-Adresse fehlt oder ist falsch, oder in WSUS fehlt eine Datei. Prüfen Sie Adresse und Port in der Gruppenrichtlinie sowie die Downloads in WSUS."),
     WINDOWS_SOURCE_DOWN(
             Outcome.SOURCE_UNREACHABLE,
-            "0x80244022 0x8024401F",
+            "0x80244022 0x8024401F 0x8024F004",
             "The update source is overloaded or failing. On WSUS, check that the application pool WsusPool runs and has enough memory.",
             "Die Updatequelle ist überlastet oder gestört. Prüfen Sie bei WSUS, ob der Anwendungspool WsusPool läuft und genug Arbeitsspeicher hat."),
     WINDOWS_LONG_SEARCH(
@@ -76,7 +90,7 @@ public enum WindowsError implements MessageCode {
             "Der Download ist fehlgeschlagen oder beschädigt. Nehmen Sie Updates von Webfiltern aus. Beenden Sie im Wiederholungsfall wuauserv, und benennen Sie den Ordner SoftwareDistribution um."),
     WINDOWS_DOWNLOAD_AGAIN(
             Outcome.PREPARATION_FAILED,
-            "0x8024200D 0x80246007",
+            "0x8024200D 0x80246007 0x8024200C 0x80246004 0x8024600A 0x8024600B",
             "Windows needs to download the update again, which the next attempt does. If this recurs, stop wuauserv and rename the folder SoftwareDistribution.",
             "Windows muss das Update erneut herunterladen, was beim nächsten Versuch geschieht. Beenden Sie im Wiederholungsfall wuauserv, und benennen Sie den Ordner SoftwareDistribution um."),
     WINDOWS_SOURCE_FAULT(
@@ -91,12 +105,13 @@ public enum WindowsError implements MessageCode {
             "Eine Richtlinie sperrt den Zugriff auf Windows Update. Prüfen Sie DisableWindowsUpdateAccess und die WSUS-Einstellungen in der Gruppenrichtlinie."),
     WINDOWS_BUSY(
             Outcome.INSTALLER_BUSY,
-            "0x80240016",
+            "0x80240016 0x80240009 0x8024001B 0x80240041 0x80242003 0x80248001 0x8024800C 0x8024800F 0x8024D00D"
+                    + " 0x80070652 0x800F0902",
             "Another installation is running, or a restart is pending. Let it finish, and check whether a second tool installs updates.",
             "Eine andere Installation läuft, oder ein Neustart steht aus. Warten Sie das Ende ab, und prüfen Sie, ob ein zweites Tool Updates installiert."),
     WINDOWS_UNFINISHED(
             Outcome.PREPARATION_FAILED,
-            "0x80070BC9 0x80242014",
+            "0x80070BC9 0x80242014 0x8024D00C 0x8024D00E",
             "An earlier change is unfinished. Restart the machine, and make sure that no policy sets the start type of TrustedInstaller.",
             "Eine frühere Änderung ist nicht abgeschlossen. Starten Sie den Computer neu, und stellen Sie sicher, dass keine Richtlinie den Starttyp von TrustedInstaller festlegt."),
     WINDOWS_STORE_DAMAGED(
@@ -105,6 +120,11 @@ public enum WindowsError implements MessageCode {
                     + " 0x8007370A 0x8007370B 0x8007370D 0x800F0982 0x800F0984 0x800F0986",
             "Files of the component store are missing or damaged. Run 'DISM /Online /Cleanup-Image /RestoreHealth', and then 'sfc /scannow'.",
             "Dateien des Komponentenspeichers fehlen oder sind beschädigt. Führen Sie „DISM /Online /Cleanup-Image /RestoreHealth“ und dann „sfc /scannow“ aus."),
+    WINDOWS_CALL_FAILED(
+            Outcome.FAILED,
+            "0x800706BE",
+            "A call to the installer failed, often because the package of an earlier update is damaged. Look for that package in CBS.log.",
+            "Ein Aufruf des Installationsprogramms ist fehlgeschlagen, oft weil das Paket eines früheren Updates beschädigt ist. Suchen Sie dieses Paket in CBS.log."),
     WINDOWS_INVALID_DATA(
             Outcome.FAILED,
             "0x8007000D 0x80070057 0x80092003",
@@ -127,7 +147,7 @@ public enum WindowsError implements MessageCode {
             "Das Update passt nicht zu diesem Computer. Vergleichen Sie Produkt und Build mit den Angaben der Flotte."),
     WINDOWS_TOO_SLOW(
             Outcome.FAILED,
-            "0x800F0821 0x800F0920",
+            "0x800F0821 0x800F0920 0x80242007",
             "Servicing took so long that Windows gave up. Reduce the load, or give the machine more processors and memory.",
             "Die Wartung dauerte so lange, dass Windows sie abbrach. Senken Sie die Last, oder geben Sie dem Computer mehr Prozessoren und Arbeitsspeicher."),
     WINDOWS_INSTALLER(

@@ -76,6 +76,11 @@ class AgentTroubleTest {
     @CsvSource(delimiter = '|', textBlock = """
         $Fake.hresult = 0x80240016                              | drain install resume: DEFERRED INSTALLER_BUSY 0x80240016
         $Fake.hresult = 0x8024001E; $Fake.failsAsAWhole = $true | drain install resume: DEFERRED PREPARATION_FAILED 0x8024001E
+        $Fake.hresult = 0x80240009                              | drain install resume: DEFERRED INSTALLER_BUSY 0x80240009
+        $Fake.hresult = 0x8024000B                              | drain install resume: DEFERRED PREPARATION_FAILED 0x8024000B
+        $Fake.hresult = 0x80246008                              | drain install resume: DEFERRED PREPARATION_FAILED 0x80246008
+        $Fake.hresult = 0x8007045B                              | drain install resume: DEFERRED PREPARATION_FAILED 0x8007045B
+        $Fake.hresult = 0x800706BE; Invoke-FakeRun -Times 2     | drain install install install resume: FAILED 0x800706BE
         $Fake.hresult = 0x80244022                              | drain install resume: DEFERRED SOURCE_UNREACHABLE 0x80244022
         $Fake.hresult = 0x80244004                              | drain install resume: DEFERRED SOURCE_UNREACHABLE 0x80244004
         $Fake.hresult = 0x800F0982; Invoke-FakeRun -Times 2     | drain install install install resume: FAILED 0x800F0982""")
@@ -135,6 +140,24 @@ class AgentTroubleTest {
                         "drain install (slot):",
                         "DEFERRED INSTALLER_BUSY Windows is still installing updates after 60 minutes, so it was not restarted",
                         "drain install resume");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0x80070652, fails, 4, DEFERRED", "0x80070643, fails, 4, FAILED", "0x80070652, restart, 3, INSTALLED"})
+    void anotherUpdateIsTriedThreeTimes(String code, String later, int installations, String outcome)
+            throws IOException {
+        assertThat(shown(NODE + """
+                $Fake.service.command.others = @('KB5050525'); $Fake.offers.KB5050525 = 'fails'; $Fake.hresult = %s
+                function Start-Sleep { $Fake.offers.KB5050525 = '%s' }
+                Invoke-FakeRun -Times 2; Show; $Fake.service.others""".formatted(code, later)))
+                .containsExactly("drain " + "install ".repeat(installations) + "restart resume: RESTARTED", outcome);
+    }
+
+    @Test
+    void anotherToolsAttemptThatMetABusyInstallerIsNoFailure() throws IOException {
+        assertThat(shown("""
+                Add-FakeHistory KB5051987 4
+                foreach ($code in 0x80070652, 0x800F0922) { $Fake.rollbackCode = $code; "[$(Get-FailedUpdate 0)]" }""")).containsExactly("[]", "[KB5051987]");
     }
 
     @Test
