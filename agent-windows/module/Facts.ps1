@@ -7,6 +7,11 @@ function Read-MachineReport {
         (Get-ItemProperty -Path $path -Name $name -ErrorAction SilentlyContinue).$name
     }
 
+    # Only the machine's identity and its version of Windows are essential. A fact that is omitted stays unknown.
+    function Add-OptionalFact([string] $fact, [scriptblock] $query) {
+        try { $facts[$fact] = & $query } catch { Write-Warning "${env:COMPUTERNAME}: the fact '$fact' cannot be read, and stays unknown: $_" }
+    }
+
     $windows = Get-ItemProperty 'HKLM:\SOFTWARE\Microsoft\Windows NT\CurrentVersion'
     $computer = Get-CimInstance Win32_ComputerSystem
     $identity = Get-CimInstance Win32_ComputerSystemProduct
@@ -63,13 +68,14 @@ function Read-MachineReport {
         $facts.installOption = if ($windows.InstallationType -eq 'Server Core') { 'core' } else { 'desktop' }
     }
 
-    # the tag that every virtual machine on Azure carries
-    $onAzure = (Get-CimInstance Win32_SystemEnclosure).SMBIOSAssetTag -contains '7783-7084-3265-9085-8269-3286-77'
-    $facts.platform =
+    Add-OptionalFact platform {
+        # the tag that every virtual machine on Azure carries
+        $onAzure = (Get-CimInstance Win32_SystemEnclosure).SMBIOSAssetTag -contains '7783-7084-3265-9085-8269-3286-77'
         if ($onAzure) { 'azure' }
         elseif ($computer.Manufacturer -match 'Amazon|Google|Alibaba|OpenStack') { 'other-cloud' }
         elseif ($facts.edition -eq 'datacenter-azure-edition') { 'azure-local' }
         else { 'on-premises' }
+    }
 
     try {
         $facts.firmware = if (Confirm-SecureBootUEFI) { 'uefi-secure-boot' } else { 'uefi' }
@@ -78,7 +84,7 @@ function Read-MachineReport {
     } catch {
         $facts.firmware = 'unknown'
     }
-    $guard = Get-CimInstance -Namespace root\Microsoft\Windows\DeviceGuard -ClassName Win32_DeviceGuard -ErrorAction SilentlyContinue
+    try { $guard = Get-CimInstance -Namespace root\Microsoft\Windows\DeviceGuard -ClassName Win32_DeviceGuard } catch { $guard = $null }
     if ($null -ne $guard.VirtualizationBasedSecurityStatus) {
         $facts.vbs = @('off', 'configured', 'running')[[int] $guard.VirtualizationBasedSecurityStatus]
     }
@@ -86,8 +92,12 @@ function Read-MachineReport {
 
     if (Get-Command azcmagent -ErrorAction SilentlyContinue) {
         # In a remote session a program's standard error becomes PowerShell errors, which must not end the script.
-        $text = & { $ErrorActionPreference = 'Continue'; azcmagent show -j 2>$null } | Out-String
-        try { $shown = ConvertFrom-Json $text } catch { $shown = $null }
+        try {
+            $text = & { $ErrorActionPreference = 'Continue'; azcmagent show -j 2>$null } | Out-String
+            $shown = ConvertFrom-Json $text
+        } catch {
+            $shown = $null
+        }
         $facts.arc =
             if ($shown.status -eq 'Connected') { 'connected' }
             elseif ($shown.resourceName) { 'disconnected' }
@@ -112,24 +122,34 @@ function Read-MachineReport {
         $facts.chpe = if ($facts.architecture -ne 'arm64' -or $restricted) { 'off' } else { 'on' }
     }
 
-    $facts.cores = [int] (Get-CimInstance Win32_Processor | Measure-Object -Property NumberOfCores -Sum).Sum
-    $facts.roles = @()
-    # RSAT installs Get-WindowsFeature on clients, where it fails.
-    if (-not $isClient -and (Get-Command Get-WindowsFeature -ErrorAction SilentlyContinue)) {
-        if ((Get-WindowsFeature UpdateServices).Installed) { $facts.roles += 'wsus' }
-        if ((Get-WindowsFeature AD-Domain-Services).Installed) { $facts.roles += 'domain-controller' }
-        if ((Get-WindowsFeature Hyper-V).Installed) { $facts.roles += 'hyper-v' }
-        if ((Get-WindowsFeature RDS-RD-Server).Installed) { $facts.roles += 'rds' }
-        if ((Get-WindowsFeature Web-Server).Installed) { $facts.roles += 'web-server' }
+    Add-OptionalFact cores {
+        $cores = [int] (Get-CimInstance Win32_Processor | Measure-Object -Property NumberOfCores -Sum).Sum
+        if ($cores) { $cores } else { throw 'Windows lists no processor cores.' }
     }
-    # Many applications bring the Express edition with them, which cannot stand for a database server.
-    $sql = 'HKLM:\SOFTWARE\Microsoft\Microsoft SQL Server'
-    $editions = foreach ($instance in Get-RegistryValue $sql 'InstalledInstances') {
-        "$(Get-RegistryValue "$sql\$(Get-RegistryValue "$sql\Instance Names\SQL" $instance)\Setup" 'Edition')"
+    # All or none, because a part of the list would replace the roles that Hotfleet knows.
+    Add-OptionalFact roles {
+        $roles = @()
+        # RSAT installs Get-WindowsFeature on clients, where it fails.
+        if (-not $isClient -and (Get-Command Get-WindowsFeature -ErrorAction SilentlyContinue)) {
+            $roleOfFeature = [ordered] @{
+                'UpdateServices' = 'wsus'; 'AD-Domain-Services' = 'domain-controller'; 'Hyper-V' = 'hyper-v'; 'RDS-RD-Server' = 'rds'; 'Web-Server' = 'web-server'
+            }
+            foreach ($feature in $roleOfFeature.Keys) {
+                if ((Get-WindowsFeature $feature -ErrorAction Stop).Installed) { $roles += $roleOfFeature[$feature] }
+            }
+        }
+        # Many applications bring the Express edition with them, which cannot stand for a database server.
+        $sql = 'HKLM:\SOFTWARE\Microsoft\Microsoft SQL Server'
+        $editions = foreach ($instance in Get-RegistryValue $sql 'InstalledInstances') {
+            "$(Get-RegistryValue "$sql\$(Get-RegistryValue "$sql\Instance Names\SQL" $instance)\Setup" 'Edition')"
+        }
+        if (-not $isClient -and @(@($editions) -notlike 'Express*').Count) { $roles += 'sql-server' }
+        # The management tools alone do not install the transport service.
+        if (Get-RegistryValue 'HKLM:\SYSTEM\CurrentControlSet\Services\MSExchangeTransport' 'ImagePath') { $roles += 'exchange' }
+        $roles -join ' '
     }
-    if (-not $isClient -and @(@($editions) -notlike 'Express*').Count) { $facts.roles += 'sql-server' }
-    # The management tools alone do not install the transport service.
-    if (Get-RegistryValue 'HKLM:\SYSTEM\CurrentControlSet\Services\MSExchangeTransport' 'ImagePath') { $facts.roles += 'exchange' }
+    # Split only here, because PowerShell 5.1 writes an array that a script block has returned to JSON as an object.
+    if ($facts.ContainsKey('roles')) { $facts.roles = @($facts.roles -split ' ' -ne '') }
     $cluster = Get-RegistryValue 'HKLM:\Cluster' 'ClusterName'
 
     # The NetBIOS name would be truncated to 15 characters.

@@ -17,7 +17,6 @@ function Get-FakeService {
 function Get-FakeClass([string] $Class) {
     $upMs = [uint64] [Math]::Max(0L, $Fake.nowMs - $Fake.bootMs)
     switch -Wildcard ($Class) {
-        "*:$($Fake.brokenClass)" { throw "Invalid class $Class" }
         root\cimv2:Win32_Service { Get-FakeService }
         root\cimv2:Win32_Process {
             @{ Name = 'lsass.exe'; ProcessId = 700; SessionId = 0; PrivatePageCount = 90000000ul }

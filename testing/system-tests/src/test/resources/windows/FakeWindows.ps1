@@ -222,6 +222,7 @@ function Assert-FakeLocal {
 
 function Get-CimInstance {
     param([Parameter()] $ClassName, $Namespace = 'root\cimv2', $Filter, $OperationTimeoutSec)
+    if ($ClassName -eq $Fake.brokenClass) { throw "Invalid class ${Namespace}:$ClassName" }
     switch ($ClassName) {
         Win32_ComputerSystem { @{ DNSHostName = $Fake.name; Domain = $Fake.domain; Manufacturer = 'Contoso' } }
         Win32_ComputerSystemProduct { @{ UUID = "hw-$($Fake.name)$($Fake['clone'])" } }

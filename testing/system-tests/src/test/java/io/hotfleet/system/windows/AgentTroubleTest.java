@@ -212,6 +212,22 @@ class AgentTroubleTest {
                 .startsWith(expected);
     }
 
+    /// Microsoft's KB5019263 describes a list of features that fails permanently.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        function Get-WindowsFeature { throw 'Error: 0x800f0805' } | roles
+        $Fake.brokenClass = 'Win32_Processor'                     | cores
+        $Fake.brokenClass = 'Win32_SystemEnclosure'               | platform
+        $Fake.brokenClass = 'Win32_DeviceGuard'                   | vbs
+        function azcmagent { throw 'The program is blocked.' }    | arc subscription""")
+    void aFailedQueryLeavesOnlyItsOwnFactsUnknown(String when, String unknown) throws IOException {
+        assertThat(shown("""
+                function Known { (ConvertFrom-Json (Read-MachineReport)).facts.PSObject.Properties.Where({ "$($_.Value)" -ne 'unknown' }).Name }
+                $before = Known; %s; $after = Known
+                "$($before | Where-Object { $_ -notin $after } | Sort-Object)"
+                """.formatted(when))).containsExactly(unknown);
+    }
+
     @ParameterizedTest
     @CsvSource({"KB5048667, uninstall restart: RESTARTED UNINSTALLED", "KB5050009, : DEFERRED PREPARATION_FAILED"})
     void onlyTheManifestOfASupersededPackageMayBeMissingForAnUndo(String lost, String expected) throws IOException {
