@@ -45,7 +45,12 @@ param(
     [string] $Proxy,
     [pscredential] $ProxyCredential,
     [string[]] $NoProxy,
-    [ValidateRange(0, 30)] [int] $RestartWarningMinutes
+    [ValidateRange(0, 30)] [int] $RestartWarningMinutes,
+    [string] $PreScript,
+    [ValidateRange(1, 3600)] [int] $PreTimeoutSeconds,
+    [string] $PostScript,
+    [ValidateRange(1, 3600)] [int] $PostTimeoutSeconds,
+    [switch] $ScriptsForHotpatches
 )
 
 begin {

@@ -9,7 +9,7 @@
     option. That needs no token, and keeps the key, the state and every option that you do not specify.
 
     The agent is installed in %ProgramFiles%\Hotfleet. Only SYSTEM and Administrators can access its subfolder "state",
-    which holds the key, the proxy password, the health script and agent.log (renamed to agent.log.1 at 1 MiB).
+    which holds the key, the proxy password, your scripts and agent.log (renamed to agent.log.1 at 1 MiB).
     The scripts contain no settings and are copied unchanged, so you can sign them. They need full language mode.
 .PARAMETER OnboardingScript
     Instead of a package: the fleet's onboarding script, with a token and the address of licensing-service. It is not copied.
@@ -33,6 +33,19 @@
     and their beginning is reported to patch-service. An empty string removes the script.
 .PARAMETER HealthTimeoutSeconds
     The time after which the health script is ended and counts as failed. The default is 120.
+.PARAMETER PreScript
+    A .ps1 file that prepares the machine for work with a restart, for example by stopping an application. It is installed
+    and judged like the health script, and its failure defers the work. It runs at most twice in six hours, and gets
+    $env:HOTFLEET_ACTION, HOTFLEET_KB and HOTFLEET_RESTART.
+.PARAMETER PreTimeoutSeconds
+    The time after which the pre-script is ended and counts as failed. The default is 600.
+.PARAMETER PostScript
+    A .ps1 file that runs at least once after that work, however it ends. It also gets $env:HOTFLEET_OUTCOME: SUCCEEDED,
+    FAILED, DEFERRED or UNKNOWN. The machine keeps its slot until the script succeeds.
+.PARAMETER PostTimeoutSeconds
+    The same limit for the post-script. The default is 600.
+.PARAMETER ScriptsForHotpatches
+    Also runs both scripts around updates without a restart. -ScriptsForHotpatches:$false ends this.
 .PARAMETER Proxy
     The proxy for both services, as http://host:port. Without it, the installer keeps the stored proxy, or stores this
     session's HTTPS_PROXY and NO_PROXY. An empty string removes the stored proxy.
@@ -56,7 +69,12 @@ param(
     [string[]] $NoProxy,
     [ValidateRange(0, 30)] [int] $RestartWarningMinutes,
     [switch] $NoObservations,
-    [switch] $Unattended
+    [switch] $Unattended,
+    [string] $PreScript,
+    [ValidateRange(1, 3600)] [int] $PreTimeoutSeconds,
+    [string] $PostScript,
+    [ValidateRange(1, 3600)] [int] $PostTimeoutSeconds,
+    [switch] $ScriptsForHotpatches
 )
 
 $ErrorActionPreference = 'Stop'

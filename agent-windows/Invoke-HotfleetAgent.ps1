@@ -9,7 +9,7 @@
 .PARAMETER IgnoreFailedCheck
     For the next hour, the agent skips the health script and releases the slot without checks. Use it to undo an
     update that broke a check. It also restarts although Windows reports a running installation. The built-in checks of
-    the cluster before a drain still apply.
+    the cluster before a drain still apply. A post-script that has failed runs once more, and is then dismissed.
 .PARAMETER Repeat
     For the scheduled task. Runs every minute for an hour, or exits at once if another process is doing that.
 .EXAMPLE

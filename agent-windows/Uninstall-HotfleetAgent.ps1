@@ -5,7 +5,7 @@
 .SYNOPSIS
     Removes the agent's task, scripts, key, state and log. Installed updates are not removed.
 .PARAMETER Force
-    Uninstalls even during a command. You must then resume a paused node and delete its slot yourself.
+    Uninstalls even during a command. You must then resume a paused node, delete its slot and undo the pre-script's work yourself.
 #>
 [CmdletBinding(SupportsShouldProcess)]
 param([switch] $Force)

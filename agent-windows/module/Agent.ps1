@@ -45,12 +45,13 @@ function Invoke-NextCommand($State, [string] $Restore) {
     }
 }
 
-# A node gets its roles back whether or not the services answer.
+# A node gets its roles back, and the post-script runs, whether or not the services answer.
 function Invoke-Turn([pscustomobject] $State, [string] $Restore, [bool] $IsHeard) {
     try { Resume-OwnPause $State } catch {
         Write-AgentLog WARN "Resuming the node failed and will be retried: $_"
         Save-LastError "the node could not be resumed: $(Format-Failure $_)"
     }
+    if (-not $State.work.hasScripts) { Sync-PostScript $null }
     if ($State.work) { Invoke-Work $State }
     elseif (-not $IsHeard) { return }
     elseif (-not $State.cau) { Invoke-NextCommand $State $Restore }

@@ -113,6 +113,8 @@ function Resolve-Obstacle([pscustomobject] $State, [pscustomobject] $Work) {
     $overdue = Read-Document 'overdue'
     if ($overdue) { return Stop-Work $Work DEFERRED $overdue.text TIMED_OUT }
     if ($Work.busyMs -and (Test-RestartedSince $Work.busyMs)) { return Stop-Work $Work DEFERRED 'Windows restarted during another installation' }
+    $doubt = Get-PreScriptDoubt $Work
+    if ($doubt) { return Stop-Work $Work DEFERRED $doubt PREPARATION_FAILED }
     $obstacle = Get-Obstacle $State $Work
     if ($obstacle) { return Stop-Work $Work DEFERRED $obstacle $(if ($obstacle -eq $ExchangeNeedsScript) { 'SCRIPT_REQUIRED' }) }
     Resolve-BusyInstaller $Work
@@ -223,8 +225,8 @@ function Complete-Work($State, $Work) {
     if ($Work.paused) { Save-OwnPause $Work }
     Add-WastedDrain $State $Work
     $isUnchecked = $Work.restartMs -and $Work.outcome -ne 'RESTARTED'
-    # A drain alone can cost a role.
-    $isDegraded = $Work.outcome -in 'DEFERRED', 'FAILED' -and ($Work.paused -or (Invoke-Check 'role' { Get-OfflineRole }).Problem)
+    # A drain alone can cost a role, and a pre-script an application.
+    $isDegraded = $Work.outcome -in 'DEFERRED', 'FAILED' -and ($Work.paused -or $Work.hasScripts -or (Invoke-Check 'role' { Get-OfflineRole }).Problem)
     Set-StateValue $State keepsSlot ($isUnchecked -or $isDegraded -or $Work.brokenChecks)
     if (-not $State.keepsSlot) { Remove-Document 'roles' }
     Set-StateValue $State brokenChecks $Work.brokenChecks
@@ -266,10 +268,13 @@ function Complete-Work($State, $Work) {
 function Invoke-Work($State) {
     $work = $State.work
     while ($work.step -ne 'report') {
+        # The post-script follows the verification, unless that or an earlier step waits, or keeps failing.
+        if ($work.step -eq 'check' -or $work.attempts -gt 1) { Sync-PostScript $work }
         $next = Invoke-Attempt $State $work
         $waits = $next -eq $work.step
         Set-Step $State $next
-        if ($waits) { return }
+        if ($waits) { break }
     }
-    Complete-Work $State $work
+    Sync-PostScript $work
+    if ($work.step -eq 'report') { Complete-Work $State $work }
 }

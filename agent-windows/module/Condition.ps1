@@ -60,6 +60,8 @@ function Get-Condition([pscustomobject] $Holder) {
     $offline = (Read-OptionalDocument 'roles').offline
     if ($offline) { $condition.offlineRoles = $offline }
     $failed = (Read-OptionalDocument 'daily-checks').failed
+    $problem = (Read-OptionalDocument 'post-script').problem
+    if ($problem) { $failed = @($failed | Where-Object { $_ }) + [ordered] @{ check = 'POST_SCRIPT'; detail = $problem } }
     if ($failed) { $condition.checks = $failed }
     $condition
 }

@@ -6,7 +6,7 @@
 
 $OperationMinutesMax = @{
     'heartbeat' = 10; 'run' = 30; 'package list' = 30; 'search' = 60; 'download' = 180; 'drain' = 180; 'resumption' = 60
-    'installation' = 240; 'removal' = 240
+    'installation' = 240; 'removal' = 240; 'script' = 70
 }
 $InstallerOperations = 'installation', 'removal'
 

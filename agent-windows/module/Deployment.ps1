@@ -17,7 +17,9 @@ $RemoteInstaller = {
             # Module logging records the elements of an array, here the token, but not those of a nested one.
             Set-Content -LiteralPath $path -Value (, [object[]] $Files[$name]) @asBytes
         }
-        if ($Options.HealthScript) { $Options.HealthScript = Join-Path $folder 'health.ps1' }
+        foreach ($option in @($Options.Keys)) {
+            if ($Files["$option.ps1"]) { $Options[$option] = Join-Path $folder "$option.ps1" }
+        }
         if ("$(Get-ExecutionPolicy)" -eq 'Restricted') { Set-ExecutionPolicy RemoteSigned -Scope Process -Force }
         & (Join-Path $folder 'Install-HotfleetAgent.ps1') @Options
     } finally {
@@ -37,9 +39,9 @@ function Invoke-HotfleetDeployment([string[]] $Names, [hashtable] $Options, [has
     $files = @{}
     foreach ($name in @(Get-AgentFile; if (Read-Package) { $PackageFile })) { $files[$name] = [IO.File]::ReadAllBytes((Join-Path $SourceFolder $name)) }
     if ($Options.Proxy) { $null = ConvertTo-ProxySetting $Options '-Proxy' }
-    if ($Options.HealthScript) {
-        Assert-HealthScript $Options
-        $files['health.ps1'] = [IO.File]::ReadAllBytes($Options.HealthScript)
+    foreach ($option in $LocalScripts.Keys | Where-Object { $Options[$_] }) {
+        Assert-ScriptFile $option $Options[$option]
+        $files["$option.ps1"] = [IO.File]::ReadAllBytes($Options[$option])
     }
     $results = @($Names | ForEach-Object { [pscustomobject] @{ ComputerName = $_; Status = 'Failed'; Mode = $null; Detail = $null } })
     $run = @{

@@ -4,7 +4,7 @@
 # hashtable only its type. So a text that may hold a secret is always passed inside a hashtable.
 
 # The agent cannot work without these, so each has a copy.
-$KeptDocuments = 'settings', 'key', 'issuer', 'proxy', 'state', 'paused', 'roles'
+$KeptDocuments = 'settings', 'key', 'issuer', 'proxy', 'state', 'paused', 'roles', 'post-script'
 $SecretDocuments = 'key', 'next-key', 'proxy', 'token'
 $FileAttemptsMax = 3
 $FilePauseMs = 200

@@ -11,16 +11,31 @@ function Add-WastedDrain([pscustomobject] $State, [pscustomobject] $Work) {
     Set-StateValue $State wastedDrains @(@($State.wastedDrains) + $drain | Where-Object { $_ } | Select-Object -Last $WastedDrainsMax)
 }
 
+# The administrator's part before the drain. Returns the next step if the work must not go on.
+function Invoke-Preparation([pscustomobject] $State, [pscustomobject] $Work, [bool] $NeedsDrain) {
+    $problem = Get-PreScriptRefusal $Work
+    if ($problem) { return Stop-Work $Work DEFERRED $problem PREPARATION_FAILED }
+    $problem = Get-HealthScriptProblem BeforeDrain
+    if ($problem) { return Stop-Work $Work DEFERRED $problem HEALTH_CHECK_FAILED }
+    # First, so that a role that the pre-script stops is expected back.
+    if ($NeedsDrain) { Save-OnlineRole }
+    if (-not (Test-ScriptWanted $Work)) { return }
+    $problem = Invoke-PreScript $State $Work
+    if ($problem) { return Stop-Work $Work DEFERRED $problem PREPARATION_FAILED }
+    # A peer may have failed while the script ran.
+    Resolve-Obstacle $State $Work
+}
+
 function Invoke-Drain([pscustomobject] $State, [pscustomobject] $Work) {
     $wasted = @($State.wastedDrains | Where-Object { $_ -and $_.kb -eq $Work.kb -and -not (Test-Elapsed $_.atMs $WastedDrainMs) })
     if ($wasted.Count -ge $WastedDrainsMax -and -not $Work.paused) {
         return Stop-Work $Work DEFERRED "no further drain before $(Format-Time ($wasted[0].atMs + $WastedDrainMs)), because $($wasted[-1].reason)" $wasted[-1].code
     }
-    # Not again after an interrupted drain: the script may rightly fail on a node without its roles.
-    $problem = if (-not $Work.paused) { Get-HealthScriptProblem BeforeDrain }
-    if ($problem) { return Stop-Work $Work DEFERRED $problem HEALTH_CHECK_FAILED }
-    if (-not $Work.restart -or @(Get-Node).Count -le 1) { return 'install' }
-    if (-not $Work.paused) { Save-OnlineRole }
+    $needsDrain = $Work.restart -and @(Get-Node).Count -gt 1
+    # Not again after an interruption: the health script may rightly fail on a node without its roles or its application.
+    $next = if (-not $Work.paused -and -not $Work.hasScripts) { Invoke-Preparation $State $Work $needsDrain }
+    if ($next) { return $next }
+    if (-not $needsDrain) { return 'install' }
     $problem = Move-PrimaryReplica
     if ($problem) { return Stop-Work $Work DEFERRED $problem DRAIN_FAILED }
     $node = Get-LocalNode

@@ -53,6 +53,12 @@ function Get-ExchangeProblem {
     if ((Test-ExchangeMember) -and -not (Read-Document 'settings').healthScriptSeconds) { $ExchangeNeedsScript }
 }
 
+function Get-HealthScriptProblem([ValidateSet('BeforeDrain', 'BeforeRelease')] [string] $Phase = 'BeforeDrain') {
+    if (-not (Read-Document 'settings').healthScriptSeconds) { return }
+    # On an Exchange server, the script does the work of the drain.
+    if (-not (Test-HealthOverride) -or (Test-ExchangeMember)) { Invoke-LocalScript HealthScript @{ PHASE = $Phase } }
+}
+
 function Invoke-Check([string] $Check, [scriptblock] $Test) {
     try { $problem = & $Test } catch { $problem = "the $Check check has no result: $_" }
     [pscustomobject] @{ Check = $Check; Problem = $problem }
@@ -84,6 +90,8 @@ function Get-BuiltInProblem([switch] $MayBePaused, [switch] $AfterRestart) {
 
 # Why the next node has to wait; nothing if it need not. A hotpatch does not involve the cluster.
 function Get-ReleaseProblem([bool] $Restarted) {
+    $problem = (Read-Document 'post-script').problem
+    if ($problem) { return $problem }
     if (Test-HealthOverride) { return }
     if ($Restarted) {
         if (Test-Servicing) { return $StillInstalling }

@@ -3,6 +3,7 @@
 # The patch orchestration is a property of the Azure resource, and the machine cannot read it.
 function Get-AzurePatchingResult {
     try { $facts = (ConvertFrom-Json (Read-MachineReport)).facts } catch { return New-Skip "The platform is unknown: $_" }
+    if (-not $facts.platform) { return New-Skip 'The platform is unknown.' }
     if ($facts.platform -eq 'azure') {
         return New-Warning 'This is an Azure VM. In the patch mode AutomaticByPlatform, Azure updates and restarts it without a slot, unless its patch orchestration is Customer Managed Schedules. This test cannot read that setting.'
     }
@@ -20,5 +21,5 @@ function Get-AutomaticUpdateResult {
 function Test-OtherInstaller {
     $azureFix = "In Azure Update Manager, set the VM's patch orchestration to Customer Managed Schedules, and assign no schedule that bypasses Hotfleet's gate."
     Invoke-SelfCheck 'Azure patching' $azureFix { Get-AzurePatchingResult }
-    Invoke-SelfCheck 'Automatic updates' 'Disable the policy "Configure Automatic Updates", or set it to download only.' { Get-AutomaticUpdateResult }
+    Invoke-SelfCheck 'Automatic updates' 'Set the policy "Configure Automatic Updates" to 3 (download only), which keeps Defender current.' { Get-AutomaticUpdateResult }
 }

@@ -1,8 +1,8 @@
 # Installing, enrolling, uninstalling.
 
 $InstallerOptions = 'OnboardingScript', 'PatchUrl', 'ReportOnly', 'NoObservations', 'AllowHttp', 'HealthScript', 'HealthTimeoutSeconds',
-    'Proxy', 'ProxyCredential', 'NoProxy', 'RestartWarningMinutes'
-$SettingOfOption = @{ ReportOnly = 'reportOnly'; NoObservations = 'noObservations'; RestartWarningMinutes = 'warningMinutes' }
+    'Proxy', 'ProxyCredential', 'NoProxy', 'RestartWarningMinutes', 'PreScript', 'PreTimeoutSeconds', 'PostScript', 'PostTimeoutSeconds', 'ScriptsForHotpatches'
+$SettingOfOption = @{ ReportOnly = 'reportOnly'; NoObservations = 'noObservations'; RestartWarningMinutes = 'warningMinutes'; ScriptsForHotpatches = 'scriptsForHotpatches' }
 # Windows Installer's codes. Configuration Manager retries after 1618.
 $ExitRetry = 1618
 $ExitFailed = 1603
@@ -57,8 +57,9 @@ function Save-Setting([hashtable] $Source, [pscustomobject] $Enrolment, [hashtab
     if (-not $settings) { $settings = [pscustomobject] @{ reportOnly = $false } }
     $values = @{
         version = $AgentVersion; fleet = $Enrolment.fleet; machine = $Enrolment.machine; hostName = Get-HostName; hardwareId = Get-HardwareId
-        licensingUrl = $Source.LicensingUrl; patchUrl = $Source.PatchUrl; healthScriptSeconds = Install-HealthScript $Options
+        licensingUrl = $Source.LicensingUrl; patchUrl = $Source.PatchUrl
     }
+    foreach ($option in $LocalScripts.Keys) { $values[$LocalScripts[$option].Setting] = Install-LocalScript $option $Options }
     foreach ($name in $SettingOfOption.Keys | Where-Object { $Options.ContainsKey($_) }) { $values[$SettingOfOption[$name]] = $Options[$name] }
     foreach ($name in $values.Keys) { Set-StateValue $settings $name $values[$name] }
     Write-Document 'settings' $settings
@@ -67,7 +68,7 @@ function Save-Setting([hashtable] $Source, [pscustomobject] $Enrolment, [hashtab
 
 function Install-HotfleetAgent([hashtable] $Options) {
     Assert-DotNet
-    Assert-HealthScript $Options
+    Assert-ScriptOption $Options
     $proxy = Resolve-ProxyOption $Options
     $installed = Read-Document 'settings'
     $source = Resolve-Source $Options $installed
@@ -79,6 +80,7 @@ function Install-HotfleetAgent([hashtable] $Options) {
     Initialize-StateFolder
     $lock = Wait-Lock
     try {
+        Assert-PostScriptKept $Options
         # A proxy or issuer that does not work must not replace one that does.
         $previous = @{ Proxy = Read-Document 'proxy'; Issuer = (Read-Document 'issuer').pem }
         Set-StoredRoute $proxy $source.Issuer
@@ -129,10 +131,11 @@ function Assert-Idle {
     $busy =
         if ($state.work) { "is carrying out $(Format-Work $state.work)" }
         elseif (Read-Document 'paused') { 'has not resumed its node yet' }
+        elseif (Read-Document 'post-script') { 'has not run its post-script successfully yet' }
         elseif ($state.keepsSlot) { 'holds a slot until the health checks pass' }
         elseif ($state.cau) { 'holds a slot for Cluster-Aware Updating' }
         elseif (@($state.outbox | Where-Object { $_ -and -not $_.dueMs }).Count) { 'has unsent reports' }
-    if ($busy) { throw "The agent $busy. Wait, or use -Force, which leaves a paused node paused and a slot taken." }
+    if ($busy) { throw "The agent $busy. Wait, or use -Force, which leaves a paused node paused and a slot taken, and skips the post-script." }
 }
 
 function Uninstall-HotfleetAgent([bool] $Force) {

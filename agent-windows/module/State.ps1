@@ -106,7 +106,7 @@ function Open-State {
     $null = Get-Setting
     Write-AgentLog WARN 'The state was missing or damaged, and is created again'
     $state = New-State
-    $state.keepsSlot = [bool] (Read-Document 'roles')
+    $state.keepsSlot = (Read-Document 'roles') -or (Read-Document 'post-script')
     $state
 }
 

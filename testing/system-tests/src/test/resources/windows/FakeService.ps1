@@ -47,6 +47,16 @@ function Invoke-Service([string] $Method, [uri] $Url, [string] $Json) {
 # The self-test would open connections.
 function Update-SelfTest { }
 
+# Takes the installer's options, with a script's text in place of its path.
+function Set-FakeOption([hashtable] $Options) {
+    foreach ($option in @($Options.Keys) -like '*Script' | Where-Object { $Options[$_] }) {
+        $file = Join-Path (Split-Path $env:FAKE_WINDOWS) "$option.ps1"
+        [IO.File]::WriteAllText($file, $Options[$option])
+        $Options[$option] = $file
+    }
+    Save-Setting @{ LicensingUrl = 'http://127.0.0.1'; PatchUrl = 'http://127.0.0.1' } ([pscustomobject] @{ fleet = 'fleet'; machine = $Fake.name }) $Options
+}
+
 function Initialize-FakeAgent([string] $Action, [string] $Kb, [switch] $InCluster) {
     if ($InCluster) { $Fake.nodes = @{ $Fake.name = 'Up'; peer = 'Up' } }
     $isCumulative = -not $FakeReleases[$Kb].IsHotpatch
@@ -54,7 +64,7 @@ function Initialize-FakeAgent([string] $Action, [string] $Kb, [switch] $InCluste
     if ($Action -eq 'UNINSTALL' -and $isCumulative) { $command += @{ package = 'CUMULATIVE'; build = "$(Get-FakeBuild).$($FakeReleases[$Kb].Revision)" } }
     $Fake.service = @{ seq = 0; reports = @(); command = $command; slotUntilMs = 0 }
     $null = [IO.Directory]::CreateDirectory($StateFolder)
-    Save-Setting @{ LicensingUrl = 'http://127.0.0.1'; PatchUrl = 'http://127.0.0.1' } ([pscustomobject] @{ fleet = 'fleet'; machine = $Fake.name }) @{}
+    Set-FakeOption @{}
     Save-State (New-State)
 }
 

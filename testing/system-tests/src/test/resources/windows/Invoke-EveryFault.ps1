@@ -11,13 +11,14 @@
 #
 # All processes are simulated in this one: each call of a
 # process that has ended leaves the run and has no effect. Dot-source this file inside the agent's module.
-param([ValidateSet('hotpatch', 'cumulative', 'undo')] [string] $Scenario, [int] $Every = 1, [string] $Only)
+param([ValidateSet('hotpatch', 'cumulative', 'undo', 'scripts')] [string] $Scenario, [int] $Every = 1, [string] $Only)
 
 . "$PSScriptRoot/FakeService.ps1"
+. "$PSScriptRoot/FakeScripts.ps1"
 
 $global:Trial = @{ Originals = @{}; Recovered = [Collections.Generic.HashSet[string]]::new() }
 $FaultInstallers = 'Invoke-FakeInstaller', 'Remove-WindowsPackage'
-$FaultChanges = $FaultInstallers + -split 'Suspend-ClusterNode Resume-ClusterNode Enable-StorageMaintenanceMode Disable-StorageMaintenanceMode Restart-Computer'
+$FaultChanges = $FaultInstallers + -split 'Suspend-ClusterNode Resume-ClusterNode Enable-StorageMaintenanceMode Disable-StorageMaintenanceMode Restart-Computer Start-LocalScript'
 $FaultQueries = -split @'
 Get-CimInstance Get-ItemProperty Test-Path Get-WinEvent Get-HotFix Get-WindowsPackage New-Object Search-Fake Get-FakeHistory Invoke-FakeDownload
 Get-Cluster Get-ClusterNode Get-ClusterGroup Get-ClusterQuorum Get-ClusterResource Get-VirtualDisk Get-StorageJob Get-StorageFaultDomain quser.exe
@@ -132,6 +133,9 @@ function Get-TrialProblem {
     $Trial.Problems
     if (-not (Test-TrialDone)) { 'the work did not finish' }
     if ($Fake.calls -contains 'storage-outage') { 'the drives were in use at the restart' }
+    $calls = "$($Fake.calls)"
+    if ($calls -match 'pre((?!post).)*(pre|$)') { 'no post-script followed the pre-script' }
+    if ($Scenario -eq 'scripts' -and $calls -match '(^|post)((?!pre).)*(drain|install|restart)') { 'a change without the pre-script' }
     # Only an installer that keeps failing, or a node that does not come back, counts against the update.
     $mayFail = $Trial.Fault -in 'fails', 'hangs' -and ($Trial.Point.Name -in $FaultInstallers -or $Fake.service.reports -match '^FAILED the node ')
     $restarts = @($Fake.calls -eq 'restart').Count
@@ -142,7 +146,7 @@ function Get-TrialProblem {
 
 # Many faults lead to the same situation, from which the agent has to recover only once. Texts for people are omitted.
 function Get-TrialSituation {
-    $documents = foreach ($name in 'state', 'paused', 'roles', 'overdue') { foreach ($file in @(Get-DocumentFile $name)[0]) { [IO.File]::ReadAllText($file) } }
+    $documents = foreach ($name in 'state', 'paused', 'roles', 'overdue', 'pre-script', 'post-script') { foreach ($file in @(Get-DocumentFile $name)[0]) { [IO.File]::ReadAllText($file) } }
     $lines = [regex]::Replace("$(Format-Fake) $documents", '(?m)^ *"(condition"|runError"|reason"|DEFERRED ).*\n|,$', '')
     "$($Trial.BusyRuns) $lines"
 }
@@ -164,8 +168,9 @@ function Invoke-Trial([hashtable] $Point, [string] $Fault) {
         $Trial.Lasts = $false
     }
     $situations = @()
-    foreach ($minutes in 1, 2, 2, 2, 2, 61, 2, 2, 2) {
-        if (Test-TrialDone) { break }
+    foreach ($minutes in 1, 2, 2, 2, 2, 61, 2, 2, 2, 360, 2, 2) {
+        # Only the pre-script's limit justifies a wait of six hours.
+        if ((Test-TrialDone) -or ($minutes -eq 360 -and -not @(Get-RecentPreScriptStart)[1])) { break }
         $situations += Get-TrialSituation
         if ($Trial.Recovered.Contains($situations[-1])) { return $Trial.Problems }
         Invoke-TrialRun $minutes
@@ -178,6 +183,10 @@ function Invoke-Trial([hashtable] $Point, [string] $Fault) {
 switch ($Scenario) {
     hotpatch { Initialize-FakeAgent INSTALL KB5052105 -InCluster; $Trial.Restarts, $Trial.Build = 0, '26100.3107' }
     cumulative { Set-FakeVersion 2019; $Fake.s2d = $true; Initialize-FakeAgent INSTALL KB5050008 -InCluster; $Trial.Restarts, $Trial.Build = 1, '17763.6775' }
+    scripts {
+        Set-FakeVersion 2025; Initialize-FakeAgent INSTALL KB5050009 -InCluster; $Trial.Restarts, $Trial.Build = 1, '26100.2894'
+        Set-FakeOption @{ PreScript = 'stop'; PostScript = 'start' }
+    }
     undo { Set-FakeVersion 2022; Install-Fake KB5049983; Start-Fake; Initialize-FakeAgent UNINSTALL KB5049983 -InCluster; $Trial.Restarts, $Trial.Build = 1, '20348.2966' }
 }
 $ReserveBytes = 1

@@ -61,14 +61,20 @@ record ConditionProblems(String machine, Instant now) {
             found.add(own(
                     ProblemKind.ROLE_OFFLINE, "", ProblemText.CAUSE_ROLE_OFFLINE, ProblemText.DO_START_ROLES, roles));
         }
-        for (AgentCondition.DailyCheck failed : condition.checks()) {
-            // Unknown checks share an entry, so that agents cannot lengthen the list without limit.
-            String id = REMEDIES.containsKey(failed.check()) ? failed.check() : "";
-            ProblemText remedy = REMEDIES.getOrDefault(id, ProblemText.DO_READ_LOG);
-            found.add(own(
-                    ProblemKind.NOT_READY, id, ProblemText.CAUSE_NOT_READY, remedy, Message.english(failed.detail())));
-        }
+        condition.checks().forEach(failed -> found.add(ofCheck(failed)));
         return found;
+    }
+
+    private Problem ofCheck(AgentCondition.DailyCheck failed) {
+        Message detail = Message.english(failed.detail());
+        if (failed.check().equals("POST_SCRIPT")) {
+            return own(
+                    ProblemKind.POST_SCRIPT, "", ProblemText.CAUSE_POST_SCRIPT, ProblemText.DO_FIX_POST_SCRIPT, detail);
+        }
+        // Unknown checks share an entry, so that agents cannot lengthen the list without limit.
+        String id = REMEDIES.containsKey(failed.check()) ? failed.check() : "";
+        ProblemText remedy = REMEDIES.getOrDefault(id, ProblemText.DO_READ_LOG);
+        return own(ProblemKind.NOT_READY, id, ProblemText.CAUSE_NOT_READY, remedy, detail);
     }
 
     Problem cloned(String detail) {

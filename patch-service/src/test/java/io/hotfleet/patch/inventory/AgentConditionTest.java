@@ -73,6 +73,17 @@ class AgentConditionTest extends LiveTest {
     }
 
     @Test
+    void aFailedPostScriptIsAProblemOfItsOwn() {
+        send("{'checks': [{'check': 'POST_SCRIPT', 'detail': 'the post-script exited with code 1'}]}");
+        assertThat(get("/problems").findValuesAsText("kind"))
+                .contains("POST_SCRIPT")
+                .doesNotContain("NOT_READY");
+
+        send("{}");
+        assertThat(problems("POST_SCRIPT")).isEmpty();
+    }
+
+    @Test
     void aCloneAndItsOriginalDoNotOverwriteEachOther() {
         send("{'checks': [{'check': 'DISK_SPACE', 'detail': '1 GiB free'}]}");
         send("{'cloned': 'sql-copy'}");

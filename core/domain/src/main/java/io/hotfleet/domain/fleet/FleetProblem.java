@@ -129,7 +129,7 @@ public record FleetProblem(
             case "SELF_TEST" -> "/agents?agent=self-test-failed";
             case "REPORT_ONLY" -> "/agents?agent=report-only";
             case "NO_AGENT" -> "/agents#download";
-            case "AGENT_STUCK", "DRAINED", "ROLE_OFFLINE", "NOT_READY", "CLONE" ->
+            case "AGENT_STUCK", "DRAINED", "ROLE_OFFLINE", "POST_SCRIPT", "NOT_READY", "CLONE" ->
                 machines.size() == 1 ? "/machines/" + machines.getFirst().machine() : "/agents";
             case "POLICY" -> "/plan";
             default ->

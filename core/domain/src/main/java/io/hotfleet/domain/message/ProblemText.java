@@ -79,6 +79,9 @@ public enum ProblemText implements MessageCode {
     TITLE_ROLE_OFFLINE(
             "Roles are offline after the drain of {0} {0|node|nodes}",
             "Nach der Wartung von {0} Knoten sind Rollen offline"),
+    TITLE_POST_SCRIPT(
+            "The post-script failed on {0} {0|machine|machines}",
+            "Das Post-Skript ist auf {0} {0|Computer|Computern} fehlgeschlagen"),
     TITLE_CLONE(
             "{0} {0|machine has|machines have} been cloned or renamed",
             "{0} Computer {0|wurde|wurden} geklont oder umbenannt"),
@@ -188,6 +191,9 @@ public enum ProblemText implements MessageCode {
     CAUSE_ROLE_OFFLINE(
             "These roles were online before the drain. The next node waits for them.",
             "Diese Rollen waren vor der Wartung online. Der nächste Knoten wartet auf sie."),
+    CAUSE_POST_SCRIPT(
+            "What the pre-script stopped may still be stopped. The machine keeps its slot, and takes no further command.",
+            "Was das Pre-Skript beendet hat, läuft möglicherweise noch nicht wieder. Der Computer behält seinen Slot und nimmt keinen weiteren Befehl an."),
     CAUSE_CLONE(
             "A computer with another name or hardware ID has this machine's key, and takes no command.",
             "Ein Computer mit anderem Namen oder anderer Hardware-ID hat den Schlüssel dieses Computers und nimmt keine Aufträge an."),
@@ -377,6 +383,9 @@ public enum ProblemText implements MessageCode {
     DO_ADD_SCRIPT(
             "Give the agent a health script that moves Exchange's active databases away and checks their copies.",
             "Richten Sie für den Agent ein Prüfskript ein, das die aktiven Exchange-Datenbanken verschiebt und ihre Kopien prüft."),
+    DO_FIX_POST_SCRIPT(
+            "Install a corrected script with -PostScript. Or remove the cause, and run 'Invoke-HotfleetAgent.ps1 -IgnoreFailedCheck' on the machine.",
+            "Installieren Sie mit -PostScript ein korrigiertes Skript. Oder beheben Sie die Ursache, und führen Sie auf dem Computer „Invoke-HotfleetAgent.ps1 -IgnoreFailedCheck“ aus."),
     DO_INSTALL_OTHERWISE(
             "See the update and the reason with 'hotfleet machine show'. Change the policy, or install it with another tool.",
             "„hotfleet machine show“ nennt das Update und den Grund. Ändern Sie die Richtlinie, oder installieren Sie es mit einem anderen Tool."),

@@ -17,6 +17,7 @@ public enum ProblemKind {
     STOP_ERROR(ProblemText.TITLE_STOP_ERROR, "failure"),
     NOT_BACK(ProblemText.TITLE_NOT_BACK, "not-back"),
     ROLE_OFFLINE(ProblemText.TITLE_ROLE_OFFLINE, "failure"),
+    POST_SCRIPT(ProblemText.TITLE_POST_SCRIPT, "failure"),
     DRAINED(ProblemText.TITLE_DRAINED, "failure"),
     FINDING(ProblemText.TITLE_FINDING, "finding"),
     REMOVAL(ProblemText.TITLE_REMOVAL, "failure"),
@@ -109,7 +110,7 @@ public enum ProblemKind {
     Duration reminder() {
         return switch (this) {
             case DISK_LOW, STOPPED, RESTORED, NOT_BACK, ROLE_OFFLINE, DRAINED, MONTH_MISSING -> Duration.ofDays(1);
-            case SERVICE_DOWN, CERTIFICATE, BACKUP_FAILED -> Duration.ofDays(1);
+            case SERVICE_DOWN, CERTIFICATE, BACKUP_FAILED, POST_SCRIPT -> Duration.ofDays(1);
             default -> Duration.ofDays(7);
         };
     }

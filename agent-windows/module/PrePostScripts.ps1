@@ -1,0 +1,121 @@
+# When the administrator's scripts run before and after a command's work.
+#
+# The document 'post-script' is written before the pre-script starts, and removed when the post-script has succeeded. It
+# is kept apart from the state, so the post-script runs even if the command or the state is gone. The document
+# 'pre-script' lists that script's latest starts.
+
+$PreScriptRunsMax = 2
+$PreScriptPeriodMs = 6 * $HourMs
+$PostScriptRunsMax = 3
+$PostScriptPauseMs = 10 * $MinuteMs
+$ScriptOutcomes = @{ INSTALLED = 'SUCCEEDED'; RESTARTED = 'SUCCEEDED'; FAILED = 'FAILED'; DEFERRED = 'DEFERRED' }
+
+function Test-ScriptWanted([pscustomobject] $Work) {
+    $settings = Get-Setting
+    ($settings.preScriptSeconds -or $settings.postScriptSeconds) -and ($Work.restart -or $settings.scriptsForHotpatches)
+}
+
+function Get-RecentPreScriptStart {
+    foreach ($startMs in (Read-Document 'pre-script').startsMs) { if (-not (Test-Elapsed $startMs $PreScriptPeriodMs)) { $startMs } }
+}
+
+# Why the pre-script may not start now. patch-service repeats a deferred command, but each run may stop an application.
+function Get-PreScriptRefusal([pscustomobject] $Work) {
+    if (-not (Test-ScriptWanted $Work)) { return }
+    if (Read-Document 'post-script') { return 'the post-script of the last command has not succeeded' }
+    $starts = @(Get-RecentPreScriptStart)
+    if ($starts.Count -lt $PreScriptRunsMax) { return }
+    $problem = (Read-Document 'pre-script').problem
+    "the pre-script has run $PreScriptRunsMax times, and does not run again before $(Format-Time ($starts[0] + $PreScriptPeriodMs))$(if ($problem) { "; $problem" })"
+}
+
+# Returns the script's problem. The process is recorded, because it outlives an agent that crashes. A run counts only
+# once the script has started, so no other trouble can use up the post-script's runs.
+function Invoke-WorkScript([string] $Option, [pscustomobject] $Debt) {
+    $variables = @{ PHASE = $Option; ACTION = $Debt.action; KB = $Debt.kb; RESTART = $Debt.restart }
+    if ($Option -eq 'PostScript') { $variables.OUTCOME = $Debt.outcome }
+    $onStart = {
+        param([int] $ProcessId)
+        Write-AgentLog INFO "Started the $($LocalScripts[$Option].Name) $($variables.OUTCOME)".TrimEnd()
+        if ($Option -eq 'PostScript') { $Debt.runs += 1 }
+        Invoke-Optional "Recording the script's process" {
+            $Debt.process = Get-ProcessMark $ProcessId
+            Write-Document 'post-script' $Debt
+        }
+    }
+    $problem = Invoke-Operation 'script' { Invoke-LocalScript $Option $variables $onStart }
+    if ($problem) { Hide-Secret $problem }
+}
+
+# Returns the script's problem. Its variables have fixed forms, so that a service cannot pass text into a script.
+function Invoke-PreScript([pscustomobject] $State, [pscustomobject] $Work) {
+    $debt = [pscustomobject] @{
+        action = $Work.action -replace 'FIX', 'RESTART'; kb = $(if ($Work.action -ne 'FIX' -and $Work.kb -match '^KB[0-9]+\z') { $Work.kb } else { '' })
+        restart = "$($Work.restart)".ToLowerInvariant(); outcome = 'UNKNOWN'
+        process = $null; runs = 0; problem = $null; failedMs = 0; overrideMs = $null
+    }
+    Write-Document 'post-script' $debt
+    Set-StateValue $Work hasScripts $true
+    if (-not (Get-Setting).preScriptSeconds) { return Save-State $State }
+    Set-StateValue $Work preScriptMs (Get-NowMs)
+    Save-State $State
+    $starts = @{ startsMs = [long[]] (@(Get-RecentPreScriptStart) + $Work.preScriptMs) }
+    Write-Document 'pre-script' $starts
+    $problem = Invoke-WorkScript PreScript $debt
+    if ($problem) {
+        Write-Document 'pre-script' ($starts + @{ problem = $problem })
+        return $problem
+    }
+    Set-StateValue $Work isPrepared $true
+    # The script has its own limit, so its time makes the command neither late nor its drain longer.
+    $Work.activeMs = $Work.stepMs = Get-NowMs
+    Save-State $State
+}
+
+# Why the pre-script's work cannot be relied on. A start of Windows also starts the application that it has stopped.
+function Get-PreScriptDoubt([pscustomobject] $Work) {
+    if (-not $Work.preScriptMs) { return }
+    if (-not $Work.isPrepared) { return 'the pre-script was interrupted' }
+    if (Test-RestartedSince $Work.preScriptMs) { 'Windows restarted unexpectedly after the pre-script' }
+}
+
+# The script should find Windows started and the node resumed, but does not wait for that without end.
+function Test-PostScriptDue([pscustomobject] $Work) {
+    if (-not $Work.hasScripts -or $Work.outcome -or $Work.step -eq 'verify') { return $true }
+    ($Work.step -eq 'resume' -or $Work.downSeconds) -and (Test-WaitOver $Work)
+}
+
+# Runs the post-script if it is owed. Only an override that follows its failure dismisses that, after one more run.
+function Sync-PostScript([pscustomobject] $Work) {
+    $debt = Read-Document 'post-script'
+    if (-not $debt -or -not (Test-PostScriptDue $Work)) { return }
+    $overrideMs = (Read-Document 'override').atMs
+    $isDismissed = $debt.problem -and $overrideMs -ne $debt.overrideMs
+    $mayRun = $isDismissed -or ($debt.runs -lt $PostScriptRunsMax -and (Test-Elapsed $debt.failedMs $PostScriptPauseMs))
+    if ($debt.problem -and -not $mayRun) { return }
+    $debt.overrideMs = $overrideMs
+    if ($Work.hasScripts -and $Work.outcome) { $debt.outcome = $ScriptOutcomes[$Work.outcome] }
+    $orphanId = "$($debt.process)".Split('-')[0]
+    if ($orphanId -and (Get-ProcessMark $orphanId) -eq $debt.process) { Stop-ProcessTree $orphanId }
+    $problem = if ($mayRun) { Invoke-WorkScript PostScript $debt } else { "the post-script was interrupted $PostScriptRunsMax times" }
+    if ($problem) { Write-AgentLog ERROR "After the work, $problem" }
+    if (-not $problem -or $isDismissed) { return Remove-Document 'post-script' }
+    $debt.problem, $debt.failedMs = $problem, (Get-NowMs)
+    Write-Document 'post-script' $debt
+}
+
+# A corrected script need not wait for the limit that its predecessor has reached.
+function Reset-ScriptLimit([string] $Option) {
+    if ($Option -eq 'PreScript') { Remove-Document 'pre-script' }
+    $debt = if ($Option -eq 'PostScript') { Read-Document 'post-script' }
+    if (-not $debt) { return }
+    $debt.runs = $debt.failedMs = 0
+    Write-Document 'post-script' $debt
+}
+
+function Assert-PostScriptKept([hashtable] $Options) {
+    $debt = if ($Options.ContainsKey('PostScript') -and -not $Options.PostScript) { Read-Document 'post-script' }
+    if ($debt -and -not $debt.problem -and (Get-Setting).postScriptSeconds) {
+        throw [TimeoutException] 'The post-script has yet to run for the current command. Remove it afterwards.'
+    }
+}
