@@ -42,6 +42,13 @@ $redirected = Join-Path $work 'check.json'
 & $hotfleet check $fleet --json - > $redirected
 Assert-That ((Get-Content -LiteralPath $redirected -Raw | ConvertFrom-Json).fleet -eq $name) 'redirected JSON keeps its umlauts'
 
+$special = (New-Item -ItemType Directory -Path (Join-Path $work 'R&D %OS% ^')).FullName
+Copy-Item -Path "$inventory\*" -Destination $special
+Push-Location -LiteralPath $work
+& (Join-Path $root 'bin\hotfleet-ps.ps1') check "$special\" --json 'R&D.json' --csv last.csv | Out-Null
+Assert-That ($LASTEXITCODE -eq 0 -and (Test-Path 'R&D.json') -and (Test-Path last.csv)) 'hotfleet-ps passes every argument unchanged'
+Pop-Location
+
 & $hotfleet import (Join-Path $root 'examples\releases-may-baseline.json')
 $readers = (Get-Acl -LiteralPath $env:HOTFLEET_HOME).Access.IdentityReference.Value
 Assert-That ($LASTEXITCODE -eq 0 -and -not ($readers -match '\\Users$|Everyone')) 'other users cannot read the data folder'

@@ -24,7 +24,7 @@ final class Main {
         System.setProperty("picocli.converters.excludes", "java\\.sql\\..*");
         EnvironmentProxy.allowBasicAuthentication();
         try {
-            return CommandLineFactory.execute(args);
+            return CommandLineFactory.execute(LauncherArguments.decode(args));
         } catch (OutOfMemoryError e) {
             Messages.print("out of memory with a heap of %d MiB; set a larger one, such as HOTFLEET_JAVA_OPTIONS=-Xmx8g"
                     .formatted(Runtime.getRuntime().maxMemory() >> 20));

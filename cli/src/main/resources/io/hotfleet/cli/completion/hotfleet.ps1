@@ -1,4 +1,4 @@
-Register-ArgumentCompleter -Native -CommandName hotfleet, hotfleet.cmd -ScriptBlock {
+Register-ArgumentCompleter -Native -CommandName hotfleet, hotfleet.cmd, hotfleet-ps, hotfleet-ps.ps1 -ScriptBlock {
     param([string]$Typed, [System.Management.Automation.Language.CommandAst]$Line, [int]$Position)
     $words = @{
 @WORDS@

@@ -42,6 +42,7 @@ record Contents(Path checkout) {
                 .text(
                         Installation.LAUNCHER + ".cmd",
                         Files.readString(launchers.resolve("hotfleet.cmd")).replaceAll("\\R", "\r\n"))
+                .file(Installation.LAUNCHER + "-ps.ps1", launchers.resolve("hotfleet-ps.ps1"))
                 .file("lib/java.sh", launchers.resolve("java.sh"))
                 .file(Installation.COMMAND_JAR, built(checkout.resolve("cli/target/cli.jar")))
                 .text(MANUAL_PAGE, ManualPage.of(commands, Version.number()))

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/// Expands `*` and `?` in file arguments, which neither cmd.exe nor PowerShell does for a program.
+/// Expands `*` and `?` in file arguments, which neither cmd.exe nor PowerShell does for a program. `java.exe`
+/// expands only those without quotation marks, and none that come through `hotfleet-ps.ps1`.
 @NullMarked
 public final class Wildcards {
     private static final Pattern WILDCARD = Pattern.compile("[*?]");
