@@ -140,7 +140,17 @@ database:
         synchronous: {method: any, number: 1, failoverQuorum: true}
         # Enough for the default maxReplicas: docs/scale.md.
         parameters: {max_connections: "200"}
-      affinity: {topologyKey: topology.kubernetes.io/zone, podAntiAffinityType: preferred}
+      affinity:
+        topologyKey: topology.kubernetes.io/zone
+        podAntiAffinityType: preferred
+        # The key above replaces the operator's spreading by node, which a cluster with fewer than three zones needs.
+        additionalPodAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels: {cnpg.io/cluster: postgres, cnpg.io/podRole: instance}
       resources:
         requests: {cpu: 500m, memory: 1Gi}
         limits: {memory: 2Gi}

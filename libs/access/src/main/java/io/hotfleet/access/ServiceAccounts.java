@@ -42,13 +42,27 @@ public record ServiceAccounts(Path folder, String keys) {
     /// @param services the accounts of the pod's namespace that may call as services
     /// @throws IOException if this is no pod, or one without a token
     public TokenIssuer issuer(List<String> services, UserAccounts users) throws IOException {
+        return new TokenIssuer(
+                issuerName(),
+                TokenIssuer.AUDIENCE,
+                new ClaimMapping.Accounts(read("namespace"), Set.copyOf(services), users),
+                new PublishedKeys(keys, this::get).prefetched(),
+                Set.of(),
+                this::isIssuerNow);
+    }
+
+    /// A cluster's issuer can change, as when AKS's OIDC issuer is enabled. The pod's next token then has the new one.
+    private boolean isIssuerNow(String name) {
         try {
-            return new TokenIssuer(
-                    TokenVerifier.UNCHECKED.processToClaims(read("token")).getIssuer(),
-                    TokenIssuer.AUDIENCE,
-                    new ClaimMapping.Accounts(read("namespace"), Set.copyOf(services), users),
-                    new PublishedKeys(keys, this::get).prefetched(),
-                    Set.of());
+            return name.equals(issuerName());
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private String issuerName() throws IOException {
+        try {
+            return TokenVerifier.UNCHECKED.processToClaims(read("token")).getIssuer();
         } catch (InvalidJwtException | MalformedClaimException e) {
             // without the cause, which quotes the token
             throw new IOException(folder.resolve("token") + " does not contain a valid token");

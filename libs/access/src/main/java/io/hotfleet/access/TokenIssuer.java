@@ -3,6 +3,7 @@ package io.hotfleet.access;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jose4j.http.Get;
 import org.jose4j.json.JsonUtil;
@@ -16,8 +17,14 @@ import org.jose4j.lang.JoseException;
 /// @param name the `iss` of the tokens
 /// @param audience which of them are for us
 /// @param revoked ids (`jti`) of tokens that hold no longer
+/// @param isNewName whether the issuer has since taken this `iss`; it is asked only about names that no issuer has
 public record TokenIssuer(
-        String name, String audience, ClaimMapping mapping, VerificationKeyResolver keys, Set<String> revoked) {
+        String name,
+        String audience,
+        ClaimMapping mapping,
+        VerificationKeyResolver keys,
+        Set<String> revoked,
+        Predicate<String> isNewName) {
     public static final String AUDIENCE = "hotfleet";
     public static final String ROLES = "roles";
     public static final String FLEETS = "fleets";
@@ -32,6 +39,11 @@ public record TokenIssuer(
     static final String DIRECTORY = "hotfleet-directory";
 
     static final int ANSWER_MAX_MS = 3_000;
+
+    public TokenIssuer(
+            String name, String audience, ClaimMapping mapping, VerificationKeyResolver keys, Set<String> revoked) {
+        this(name, audience, mapping, keys, revoked, other -> false);
+    }
 
     /// The one that has a [SigningKey].
     ///

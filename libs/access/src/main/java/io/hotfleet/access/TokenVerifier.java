@@ -71,7 +71,6 @@ public final class TokenVerifier {
 
     private static JwtConsumer check(TokenIssuer issuer) {
         return new JwtConsumerBuilder()
-                .setExpectedIssuer(issuer.name())
                 .setExpectedAudience(issuer.audience())
                 .setRequireExpirationTime()
                 .setRequireSubject()
@@ -95,16 +94,14 @@ public final class TokenVerifier {
     /// @throws TokenUndecided if the issuer does not answer
     public Caller verify(String token) {
         try {
-            String name = UNCHECKED.processToClaims(token).getIssuer();
-            JwtConsumer check = name == null ? null : checks.get(name);
-            if (check == null) {
-                throw new TokenRefused("The token's issuer is not trusted by this service.");
-            }
-            JwtClaims claims = check.processToClaims(token);
-            if (claims.getJwtId() != null && issuers.get(name).revoked().contains(claims.getJwtId())) {
+            TokenIssuer issuer = Optional.ofNullable(UNCHECKED.processToClaims(token).getIssuer())
+                    .flatMap(this::issuerNamed)
+                    .orElseThrow(() -> new TokenRefused("The token's issuer is not trusted by this service."));
+            JwtClaims claims = checks.get(issuer.name()).processToClaims(token);
+            if (claims.getJwtId() != null && issuer.revoked().contains(claims.getJwtId())) {
                 throw new TokenRefused("The token has been revoked.");
             }
-            Caller caller = issuers.get(name).mapping().caller(claims);
+            Caller caller = issuer.mapping().caller(claims);
             remember(token, new Known(caller, claims.getExpirationTime().getValue()));
             return caller;
         } catch (InvalidJwtException e) {
@@ -118,6 +115,12 @@ public final class TokenVerifier {
         } catch (MalformedClaimException e) {
             throw new TokenRefused("A claim of the token has the wrong type.");
         }
+    }
+
+    private Optional<TokenIssuer> issuerNamed(String name) {
+        return Optional.ofNullable(issuers.get(name)).or(() -> issuers.values().stream()
+                .filter(issuer -> issuer.isNewName().test(name))
+                .findFirst());
     }
 
     /// If there is no room, the tokens of further machines are checked with each call. Forgetting others instead would

@@ -3,6 +3,9 @@ package io.hotfleet.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,6 +18,7 @@ import org.jose4j.keys.resolvers.JwksVerificationKeyResolver;
 import org.jose4j.lang.JoseException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -67,6 +71,30 @@ class UserAccountsTest {
         claims.setAudience(ISSUER);
 
         assertRefused(claims, "different audience");
+    }
+
+    @Test
+    void changedIssuerIsTrustedOnceThePodsOwnTokenHasIt(@TempDir Path pod) throws IOException, JoseException {
+        JwtClaims claims = ofPod("node-simulator");
+        String earlier = sign(claims);
+        claims.setIssuer("https://oidc.contoso.example");
+        String later = sign(claims);
+        Files.writeString(pod.resolve("namespace"), "ops");
+        Files.writeString(pod.resolve("token"), earlier);
+        // Without ca.crt no keys are fetched, so the test supplies them.
+        TokenIssuer cluster = new ServiceAccounts(pod, "https://127.0.0.1/jwks").issuer(SERVICES, USERS);
+        TokenVerifier running = new TokenVerifier(List.of(new TokenIssuer(
+                cluster.name(),
+                cluster.audience(),
+                cluster.mapping(),
+                new JwksVerificationKeyResolver(List.of(key)),
+                cluster.revoked(),
+                cluster.isNewName())));
+        assertThatThrownBy(() -> running.verify(later)).hasMessageContaining("not trusted");
+
+        Files.writeString(pod.resolve("token"), later);
+
+        assertThat(running.verify(later)).isEqualTo(running.verify(earlier));
     }
 
     @Test
