@@ -59,7 +59,10 @@ function Save-Setting([hashtable] $Source, [pscustomobject] $Enrolment, [hashtab
         version = $AgentVersion; fleet = $Enrolment.fleet; machine = $Enrolment.machine; hostName = Get-HostName; hardwareId = Get-HardwareId
         licensingUrl = $Source.LicensingUrl; patchUrl = $Source.PatchUrl
     }
-    foreach ($option in $LocalScripts.Keys) { $values[$LocalScripts[$option].Setting] = Install-LocalScript $option $Options }
+    foreach ($option in $LocalScripts.Keys) {
+        $seconds = Install-LocalScript $option $Options
+        if ($seconds -or $Options.ContainsKey($option)) { $values[$LocalScripts[$option].Setting] = $seconds }
+    }
     foreach ($name in $SettingOfOption.Keys | Where-Object { $Options.ContainsKey($_) }) { $values[$SettingOfOption[$name]] = $Options[$name] }
     foreach ($name in $values.Keys) { Set-StateValue $settings $name $values[$name] }
     Write-Document 'settings' $settings
