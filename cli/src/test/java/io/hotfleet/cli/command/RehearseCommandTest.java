@@ -35,7 +35,7 @@ class RehearseCommandTest {
         assertThat(result.err()).isEmpty();
         assertThat(result.out().lines().limit(VERDICT_LINES).collect(Collectors.joining(" ")))
                 .contains("124 of 134 servers can be hotpatched", "10 more once the work list is done")
-                .contains("saves 992 restarts", "USD 10,656");
+                .contains("saves 992 restarts", "USD 9,796.65");
         assertThat(folder.resolve("r.json"))
                 .hasSameBinaryContentAs(InProcess.ROOT.resolve("testing/contract/simulator/report.json"));
         assertThat(Files.readString(folder.resolve("r.csv"))).contains("HOTPATCH_AFTER_FIXES");
@@ -61,7 +61,7 @@ class RehearseCommandTest {
     void theTextCanBeGerman() {
         assertThat(InProcess.run("rehearse", CONTOSO, "--lang=de").out())
                 .startsWith("Probelauf für contoso, 2025")
-                .contains("Am 2025-01-01 hotpatchfähig: 124 von 134 Servern", "10.656,00");
+                .contains("Am 2025-01-01 hotpatchfähig: 124 von 134 Servern", "9.796,65");
     }
 
     @Test

@@ -114,7 +114,7 @@ class CalendarTest {
 
     static Stream<Arguments> sixteenCoresCost() {
         return Stream.of(
-                argumentSet("by core, from July on", "dated", "144.00"),
+                argumentSet("by core, from July on", "dated", "132.39"),
                 argumentSet("by server", "it-administrator-2025-03", "60.00"));
     }
 

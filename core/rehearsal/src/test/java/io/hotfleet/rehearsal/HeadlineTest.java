@@ -14,7 +14,7 @@ class HeadlineTest {
     void pastYearSaysSoAndNamesTheCurrentPrice() {
         assertThat(headline(Rehearsal.ofFiles(Rehearsal.ROOT.resolve("examples/contoso.yaml"))))
                 .startsWith(
-                        "Hotpatching saves 992 restarts in 2025 at a cost of USD 10,656.",
+                        "Hotpatching saves 992 restarts in 2025 at a cost of USD 9,796.65.",
                         "This period is in the past. For current figures, rehearse the next twelve months (--next).",
                         "The price has changed: hotpatching has been free since 2026-05-19.",
                         "Half of the updates protect their server within 0.0 days of the release, and the last after 4.2 days. In the first month, the pace is set by a wait of 4.1 days for the maintenance window of sql-ag-01-1 in ring broad.",

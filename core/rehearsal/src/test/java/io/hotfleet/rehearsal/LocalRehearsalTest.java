@@ -71,7 +71,7 @@ class LocalRehearsalTest {
         assertThat(report.at("/strategies/HOTPATCH/cost/total").asText()).isEqualTo("0.00");
         assertThat(Rehearsal.restarts(report, "HOTPATCH_AFTER_FIXES")).isEqualTo(4);
         assertThat(report.at("/strategies/HOTPATCH_AFTER_FIXES/cost/total").asText())
-                .isEqualTo("144.00");
+                .isEqualTo("132.39");
     }
 
     @Test

@@ -47,13 +47,13 @@ class CostResourceTest {
         JsonPath machines = Rest.get(FLEET + "/costs/machines?from=2025-01&to=2025-12");
         JsonPath clusters = Rest.get(FLEET + "/costs/clusters?from=2025-01&to=2025-12");
 
-        assertThat(fleet.getString("total")).isEqualTo("432.00");
-        assertThat(fleet.getString("wasted")).isEqualTo("432.00");
+        assertThat(fleet.getString("total")).isEqualTo("397.16");
+        assertThat(fleet.getString("wasted")).isEqualTo("397.16");
         assertThat(fleet.getInt("unknownCores")).isEqualTo(1);
         assertThat(fleet.getMap("byMonth")).hasSize(12);
-        assertThat(machines.getList("items.total")).containsExactly("144.00", "144.00", "144.00", "0.00");
+        assertThat(machines.getList("items.total")).containsExactly("132.39", "132.39", "132.39", "0.00");
         assertThat(clusters.getList("items.cluster")).containsExactly("one", "two");
-        assertThat(clusters.getList("items.total")).containsExactly("288.00", "0.00");
+        assertThat(clusters.getList("items.total")).containsExactly("264.77", "0.00");
         assertThat(clusters.getList("items.machines")).containsExactly(2, 1);
     }
 
@@ -73,7 +73,7 @@ class CostResourceTest {
         } finally {
             given().delete("/api/v1/price-plans/dated").then().statusCode(204);
         }
-        assertThat(Rest.get(year).getString("total")).isEqualTo("432.00");
+        assertThat(Rest.get(year).getString("total")).isEqualTo("397.16");
     }
 
     @Test

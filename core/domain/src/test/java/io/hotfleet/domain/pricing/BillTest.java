@@ -27,9 +27,9 @@ class BillTest {
 
     @ParameterizedTest(name = "{0} from {1} to {2} costs {3}")
     @CsvSource({
-        "dated,                   2025-01, 2025-12, 144.00",
+        "dated,                   2025-01, 2025-12, 132.39",
         "dated,                   2025-01, 2025-06,   0.00",
-        "dated,                   2025-07, 2025-07,  24.00",
+        "dated,                   2025-07, 2025-07,  12.39",
         "dated,                   2026-05, 2026-05,  13.94",
         "dated,                   2026-01, 2026-12, 109.94",
         "it-administrator-2025-03, 2025-01, 2025-12, 60.00",
@@ -97,7 +97,7 @@ class BillTest {
     @ParameterizedTest
     @MethodSource("machinesThatCostNothing")
     void costNothing(Facts facts) {
-        Bill bill = july();
+        Bill bill = august();
 
         bill.add(Timeline.from(START, facts), 1);
 
@@ -107,9 +107,9 @@ class BillTest {
     @Test
     void aDayCountsIfTheLicenceWasEnabledAtAnyMomentOfIt() {
         Timeline oneMinute = Timeline.from(START, with(server2025(), Fact.LICENCE, "disabled"))
-                .with(Instant.parse("2025-07-10T23:59:00Z"), Map.of(Fact.LICENCE, "enabled"))
-                .with(Instant.parse("2025-07-11T00:00:00Z"), Map.of(Fact.LICENCE, "disabled"));
-        Bill bill = july();
+                .with(Instant.parse("2025-08-10T23:59:00Z"), Map.of(Fact.LICENCE, "enabled"))
+                .with(Instant.parse("2025-08-11T00:00:00Z"), Map.of(Fact.LICENCE, "disabled"));
+        Bill bill = august();
 
         bill.add(oneMinute, 31);
 
@@ -119,8 +119,8 @@ class BillTest {
     @Test
     void daysOnWhichAnotherGateIsClosedAtTheEndAreWasted() {
         Timeline fixed = Timeline.from(START, with(server2025(), Fact.VBS, "off"))
-                .with(Instant.parse("2025-07-11T23:59:00Z"), Map.of(Fact.VBS, "running"));
-        Bill bill = july();
+                .with(Instant.parse("2025-08-11T23:59:00Z"), Map.of(Fact.VBS, "running"));
+        Bill bill = august();
 
         bill.add(fixed, 31);
 
@@ -131,8 +131,8 @@ class BillTest {
     @Test
     void theDayOnWhichALicenceIsGivenBackIsNotWasted() {
         Timeline givenBack = Timeline.from(START, server2025())
-                .with(Instant.parse("2025-07-02T12:00:00Z"), Map.of(Fact.LICENCE, "disabled"));
-        Bill bill = july();
+                .with(Instant.parse("2025-08-02T12:00:00Z"), Map.of(Fact.LICENCE, "disabled"));
+        Bill bill = august();
 
         bill.add(givenBack, 31);
 
@@ -142,10 +142,10 @@ class BillTest {
 
     @Test
     void unknownCoresAreBilledAsNoneAndCounted() {
-        Bill perCore = july();
+        Bill perCore = august();
         Bill perServer = new Bill(
                 PLANS.require("it-administrator-2025-03"),
-                BillingPeriod.of(YearMonth.parse("2025-07"), YearMonth.parse("2025-07")));
+                BillingPeriod.of(YearMonth.parse("2025-08"), YearMonth.parse("2025-08")));
         Timeline unknown = Timeline.from(START, with(server2025(), Fact.CORES, "unknown"));
 
         perCore.add(unknown, 3);
@@ -159,9 +159,9 @@ class BillTest {
 
     @Test
     void aMachineThatComesLaterIsBilledFromItsFirstDay() {
-        Bill bill = july();
+        Bill bill = august();
 
-        bill.add(Timeline.from(Instant.parse("2025-07-31T10:00:00Z"), server2025()), 31);
+        bill.add(Timeline.from(Instant.parse("2025-08-31T10:00:00Z"), server2025()), 31);
 
         assertThat(bill.total()).isEqualTo("24.00");
     }
@@ -171,8 +171,8 @@ class BillTest {
     void sumsAreRoundedOnce() {
         Timeline oneDayAMonth = Timeline.from(
                         START, with(with(server2025(), Fact.CORES, "3"), Fact.LICENCE, "disabled"))
-                .with(Instant.parse("2025-07-01T00:00:00Z"), Map.of(Fact.LICENCE, "enabled"))
-                .with(Instant.parse("2025-07-02T00:00:00Z"), Map.of(Fact.LICENCE, "disabled"))
+                .with(Instant.parse("2025-07-16T00:00:00Z"), Map.of(Fact.LICENCE, "enabled"))
+                .with(Instant.parse("2025-07-17T00:00:00Z"), Map.of(Fact.LICENCE, "disabled"))
                 .with(Instant.parse("2025-08-01T00:00:00Z"), Map.of(Fact.LICENCE, "enabled"))
                 .with(Instant.parse("2025-08-02T00:00:00Z"), Map.of(Fact.LICENCE, "disabled"));
         Bill bill = new Bill(
@@ -188,8 +188,8 @@ class BillTest {
         assertThat(bill.total()).isEqualTo("0.29");
     }
 
-    private static Bill july() {
+    private static Bill august() {
         return new Bill(
-                PLANS.require("dated"), BillingPeriod.of(YearMonth.parse("2025-07"), YearMonth.parse("2025-07")));
+                PLANS.require("dated"), BillingPeriod.of(YearMonth.parse("2025-08"), YearMonth.parse("2025-08")));
     }
 }

@@ -27,7 +27,7 @@ class GeneratedClientsTest {
     private static final Path GENERATOR =
             Path.of("target/dependency/openapi-generator-cli.jar").toAbsolutePath();
     private static final String ANSWERS = """
-            rehearse 992 10656
+            rehearse 992 9796
             check 124 134
             explain VBS_NOT_RUNNING
             compliance 134
