@@ -75,7 +75,12 @@ function Invoke-Download([pscustomobject] $State, [pscustomobject] $Work) {
     }
 }
 
+function Test-OnlyRestart([pscustomobject] $Work) {
+    $Work.action -eq 'FIX' -or $Work.clears
+}
+
 function Invoke-WorkChange([pscustomobject] $State, [pscustomobject] $Work) {
+    if (Test-OnlyRestart $Work) { return 'restart' }
     if ($Work.action -eq 'UNINSTALL') { Invoke-Removal $State $Work } else { Invoke-Installation $State $Work }
 }
 
@@ -124,8 +129,8 @@ function Invoke-Step($State, $Work) {
     # A user who was warned may have restarted the machine already. So may a request that seemed to fail, or the
     # installer for which the agent was waiting.
     $announcedMs = $Work.warnedMs, $Work.restartMs, $Work.busyMs | Sort-Object { [long] $_ } | Select-Object -Last 1
-    if ($Work.step -eq 'restart' -and $announcedMs -and (Test-RestartedSince $announcedMs)) { Set-RestartTime $State $announcedMs }
-    if ($Work.step -eq 'install' -and ($Work.action -eq 'FIX' -or $Work.clears)) { return 'restart' }
+    $isRestartNext = $Work.step -eq 'restart' -or ($Work.step -eq 'install' -and (Test-OnlyRestart $Work))
+    if ($isRestartNext -and $announcedMs -and (Test-RestartedSince $announcedMs)) { Set-RestartTime $State $announcedMs }
     $next = if ($Work.step -in $ChangingSteps) { Resolve-Obstacle $State $Work }
     if ($next) { return $next }
     switch ($Work.step) {

@@ -31,16 +31,16 @@ function Get-PreScriptRefusal([pscustomobject] $Work) {
 
 # Returns the script's problem. The process is recorded, because it outlives an agent that crashes. A run counts only
 # once the script has started, so no other trouble can use up the post-script's runs.
-function Invoke-WorkScript([string] $Option, [pscustomobject] $Debt) {
-    $variables = @{ PHASE = $Option; ACTION = $Debt.action; KB = $Debt.kb; RESTART = $Debt.restart }
-    if ($Option -eq 'PostScript') { $variables.OUTCOME = $Debt.outcome }
+function Invoke-WorkScript([string] $Option, [pscustomobject] $Pending) {
+    $variables = @{ PHASE = $Option; ACTION = $Pending.action; KB = $Pending.kb; RESTART = $Pending.restart }
+    if ($Option -eq 'PostScript') { $variables.OUTCOME = $Pending.outcome }
     $onStart = {
         param([int] $ProcessId)
         Write-AgentLog INFO "Started the $($LocalScripts[$Option].Name) $($variables.OUTCOME)".TrimEnd()
-        if ($Option -eq 'PostScript') { $Debt.runs += 1 }
+        if ($Option -eq 'PostScript') { $Pending.runs += 1 }
         Invoke-Optional "Recording the script's process" {
-            $Debt.process = Get-ProcessMark $ProcessId
-            Write-Document 'post-script' $Debt
+            $Pending.process = Get-ProcessMark $ProcessId
+            Write-Document 'post-script' $Pending
         }
     }
     $problem = Invoke-Operation 'script' { Invoke-LocalScript $Option $variables $onStart }
@@ -49,19 +49,19 @@ function Invoke-WorkScript([string] $Option, [pscustomobject] $Debt) {
 
 # Returns the script's problem. Its variables have fixed forms, so that a service cannot pass text into a script.
 function Invoke-PreScript([pscustomobject] $State, [pscustomobject] $Work) {
-    $debt = [pscustomobject] @{
+    $pending = [pscustomobject] @{
         action = $Work.action -replace 'FIX', 'RESTART'; kb = $(if ($Work.action -ne 'FIX' -and $Work.kb -match '^KB[0-9]+\z') { $Work.kb } else { '' })
         restart = "$($Work.restart)".ToLowerInvariant(); outcome = 'UNKNOWN'
-        process = $null; runs = 0; problem = $null; failedMs = 0; overrideMs = $null
+        process = $null; runs = 0; problem = $null; failedMs = 0; overrideMs = $null; isDone = $false
     }
-    Write-Document 'post-script' $debt
+    Write-Document 'post-script' $pending
     Set-StateValue $Work hasScripts $true
     if (-not (Get-Setting).preScriptSeconds) { return Save-State $State }
     Set-StateValue $Work preScriptMs (Get-NowMs)
     Save-State $State
     $starts = @{ startsMs = [long[]] (@(Get-RecentPreScriptStart) + $Work.preScriptMs) }
     Write-Document 'pre-script' $starts
-    $problem = Invoke-WorkScript PreScript $debt
+    $problem = Invoke-WorkScript PreScript $pending
     if ($problem) {
         Write-Document 'pre-script' ($starts + @{ problem = $problem })
         return $problem
@@ -87,35 +87,41 @@ function Test-PostScriptDue([pscustomobject] $Work) {
 
 # Runs the post-script if it is owed. Only an override that follows its failure dismisses that, after one more run.
 function Sync-PostScript([pscustomobject] $Work) {
-    $debt = Read-Document 'post-script'
-    if (-not $debt -or -not (Test-PostScriptDue $Work)) { return }
+    $pending = Read-Document 'post-script'
+    if (-not $pending -or -not (Test-PostScriptDue $Work)) { return }
+    if ($pending.isDone) { return Remove-Document 'post-script' }
     $overrideMs = (Read-Document 'override').atMs
-    $isDismissed = $debt.problem -and $overrideMs -ne $debt.overrideMs
-    $mayRun = $isDismissed -or ($debt.runs -lt $PostScriptRunsMax -and (Test-Elapsed $debt.failedMs $PostScriptPauseMs))
-    if ($debt.problem -and -not $mayRun) { return }
-    $debt.overrideMs = $overrideMs
-    if ($Work.hasScripts -and $Work.outcome) { $debt.outcome = $ScriptOutcomes[$Work.outcome] }
-    $orphanId = "$($debt.process)".Split('-')[0]
-    if ($orphanId -and (Get-ProcessMark $orphanId) -eq $debt.process) { Stop-ProcessTree $orphanId }
-    $problem = if ($mayRun) { Invoke-WorkScript PostScript $debt } else { "the post-script was interrupted $PostScriptRunsMax times" }
+    $isDismissed = $pending.problem -and $overrideMs -ne $pending.overrideMs
+    $mayRun = $isDismissed -or ($pending.runs -lt $PostScriptRunsMax -and (Test-Elapsed $pending.failedMs $PostScriptPauseMs))
+    if ($pending.problem -and -not $mayRun) { return }
+    $pending.overrideMs = $overrideMs
+    if ($Work.hasScripts -and $Work.outcome) { $pending.outcome = $ScriptOutcomes[$Work.outcome] }
+    $orphanId = "$($pending.process)".Split('-')[0]
+    if ($orphanId -and (Get-ProcessMark $orphanId) -eq $pending.process) { Stop-ProcessTree $orphanId }
+    $problem = if ($mayRun) { Invoke-WorkScript PostScript $pending } else { "the post-script was interrupted $PostScriptRunsMax times" }
     if ($problem) { Write-AgentLog ERROR "After the work, $problem" }
-    if (-not $problem -or $isDismissed) { return Remove-Document 'post-script' }
-    $debt.problem, $debt.failedMs = $problem, (Get-NowMs)
-    Write-Document 'post-script' $debt
+    if ($problem -and -not $isDismissed) {
+        $pending.problem, $pending.failedMs = $problem, (Get-NowMs)
+        return Write-Document 'post-script' $pending
+    }
+    # A file that cannot be deleted must not look like an interrupted run.
+    $pending.isDone = $true
+    Invoke-Optional "Recording the script's end" { Write-Document 'post-script' $pending }
+    Remove-Document 'post-script'
 }
 
 # A corrected script need not wait for the limit that its predecessor has reached.
 function Reset-ScriptLimit([string] $Option) {
     if ($Option -eq 'PreScript') { Remove-Document 'pre-script' }
-    $debt = if ($Option -eq 'PostScript') { Read-Document 'post-script' }
-    if (-not $debt) { return }
-    $debt.runs = $debt.failedMs = 0
-    Write-Document 'post-script' $debt
+    $pending = if ($Option -eq 'PostScript') { Read-Document 'post-script' }
+    if (-not $pending) { return }
+    $pending.runs = $pending.failedMs = 0
+    Write-Document 'post-script' $pending
 }
 
 function Assert-PostScriptKept([hashtable] $Options) {
-    $debt = if ($Options.ContainsKey('PostScript') -and -not $Options.PostScript) { Read-Document 'post-script' }
-    if ($debt -and -not $debt.problem -and (Get-Setting).postScriptSeconds) {
+    $pending = if ($Options.ContainsKey('PostScript') -and -not $Options.PostScript) { Read-Document 'post-script' }
+    if ($pending -and -not $pending.problem -and (Get-Setting).postScriptSeconds) {
         throw [TimeoutException] 'The post-script has yet to run for the current command. Remove it afterwards.'
     }
 }

@@ -62,7 +62,7 @@ class AgentOtherUpdatesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "fails, 1, install install install restart",
+        "fails, 1, install install install install install restart",
         "rolls-back, 1, install install install restart",
         "no-download, 3, install install restart"
     })

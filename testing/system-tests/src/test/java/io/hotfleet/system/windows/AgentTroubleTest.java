@@ -129,6 +129,15 @@ class AgentTroubleTest {
                 %s; Invoke-FakeRun -Times 2; Show""".formatted(begins, end))).containsExactly(begins, calls + ": RESTARTED");
     }
 
+    @ParameterizedTest
+    @CsvSource({"Start-Fake, RESTARTED", "$Fake.servicing = $null; $Fake.nowMs += $DayMs, DEFERRED"})
+    void aRequestedRestartThatHasWaitedIsNeitherRepeatedNorMadeUpADayLater(String meanwhile, String outcome)
+            throws IOException {
+        assertThat(shown("""
+                Initialize-FakeAgent FIX -InCluster; $Fake.after.drain = '$Fake.servicing = "servicing"'
+                Invoke-FakeRun; %s; Invoke-FakeRun; Show""".formatted(meanwhile))).singleElement().asString().startsWith("drain resume: " + outcome);
+    }
+
     @Test
     void afterAnHourOfWaitingInAllTheCommandIsDeferredAndTheNodeIsResumedWhenWindowsIsDone() throws IOException {
         assertThat(shown(NODE + """

@@ -91,6 +91,13 @@ class PrePostScriptsTest {
     }
 
     @Test
+    void aRecordThatCannotBeDeletedDoesNotRepeatThePostScript() throws IOException {
+        assertThat(shown(NODE + """
+                function Remove-File($Path) { if ($isLocked -and $Path -like '*post-script*') { throw 'Locked.' }; [IO.File]::Delete($Path) }
+                $isLocked = $true; Run 1 3; $isLocked = $false; Run; Show""")).containsExactly(UPDATED + ": RESTARTED");
+    }
+
+    @Test
     void aPostScriptThatIsOwedCannotBeRemoved() throws IOException {
         assertThat(shown(NODE + """
                 Run; try { Install-HotfleetAgent @{ PostScript = '' } } catch { "$_" }
@@ -98,6 +105,21 @@ class PrePostScriptsTest {
                 .containsExactly(
                         "The post-script has yet to run for the current command. Remove it afterwards.",
                         UPDATED + ": RESTARTED");
+    }
+
+    @Test
+    void aDeploymentCarriesTheScriptsToTheServer() throws IOException {
+        assertThat(shown(NODE + """
+                $given = @{ PreScript = "$StateFolder/pre.ps1"; PostScript = "$StateFolder/post.ps1"; HealthScript = '' }
+                function Invoke-OnEachServer($Run) {
+                    Remove-Item $StateFolder/*.ps1
+                    $files, $options = $Run.connection.ArgumentList
+                    $installer = 'param($PreScript, $PostScript, $HealthScript) "$(Get-Content $PreScript, $PostScript) [$HealthScript]"'
+                    foreach ($file in @($files.Keys) -like '*/*') { $files.Remove($file) }
+                    $files['Install-HotfleetAgent.ps1'] = [Text.Encoding]::UTF8.GetBytes($installer)
+                    & $Run.script $files $options
+                }
+                (Invoke-HotfleetDeployment a $given @{} 1 1)[0]""")).containsExactly("stop start []");
     }
 
     @Test
