@@ -36,7 +36,7 @@ function Invoke-WorkScript([string] $Option, [pscustomobject] $Pending) {
     if ($Option -eq 'PostScript') { $variables.OUTCOME = $Pending.outcome }
     $onStart = {
         param([int] $ProcessId)
-        Write-AgentLog INFO "Started the $($LocalScripts[$Option].Name) $($variables.OUTCOME)".TrimEnd()
+        Write-AgentLog INFO "Started the $($LocalScripts[$Option].Name)$(if ($variables.OUTCOME) { " with HOTFLEET_OUTCOME=$($variables.OUTCOME)" })"
         if ($Option -eq 'PostScript') { $Pending.runs += 1 }
         Invoke-Optional "Recording the script's process" {
             $Pending.process = Get-ProcessMark $ProcessId

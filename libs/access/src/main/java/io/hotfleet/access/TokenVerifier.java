@@ -94,7 +94,8 @@ public final class TokenVerifier {
     /// @throws TokenUndecided if the issuer does not answer
     public Caller verify(String token) {
         try {
-            TokenIssuer issuer = Optional.ofNullable(UNCHECKED.processToClaims(token).getIssuer())
+            TokenIssuer issuer = Optional.ofNullable(
+                            UNCHECKED.processToClaims(token).getIssuer())
                     .flatMap(this::issuerNamed)
                     .orElseThrow(() -> new TokenRefused("The token's issuer is not trusted by this service."));
             JwtClaims claims = checks.get(issuer.name()).processToClaims(token);

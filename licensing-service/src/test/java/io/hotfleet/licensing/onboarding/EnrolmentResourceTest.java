@@ -96,7 +96,8 @@ class EnrolmentResourceTest {
 
         assertThat(enrolment.getString("licence.state")).isEqualTo("Disabled");
         assertThat(enrolment.getString("portalStatus")).isEqualTo("Canceled");
-        assertThat(Rest.get(FLEET + "/costs?from=2025-07&to=2025-07&plan=it-administrator-2025-03").getString("total"))
+        assertThat(Rest.get(FLEET + "/costs?from=2025-07&to=2025-07&plan=it-administrator-2025-03")
+                        .getString("total"))
                 .isEqualTo("0.16");
     }
 

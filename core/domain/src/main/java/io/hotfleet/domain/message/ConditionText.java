@@ -12,7 +12,7 @@ public enum ConditionText implements MessageCode {
     CONDITION_ERROR("Last error ({0}): {1}", "Letzter Fehler ({0}): {1}"),
     CONDITION_DRAINED("Drained since {0}", "Ohne Rollen seit {0}"),
     CONDITION_ROLES("Roles that are not back online: {0}", "Rollen, die nicht wieder online sind: {0}"),
-    CONDITION_CHECK("Daily check failed: {0}", "Tägliche Prüfung fehlgeschlagen: {0}");
+    CONDITION_CHECK("Check failed: {0}", "Prüfung fehlgeschlagen: {0}");
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of strings.
     private final Wording wording;

@@ -41,7 +41,9 @@ class PowerShellLauncherTest {
 
     @Test
     void inputAndExitCodePassThrough() throws IOException {
-        assertThat(run("cat; exit 3", "'a', 'b' | hotfleet check -; $LASTEXITCODE").succeeded()).isEqualTo("a\nb\n3");
+        assertThat(run("cat; exit 3", "'a', 'b' | hotfleet check -; $LASTEXITCODE")
+                        .succeeded())
+                .isEqualTo("a\nb\n3");
     }
 
     @Test

@@ -146,7 +146,9 @@ class PrePostScriptsTest {
                     $orphan.WaitForExit(300000); Show; $Fake.service.reports
                 } finally { $orphan.Kill() }"""))
                 .containsExactly(
-                        "True", "post-DEFERRED: DEFERRED", "DEFERRED PREPARATION_FAILED the pre-script was interrupted");
+                        "True",
+                        "post-DEFERRED: DEFERRED",
+                        "DEFERRED PREPARATION_FAILED the pre-script was interrupted");
     }
 
     /// `Show` prints what was done since it was last called, whether the machine holds its slot, and the last outcome.
