@@ -140,6 +140,12 @@
       <groupId>io.hotfleet</groupId>
       <artifactId>publication</artifactId>
     </dependency>
+    <!-- The native compiler must resolve this optional dependency of jsoup. -->
+    <dependency>
+      <groupId>com.google.re2j</groupId>
+      <artifactId>re2j</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.hotfleet</groupId>
       <artifactId>http-proxy</artifactId>
