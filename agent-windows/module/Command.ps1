@@ -75,8 +75,12 @@ function Invoke-Download([pscustomobject] $State, [pscustomobject] $Work) {
     }
 }
 
+function Test-OnlyRestart([pscustomobject] $Work) {
+    $Work.action -eq 'FIX' -or $Work.clears
+}
+
 function Invoke-WorkChange([pscustomobject] $State, [pscustomobject] $Work) {
-    if ($Work.action -eq 'FIX' -or $Work.clears) { return 'restart' }
+    if (Test-OnlyRestart $Work) { return 'restart' }
     if ($Work.action -eq 'UNINSTALL') { Invoke-Removal $State $Work } else { Invoke-Installation $State $Work }
 }
 
@@ -109,18 +113,26 @@ function Set-Step($State, [string] $Step) {
     Save-State $State
 }
 
+# The precondition of every step that changes the machine. Returns the next step, or nothing if this one may go on.
+function Resolve-Obstacle([pscustomobject] $State, [pscustomobject] $Work) {
+    $overdue = Read-Document 'overdue'
+    if ($overdue) { return Stop-Work $Work DEFERRED $overdue.text TIMED_OUT }
+    if ($Work.busyMs -and (Test-RestartedSince $Work.busyMs)) { return Stop-Work $Work DEFERRED 'Windows restarted during another installation' }
+    $doubt = Get-PreScriptDoubt $Work
+    if ($doubt) { return Stop-Work $Work DEFERRED $doubt PREPARATION_FAILED }
+    $obstacle = Get-Obstacle $State $Work
+    if ($obstacle) { return Stop-Work $Work DEFERRED $obstacle $(if ($obstacle -eq $ExchangeNeedsScript) { 'SCRIPT_REQUIRED' }) }
+    Resolve-BusyInstaller $Work
+}
+
 function Invoke-Step($State, $Work) {
-    # A user who was warned may have restarted the machine already, and so may a request that seemed to fail.
-    $announcedMs = [Math]::Max([long] $Work.warnedMs, [long] $Work.restartMs)
-    if ($Work.step -eq 'restart' -and $announcedMs -and (Test-RestartedSince $announcedMs)) { Set-RestartTime $State $announcedMs }
-    if ($Work.step -in $ChangingSteps) {
-        $overdue = Read-Document 'overdue'
-        if ($overdue) { return Stop-Work $Work DEFERRED $overdue.text TIMED_OUT }
-        $mayBeInstalling = $Work.step -eq 'install' -and ($Work.inInstaller -or $Work.others.tried -contains $true)
-        if ($mayBeInstalling -and -not (Test-Late $Work) -and (Wait-Windows $State $Work)) { return 'install' }
-        $obstacle = Get-Obstacle $State $Work
-        if ($obstacle) { return Stop-Work $Work DEFERRED $obstacle $(if ($obstacle -eq $ExchangeNeedsScript) { 'SCRIPT_REQUIRED' }) }
-    }
+    # A user who was warned may have restarted the machine already. So may a request that seemed to fail, or the
+    # installer for which the agent was waiting.
+    $announcedMs = $Work.warnedMs, $Work.restartMs, $Work.busyMs | Sort-Object { [long] $_ } | Select-Object -Last 1
+    $isRestartNext = $Work.step -eq 'restart' -or ($Work.step -eq 'install' -and (Test-OnlyRestart $Work))
+    if ($isRestartNext -and $announcedMs -and (Test-RestartedSince $announcedMs)) { Set-RestartTime $State $announcedMs }
+    $next = if ($Work.step -in $ChangingSteps) { Resolve-Obstacle $State $Work }
+    if ($next) { return $next }
     switch ($Work.step) {
         'download' { Invoke-Download $State $Work }
         'drain' { Invoke-Drain $State $Work }
@@ -134,11 +146,15 @@ function Invoke-Step($State, $Work) {
 }
 
 # The code of a deferral, if the error is the trouble of the machine or its source and says nothing about the update.
-function Get-TroubleCode([Management.Automation.ErrorRecord] $Failure) {
-    $code = Get-ErrorCode $Failure
+function Get-DeferralCode([string] $ErrorCode) {
     foreach ($pattern in $DeferredErrors.Keys) {
-        if ($code -match $pattern) { return $DeferredErrors[$pattern] }
+        if ($ErrorCode -match $pattern) { return $DeferredErrors[$pattern] }
     }
+}
+
+function Get-TroubleCode([Management.Automation.ErrorRecord] $Failure) {
+    $code = Get-DeferralCode (Get-ErrorCode $Failure)
+    if ($code) { return $code }
     if ($Failure.Exception.GetBaseException() -is [Net.WebException]) { 'SOURCE_UNREACHABLE' }
 }
 
@@ -214,8 +230,8 @@ function Complete-Work($State, $Work) {
     if ($Work.paused) { Save-OwnPause $Work }
     Add-WastedDrain $State $Work
     $isUnchecked = $Work.restartMs -and $Work.outcome -ne 'RESTARTED'
-    # A drain alone can cost a role.
-    $isDegraded = $Work.outcome -in 'DEFERRED', 'FAILED' -and ($Work.paused -or (Invoke-Check 'role' { Get-OfflineRole }).Problem)
+    # A drain alone can cost a role, and a pre-script an application.
+    $isDegraded = $Work.outcome -in 'DEFERRED', 'FAILED' -and ($Work.paused -or $Work.hasScripts -or (Invoke-Check 'role' { Get-OfflineRole }).Problem)
     Set-StateValue $State keepsSlot ($isUnchecked -or $isDegraded -or $Work.brokenChecks)
     if (-not $State.keepsSlot) { Remove-Document 'roles' }
     Set-StateValue $State brokenChecks $Work.brokenChecks
@@ -257,10 +273,13 @@ function Complete-Work($State, $Work) {
 function Invoke-Work($State) {
     $work = $State.work
     while ($work.step -ne 'report') {
+        # The post-script follows the verification, unless that or an earlier step waits, or keeps failing.
+        if ($work.step -eq 'check' -or $work.attempts -gt 1) { Sync-PostScript $work }
         $next = Invoke-Attempt $State $work
         $waits = $next -eq $work.step
         Set-Step $State $next
-        if ($waits) { return }
+        if ($waits) { break }
     }
-    Complete-Work $State $work
+    Sync-PostScript $work
+    if ($work.step -eq 'report') { Complete-Work $State $work }
 }

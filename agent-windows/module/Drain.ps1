@@ -6,9 +6,24 @@ $WastedDrainMs = 6 * $HourMs
 
 # patch-service repeats a deferred command within minutes, but each drain interrupts the node's roles.
 function Add-WastedDrain([pscustomobject] $State, [pscustomobject] $Work) {
-    if ($Work.outcome -ne 'DEFERRED' -or -not $Work.pausedMs -or -not $Work.inInstaller) { return }
+    if ($Work.outcome -ne 'DEFERRED' -or -not $Work.pausedMs -or -not ($Work.inInstaller -or $Work.busyMs)) { return }
     $drain = [pscustomobject] @{ kb = $Work.kb; atMs = Get-NowMs; reason = $Work.reason; code = $Work.code }
     Set-StateValue $State wastedDrains @(@($State.wastedDrains) + $drain | Where-Object { $_ } | Select-Object -Last $WastedDrainsMax)
+}
+
+# The administrator's part before the drain. Returns the next step if the work must not go on.
+function Invoke-Preparation([pscustomobject] $State, [pscustomobject] $Work, [bool] $NeedsDrain) {
+    $problem = Get-PreScriptRefusal $Work
+    if ($problem) { return Stop-Work $Work DEFERRED $problem PREPARATION_FAILED }
+    $problem = Get-HealthScriptProblem BeforeDrain
+    if ($problem) { return Stop-Work $Work DEFERRED $problem HEALTH_CHECK_FAILED }
+    # First, so that a role that the pre-script stops is expected back.
+    if ($NeedsDrain) { Save-OnlineRole }
+    if (-not (Test-ScriptWanted $Work)) { return }
+    $problem = Invoke-PreScript $State $Work
+    if ($problem) { return Stop-Work $Work DEFERRED $problem PREPARATION_FAILED }
+    # A peer may have failed while the script ran.
+    Resolve-Obstacle $State $Work
 }
 
 function Invoke-Drain([pscustomobject] $State, [pscustomobject] $Work) {
@@ -16,11 +31,11 @@ function Invoke-Drain([pscustomobject] $State, [pscustomobject] $Work) {
     if ($wasted.Count -ge $WastedDrainsMax -and -not $Work.paused) {
         return Stop-Work $Work DEFERRED "no further drain before $(Format-Time ($wasted[0].atMs + $WastedDrainMs)), because $($wasted[-1].reason)" $wasted[-1].code
     }
-    # Not again after an interrupted drain: the script may rightly fail on a node without its roles.
-    $problem = if (-not $Work.paused) { Get-HealthScriptProblem BeforeDrain }
-    if ($problem) { return Stop-Work $Work DEFERRED $problem HEALTH_CHECK_FAILED }
-    if (-not $Work.restart -or @(Get-Node).Count -le 1) { return 'install' }
-    if (-not $Work.paused) { Save-OnlineRole }
+    $needsDrain = $Work.restart -and @(Get-Node).Count -gt 1
+    # Not again after an interruption: the health script may rightly fail on a node without its roles or its application.
+    $next = if (-not $Work.paused -and -not $Work.hasScripts) { Invoke-Preparation $State $Work $needsDrain }
+    if ($next) { return $next }
+    if (-not $needsDrain) { return 'install' }
     $problem = Move-PrimaryReplica
     if ($problem) { return Stop-Work $Work DEFERRED $problem DRAIN_FAILED }
     $node = Get-LocalNode
@@ -49,22 +64,6 @@ function Enter-StorageMaintenance([pscustomobject] $State, [string] $Node) {
     $State.work.storage = 'entered'
 }
 
-# Windows Update goes on installing after the process that started it has ended.
-function Test-WindowsWorking {
-    if (Test-Servicing) { return $true }
-    try { (Get-InstallerState).IsBusy } catch {
-        # A disabled service installs nothing. After any other error the answer is unknown.
-        if ((Get-ErrorCode $_) -ne $ServiceDisabled) { throw }
-        $false
-    }
-}
-
-function Wait-Windows([pscustomobject] $State, [pscustomobject] $Work) {
-    if ((Test-HealthOverride) -or -not (Test-WindowsWorking)) { return $false }
-    if (Test-WaitOver $Work) { Add-HealthReport $State $StillInstalling $Work }
-    $true
-}
-
 function Restore-Node([pscustomobject] $Node, [bool] $WithStorage) {
     Invoke-Operation 'resumption' {
         if ($WithStorage) { Resume-Storage (Get-NodeStorage $Node.Name) }
@@ -73,7 +72,11 @@ function Restore-Node([pscustomobject] $Node, [bool] $WithStorage) {
 }
 
 function Invoke-Resume([pscustomobject] $State, [pscustomobject] $Work) {
-    if (($Work.paused -or $Work.inInstaller) -and (Wait-Windows $State $Work)) { return 'resume' }
+    if (($Work.paused -or $Work.inInstaller) -and (Wait-Windows $State $Work)) {
+        # A command that has given up waiting is reported now. The node keeps its slot until a later run has resumed it.
+        if ($Work.outcome -and $Work.busyMs) { return 'report' }
+        return 'resume'
+    }
     if ($Work.paused) {
         try { $node = Get-LocalNode } catch { $node = $null }
         if ($node.State -notin 'Up', 'Paused') { return Wait-Node $Work 'the node has not rejoined its cluster' }

@@ -76,6 +76,11 @@ class AgentTroubleTest {
     @CsvSource(delimiter = '|', textBlock = """
         $Fake.hresult = 0x80240016                              | drain install resume: DEFERRED INSTALLER_BUSY 0x80240016
         $Fake.hresult = 0x8024001E; $Fake.failsAsAWhole = $true | drain install resume: DEFERRED PREPARATION_FAILED 0x8024001E
+        $Fake.hresult = 0x80240009                              | drain install resume: DEFERRED INSTALLER_BUSY 0x80240009
+        $Fake.hresult = 0x8024000B                              | drain install resume: DEFERRED PREPARATION_FAILED 0x8024000B
+        $Fake.hresult = 0x80246008                              | drain install resume: DEFERRED PREPARATION_FAILED 0x80246008
+        $Fake.hresult = 0x8007045B                              | drain install resume: DEFERRED PREPARATION_FAILED 0x8007045B
+        $Fake.hresult = 0x800706BE; Invoke-FakeRun -Times 2     | drain install install install resume: FAILED 0x800706BE
         $Fake.hresult = 0x80244022                              | drain install resume: DEFERRED SOURCE_UNREACHABLE 0x80244022
         $Fake.hresult = 0x80244004                              | drain install resume: DEFERRED SOURCE_UNREACHABLE 0x80244004
         $Fake.hresult = 0x800F0982; Invoke-FakeRun -Times 2     | drain install install install resume: FAILED 0x800F0982""")
@@ -85,6 +90,83 @@ class AgentTroubleTest {
                 .singleElement()
                 .asString()
                 .startsWith(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        $Fake.installerBusy = $true   | $Fake.service.command.action = 'FIX'
+        $Fake.servicing = 'servicing' | $Fake.service.command.action = 'FIX'
+        $Fake.installerBusy = $true   | Install-Fake KB5050009
+        $Fake.servicing = 'servicing' | $Fake.restartFirst = $true
+        $Fake.servicing = 'servicing' | $Fake.hotfixes += 'KB5050009'; $Fake.service.command.action = 'UNINSTALL'""")
+    void aRunningInstallationDefersEveryKindOfRestartUnlessOverridden(String busy, String work) throws IOException {
+        assertThat(shown(NODE + busy + ";" + work
+                        + "; Invoke-FakeRun; Show; Invoke-HotfleetRun -IgnoreFailedCheck; $Fake.calls[-1]"))
+                .containsExactly(
+                        ": DEFERRED INSTALLER_BUSY Windows Update is busy with another installation", "restart");
+    }
+
+    @Test
+    void noRestartIsRiskedWhileWindowsCannotSayWhetherItInstalls() throws IOException {
+        assertThat(shown("""
+                Initialize-FakeAgent FIX; Initialize-KnownUpdate (Read-State); $Fake.blockedClass = 'Microsoft.Update.Session'
+                Invoke-FakeRun -Times 3; Show"""))
+                .singleElement()
+                .asString()
+                .startsWith(": DEFERRED PREPARATION_FAILED")
+                .contains("unknown whether Windows is installing");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        drain   | $Fake.servicing = $null | drain install restart resume
+        install | $Fake.servicing = $null | drain install restart resume
+        install | Set-HealthOverride      | drain install restart resume
+        install | Start-Fake              | drain install resume""")
+    void afterTheDrainARunningInstallationIsAwaited(String begins, String end, String calls) throws IOException {
+        assertThat(shown(NODE + """
+                $Fake.after.%s = '$Fake.servicing = "servicing"'; Invoke-FakeRun 14 3; $Fake.calls[-1]
+                %s; Invoke-FakeRun -Times 2; Show""".formatted(begins, end))).containsExactly(begins, calls + ": RESTARTED");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Start-Fake, RESTARTED", "$Fake.servicing = $null; $Fake.nowMs += $DayMs, DEFERRED"})
+    void aRequestedRestartThatHasWaitedIsNeitherRepeatedNorMadeUpADayLater(String meanwhile, String outcome)
+            throws IOException {
+        assertThat(shown("""
+                Initialize-FakeAgent FIX -InCluster; $Fake.after.drain = '$Fake.servicing = "servicing"'
+                Invoke-FakeRun; %s; Invoke-FakeRun; Show""".formatted(meanwhile))).singleElement().asString().startsWith("drain resume: " + outcome);
+    }
+
+    @Test
+    void afterAnHourOfWaitingInAllTheCommandIsDeferredAndTheNodeIsResumedWhenWindowsIsDone() throws IOException {
+        assertThat(shown(NODE + """
+                $Fake.after.drain = $Fake.after.install = '$Fake.servicing = "servicing"'
+                Invoke-FakeRun 15 2; $Fake.servicing = $null; Invoke-FakeRun 15 2; Show
+                Invoke-FakeRun 15; $Fake.service.reports[0]
+                $Fake.servicing = $Fake.service.command = $null; Invoke-FakeRun; (Show) -replace ':.*'"""))
+                .containsExactly(
+                        "drain install (slot):",
+                        "DEFERRED INSTALLER_BUSY Windows is still installing updates after 60 minutes, so it was not restarted",
+                        "drain install resume");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0x80070652, fails, 4, DEFERRED", "0x80070643, fails, 4, FAILED", "0x80070652, restart, 3, INSTALLED"})
+    void anotherUpdateIsTriedThreeTimes(String code, String later, int installations, String outcome)
+            throws IOException {
+        assertThat(shown(NODE + """
+                $Fake.service.command.others = @('KB5050525'); $Fake.offers.KB5050525 = 'fails'; $Fake.hresult = %s
+                function Start-Sleep { $Fake.offers.KB5050525 = '%s' }
+                Invoke-FakeRun -Times 2; Show; $Fake.service.others""".formatted(code, later)))
+                .containsExactly("drain " + "install ".repeat(installations) + "restart resume: RESTARTED", outcome);
+    }
+
+    @Test
+    void anotherToolsAttemptThatMetABusyInstallerIsNoFailure() throws IOException {
+        assertThat(shown("""
+                Add-FakeHistory KB5051987 4
+                foreach ($code in 0x80070652, 0x800F0922) { $Fake.rollbackCode = $code; "[$(Get-FailedUpdate 0)]" }""")).containsExactly("[]", "[KB5051987]");
     }
 
     @Test
@@ -137,6 +219,22 @@ class AgentTroubleTest {
                 .singleElement()
                 .asString()
                 .startsWith(expected);
+    }
+
+    /// Microsoft's KB5019263 describes a list of features that fails permanently.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        function Get-WindowsFeature { throw 'Error: 0x800f0805' } | roles
+        $Fake.brokenClass = 'Win32_Processor'                     | cores
+        $Fake.brokenClass = 'Win32_SystemEnclosure'               | platform
+        $Fake.brokenClass = 'Win32_DeviceGuard'                   | vbs
+        function azcmagent { throw 'The program is blocked.' }    | arc subscription""")
+    void aFailedQueryLeavesOnlyItsOwnFactsUnknown(String when, String unknown) throws IOException {
+        assertThat(shown("""
+                function Known { (ConvertFrom-Json (Read-MachineReport)).facts.PSObject.Properties.Where({ "$($_.Value)" -ne 'unknown' }).Name }
+                $before = Known; %s; $after = Known
+                "$($before | Where-Object { $_ -notin $after } | Sort-Object)"
+                """.formatted(when))).containsExactly(unknown);
     }
 
     @ParameterizedTest
