@@ -29,7 +29,10 @@ public record ReportMeaning(
     /// Starts the text for a command that any node of the cluster would have returned.
     public static final String CLUSTER_NOT_READY = "the cluster is not ready: ";
 
-    private static final ReportMeaning NONE = new ReportMeaning(null, null);
+    /// The Windows agents of all releases send these without a code.
+private static final Pattern CLUSTER_FAULT = Pattern.compile("node \\S+ is (Down|Joining)|the witness .+ is not online|virtual disk .+ is being repaired");
+
+private static final ReportMeaning NONE = new ReportMeaning(null, null);
     private static final Pattern WITH_BUILD = Pattern.compile("(.*); build (" + BUILD_SYNTAX + ")");
 
     /// The names are stored.
@@ -115,7 +118,7 @@ public record ReportMeaning(
         if (state.startsWith(UNHEALTHY)) {
             return ReportCode.HEALTH_CHECK_FAILED;
         }
-        if (state.startsWith(CLUSTER_NOT_READY)) {
+        if (state.startsWith(CLUSTER_NOT_READY) || CLUSTER_FAULT.matcher(state).matches()) {
             return ReportCode.CLUSTER_NOT_READY;
         }
         if (state.startsWith(NOT_REMOVABLE)) {

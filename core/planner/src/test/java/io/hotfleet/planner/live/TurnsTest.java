@@ -77,14 +77,15 @@ class TurnsTest extends FleetStory {
         assertThat(open()).containsExactly("dc-1 " + BASELINE + " restart");
     }
 
-    @Test
-    void aNodeKeepsItsTurnIfItsWholeClusterWaits() {
+    @ParameterizedTest
+@ValueSource(strings = {"the cluster is not ready: sql-3 is down", "node SQL-3 is Down", "the witness Cloud Witness is not online", "virtual disk csv-1 is being repaired"})
+void aNodeKeepsItsTurnIfItsWholeClusterWaits(String reason) {
         inJanuary();
         create();
         cluster("sql", 3);
         settle();
 
-        answer("sql-1", Outcome.DEFERRED, "the cluster is not ready: virtual disk v is being repaired");
+        answer("sql-1", Outcome.DEFERRED, reason);
         settle(SOAK);
 
         assertThat(open()).containsExactly("sql-1 " + BASELINE + " restart");
