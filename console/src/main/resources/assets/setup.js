@@ -40,6 +40,8 @@ export function beginSetup() {
   if (files.files.length) {
     // The answers survive a new upload, apart from a name that came from the earlier files.
     const body = new FormData(form);
+    // A proposal that was only shown is no answer about other files.
+    body.delete('answer');
     if (!body.has('fleet') || 'named' in byId('step').dataset) {
       body.set('fleet', new URLSearchParams(location.search).get('fleet') ?? '');
     }

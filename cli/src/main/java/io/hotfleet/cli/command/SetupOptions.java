@@ -6,8 +6,10 @@ import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.ShellCommand;
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.apply.SetupProposal;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.diagnostic.Severity;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
+import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Pace;
 import io.hotfleet.domain.fleet.ScheduleText;
@@ -25,10 +27,12 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -67,7 +71,8 @@ final class SetupOptions {
             names = "--rings",
             paramLabel = "GROUP",
             split = ",",
-            description = "the order of the patch groups (default: test groups first, then by their windows)")
+            description =
+                    "a ring for each patch group, in this order (default: test groups first, then by their windows and numbers)")
     private List<String> rings = List.of();
 
     @Option(
@@ -87,16 +92,26 @@ final class SetupOptions {
             description = "leave out every row that cannot be read, instead of stopping")
     private boolean leaveOutDoubtful;
 
+    @Option(names = "--accept-proposals", description = "give the proposed answer to each question about a column")
+    private boolean acceptProposals;
+
     @Option(
             names = "--hotpatching",
             paramLabel = "yes|no",
             description = "whether hotpatching is enabled in Azure for these servers")
     private @Nullable String hotpatching;
 
+    private final Set<List<String>> printed = new HashSet<>();
+
     void write(OutputFile output, String name, ColumnOption columns, Pace pace) {
         SetupProposal proposal = propose(columns, pace, List.of());
         if (leaveOutDoubtful && !proposal.doubts().isEmpty()) {
-            proposal = propose(columns, pace, proposal.doubts());
+            proposal = propose(
+                    columns,
+                    pace,
+                    proposal.doubts().stream()
+                            .map(row -> TableChoices.LEAVE_OUT + row.choice())
+                            .toList());
         }
         if (!proposal.doubts().isEmpty()) {
             proposal.doubts().stream()
@@ -128,7 +143,8 @@ final class SetupOptions {
         FleetText heading = new FleetText();
         heading.comment(command);
         output.write(new ByteArrayInputStream((heading + proposal.fleetFile()).getBytes(StandardCharsets.UTF_8)));
-        proposal.diagnostics()
+        proposal.diagnostics().stream()
+                .filter(warning -> warning.code() != DiagnosticCode.COLUMN_QUESTION)
                 .forEach(warning ->
                         Messages.print((warning.severity() == Severity.INFO ? "" : "warning: ") + warning.message()));
         if (!proposal.groups().isEmpty()) {
@@ -158,7 +174,20 @@ final class SetupOptions {
         ZoneId local = ZoneId.of(ScheduleText.zone(zone));
         proposal.notes().forEach(note -> Messages.print(note.text(Locale.ENGLISH, local)));
         PaceLines.print(proposal.paces(), pace);
+        if (!proposal.questions().isEmpty()) {
+            Messages.print(
+                    "warning: the questions above are open; run init again with --force, and with their options or --accept-proposals");
+        }
         Messages.print((output.standardOutput() ? "" : "wrote " + name + "; ") + "next, run: " + command);
+    }
+
+    /// Prints a question before anything that may follow from it, and returns whether its proposed answer is given.
+    private boolean ask(ColumnQuestion question) {
+        boolean accepted = acceptProposals && !question.proposed().isEmpty();
+        if (printed.add(question.headings())) {
+            Messages.print((accepted ? "answered as proposed: " : "question: ") + question.withOptions());
+        }
+        return accepted;
     }
 
     static @Nullable HotpatchAnswer answer(@Nullable String hotpatching) {
@@ -168,20 +197,17 @@ final class SetupOptions {
         return hotpatching == null ? null : HotpatchAnswer.valueOf(hotpatching.toUpperCase(Locale.ROOT));
     }
 
-    private SetupProposal propose(ColumnOption columns, Pace pace, List<SetupProposal.Omission> leftOut) {
+    private SetupProposal propose(ColumnOption columns, Pace pace, List<String> more) {
         VendorData vendor = LocalVendorData.current();
-        List<String> more = leftOut.stream()
-                .map(row -> TableChoices.LEAVE_OUT + row.choice())
-                .toList();
         List<Source> sources = LocalFiles.sources(columns.files(files)).stream()
-                .map(file -> new Source(
-                        file.name(),
-                        file.opener(),
-                        Stream.concat(file.columns().stream(), more.stream()).toList()))
+                .map(file -> file.with(more))
                 .toList();
         try {
             return new FleetSetup(fleet, zone, test, rings, window, testWindow, approval, answer(hotpatching), pace)
-                    .propose(sources, new FleetSetup.Context(vendor, Instant.now(), name -> Optional.empty()));
+                    .propose(
+                            sources,
+                            new FleetSetup.Context(vendor, Instant.now(), name -> Optional.empty()),
+                            this::ask);
         } catch (InvalidInput e) {
             InvalidInput.Violation first = e.violations().getFirst();
             throw Failure.badInput(

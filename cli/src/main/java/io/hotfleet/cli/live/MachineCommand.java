@@ -142,7 +142,7 @@ public final class MachineCommand {
                         FleetText.kb(row.kb()),
                         FleetText.label(Terminal.word(row.compliance())),
                         lastSeen(row),
-                        row.ring(),
+                        row.ringLabel(),
                         SecurityText.upToDate(row),
                         row.concerns().stream()
                                 .map(RolloutText::concern)
@@ -229,6 +229,9 @@ public final class MachineCommand {
             Terminal.field("Machine", row.machine());
             Terminal.field("Cluster", row.cluster());
             Terminal.field("Ring", row.ring());
+            if (row.patchGroup() != null) {
+                Terminal.field("Patch group", row.patchGroup());
+            }
             Terminal.field("Product", row.product());
             Terminal.field("Eligibility", "BLOCKED".equals(row.label()) ? "not eligible" : Terminal.word(row.label()));
             Terminal.field("Track", row.track());

@@ -35,7 +35,7 @@ final class RequestText {
         for (RequestView.RequestedMachine one : request.machines()) {
             table.add(
                     one.machine(),
-                    one.ring(),
+                    one.ringLabel(),
                     one.steps().stream().map(RequestText::step).collect(Collectors.joining(", then ")),
                     one.in(RequestState.WAITING) && one.code() == null ? "ready" : Terminal.word(one.state()),
                     Terminal.message(one.why()));

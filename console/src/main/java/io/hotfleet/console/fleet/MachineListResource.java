@@ -167,7 +167,13 @@ class MachineListResource {
                 one.gates().stream().map(MachineRow.ClosedGate::gate).toList()));
         columns.forEach(column -> row.add(column.of(one)));
         row.addAll(Arrays.asList(
-                one.track(), one.kb(), one.compliance(), one.contact(), one.lastSeen(), one.unhealthy(), one.ring()));
+                one.track(),
+                one.kb(),
+                one.compliance(),
+                one.contact(),
+                one.lastSeen(),
+                one.unhealthy(),
+                one.ringLabel()));
         row.addAll(List.of(
                 one.security().state(), one.security().missing(), one.security().restartPending()));
         return row;

@@ -88,7 +88,7 @@ public class Address {
         return request.getPath().startsWith(path);
     }
 
-    private static String encoded(String text) {
+    public static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 

@@ -72,7 +72,11 @@ class PolicyResource {
     }
 
     /// @param names the first few; none in a large fleet
-    public record Members(String ring, int machines, List<String> names) {}
+    public record Members(String ring, int machines, List<String> names) {
+        public String ringInQuery() {
+            return Address.encoded(ring);
+        }
+    }
 
     @GET
     public TemplateInstance show(@PathParam("fleet") String fleet, @RestQuery boolean saved) {

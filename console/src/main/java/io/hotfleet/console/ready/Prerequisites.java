@@ -3,6 +3,7 @@ package io.hotfleet.console.ready;
 import io.hotfleet.api.ClusterView;
 import io.hotfleet.api.MessageTarget;
 import io.hotfleet.console.session.AsViewer;
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.client.Repeated;
@@ -20,6 +21,10 @@ import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 @RegisterClientHeaders(AsViewer.class)
 @Repeated(service = "patch-service", wholeFleet = true)
 interface Prerequisites {
+    @GET
+    @Path("policy")
+    Policy policy(@PathParam("fleet") String fleet);
+
     @GET
     @Path("plan")
     UpdatePlan plan(@PathParam("fleet") String fleet, @QueryParam("month") String month);

@@ -8,6 +8,8 @@ import io.hotfleet.console.fleet.Rollouts;
 import io.hotfleet.console.page.Address;
 import io.hotfleet.console.rehearsal.AppliedFiles;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
+import io.hotfleet.domain.fleet.ColumnQuestion;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.rest.ProblemException;
@@ -54,6 +56,7 @@ class ReadinessResource {
     /// @param unanswered the servers of the [HotpatchQuestion]
     /// @param withoutWitness the clusters with an even number of nodes and no witness
     public record Missing(
+            List<ColumnQuestion> questions,
             int unanswered,
             long agents,
             List<String> withoutWitness,
@@ -61,7 +64,13 @@ class ReadinessResource {
             boolean imports,
             boolean paused) {
         public boolean any() {
-            return unanswered > 0 || agents > 0 || !withoutWitness.isEmpty() || recipient || imports || paused;
+            return !questions.isEmpty()
+                    || unanswered > 0
+                    || agents > 0
+                    || !withoutWitness.isEmpty()
+                    || recipient
+                    || imports
+                    || paused;
         }
     }
 
@@ -75,6 +84,9 @@ class ReadinessResource {
         FleetView view = rollouts.fleet(fleet);
         FleetOverview counts = inventory.counts(fleet);
         Missing missing = new Missing(
+                TableFindings.of(prerequisites.policy(fleet).tables())
+                        .forLiveFleet()
+                        .questions(),
                 HotpatchQuestion.of(inventory, fleet).servers().size(),
                 counts.contact().never(),
                 prerequisites.clusters(fleet).items().stream()

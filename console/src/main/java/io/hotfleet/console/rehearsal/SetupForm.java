@@ -3,6 +3,8 @@ package io.hotfleet.console.rehearsal;
 import io.hotfleet.console.page.Address;
 import io.hotfleet.domain.apply.SetupProposal;
 import io.hotfleet.domain.apply.SetupProposal.PatchGroup;
+import io.hotfleet.domain.fleet.ColumnQuestion;
+import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.Pace;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.rest.ProblemException;
@@ -22,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 /// The fields of all steps of the guided setup.
 @NullMarked
 public final class SetupForm {
-    private static final String IGNORE = "ignore=";
 
     @RestForm
     public @Nullable List<FileUpload> files;
@@ -41,6 +42,18 @@ public final class SetupForm {
     /// The chosen mapping of each column, which begins with `=` for one that is not read.
     @RestForm
     public List<String> column = List.of();
+
+    /// For each question about a column, the choices of its answer, one on each line.
+    @RestForm
+    public List<String> answer = List.of();
+
+    /// The first heading of each question that was shown. Leaving it open does not show it again.
+    @RestForm
+    public List<String> asked = List.of();
+
+    /// Whether each patch group gets a ring, even if that delays servers.
+    @RestForm
+    public boolean ownRings;
 
     /// What was shown as left out, such as `group=Manual`.
     @RestForm
@@ -97,8 +110,8 @@ public final class SetupForm {
                 .attribute("approval", String.valueOf(approval), null)
                 .attribute("pace", chosenPace(), null);
         Address.names(test).forEach(entry -> parts.attribute("test", entry, null));
-        if (isReordered(surveyed)) {
-            rings.forEach(ring -> parts.attribute("rings", ring, null));
+        if (ownRings || isReordered(surveyed)) {
+            ordered(surveyed).forEach(group -> parts.attribute("rings", group.name(), null));
         }
         return parts;
     }
@@ -114,6 +127,15 @@ public final class SetupForm {
                     "files", "setup.yaml", Buffer.buffer(proposal.fleetFile()), MediaType.APPLICATION_OCTET_STREAM);
         }
         return uploads(parts, proposal.mappings());
+    }
+
+    /// The value of an [#answer].
+    public String lines(List<String> choices) {
+        return String.join("\n", choices);
+    }
+
+    boolean hasSeen(ColumnQuestion question) {
+        return asked.contains(question.headings().getFirst());
     }
 
     public String chosenPace() {
@@ -137,11 +159,21 @@ public final class SetupForm {
     /// everything else is to follow what the fleet remembers.
     public List<String> choices() {
         List<String> choices = new ArrayList<>(kept);
+        for (String chosen : answer) {
+            // The choices of one answer do not replace each other.
+            chosen.lines().forEach(choice -> choices.removeIf(earlier -> replaces(choice, earlier)));
+            chosen.lines().forEach(choices::add);
+        }
         List<String> changed =
                 column.stream().filter(chosen -> !found.contains(chosen)).toList();
         for (String shown : found) {
-            if (!column.contains(shown) && !label(shown).equals("=")) {
-                replace(choices, label(shown));
+            // Notes and instances add to what a column is read as.
+            boolean extended = ColumnUse.in(shown).isEmpty()
+                    && changed.stream()
+                            .anyMatch(chosen ->
+                                    heading(chosen).equals(heading(shown)) && ColumnUse.canCombine(chosen, shown));
+            if (!column.contains(shown) && !label(shown).equals("=") && !extended) {
+                replace(choices, ColumnUse.in(shown).isPresent() ? ColumnUse.IGNORE.of(heading(shown)) : label(shown));
             }
         }
         changed.stream().filter(chosen -> !label(chosen).equals("=")).forEach(chosen -> replace(choices, chosen));
@@ -155,12 +187,23 @@ public final class SetupForm {
         return choices;
     }
 
-    /// A mapping replaces the earlier ones of its column and of its heading.
     private static void replace(List<String> choices, String mapping) {
-        String heading = mapping.substring(label(mapping).length());
-        choices.removeIf(earlier -> (label(earlier).equals(label(mapping)) && !earlier.startsWith(IGNORE))
-                || (!heading.isEmpty() && earlier.equals(label(earlier) + heading)));
+        choices.removeIf(earlier -> replaces(mapping, earlier));
         choices.add(mapping);
+    }
+
+    /// A mapping replaces the earlier ones of its column and of its heading.
+    private static boolean replaces(String mapping, String earlier) {
+        boolean repeatable = ColumnUse.in(mapping).isPresent()
+                || List.of(TableChoices.KEEP, TableChoices.LEAVE_OUT).contains(label(mapping));
+        boolean sameHeading = !heading(mapping).isEmpty() && heading(mapping).equals(heading(earlier));
+        return (!repeatable && label(earlier).equals(label(mapping)))
+                || (sameHeading && !ColumnUse.canCombine(mapping, earlier));
+    }
+
+    /// A wrapped heading has a line break in the list of columns, but not in an answer.
+    private static String heading(String mapping) {
+        return mapping.substring(label(mapping).length()).replaceAll("\\s+", " ");
     }
 
     /// Such as `name=`.

@@ -74,8 +74,11 @@ class SetupResource {
         boolean asks = found.namedFleet() == null
                 && (fleet.isEmpty()
                         || Trouble.unlessMissing(() -> rollouts.fleet(fleet)).isEmpty());
-        boolean hasChoices = !found.columns().isEmpty() || !found.omissions().isEmpty();
+        boolean hasChoices = !found.columns().isEmpty()
+                || !found.omissions().isEmpty()
+                || !found.questions().isEmpty();
         if (fleet.isEmpty()
+                || !found.questions().stream().allMatch(form::hasSeen)
                 || (step.equals(COLUMNS) && hasChoices)
                 || (found.problem() != null && (asks || hasChoices))) {
             return page(new Step(COLUMNS, fleet, form, found, List.of(), List.of(), asks, null, false));

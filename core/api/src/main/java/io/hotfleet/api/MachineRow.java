@@ -1,9 +1,11 @@
 package io.hotfleet.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.eligibility.Answer;
 import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.domain.eligibility.Status;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.report.check.ComplianceReport;
 import java.time.Instant;
 import java.util.List;
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param lastSeen real time of its latest report or heartbeat
 /// @param failedKb the update of its latest installation, if that failed
 /// @param ring null if the fleet has only one
+/// @param patchGroup absent unless a table has given it one, and its ring has another name
 /// @param concerns in the rollouts that are active or have changed in the last five weeks
 /// @param baselineDue whether it is `BLOCKED` only by a baseline that it is going to get
 /// @param agent null until its agent has reported on itself, which those before 0.3.0 do not
@@ -48,6 +51,7 @@ public record MachineRow(
         @Nullable Integer cores,
         List<String> roles,
         @Nullable String ring,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String patchGroup,
         List<Concern> concerns,
         boolean baselineDue,
         @Nullable AgentStatus agent,
@@ -74,6 +78,10 @@ public record MachineRow(
             @Schema(implementation = Gate.class) String gate,
             @Schema(implementation = Answer.class) String answer,
             @Schema(implementation = Remedy.class) String remedy) {}
+
+    public @Nullable String ringLabel() {
+        return TableFindings.label(patchGroup, ring);
+    }
 
     public boolean has(Contact state) {
         return state.name().equals(contact);

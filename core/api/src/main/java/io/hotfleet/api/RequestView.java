@@ -1,6 +1,7 @@
 package io.hotfleet.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.machine.RequestStep;
@@ -47,6 +48,10 @@ public record RequestView(
     public record RequestedMachine(
             String machine,
             @Nullable String ring,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String patchGroup,
+
             List<RequestStep> steps,
             @Schema(implementation = RequestState.class) String state,
 
@@ -57,6 +62,11 @@ public record RequestView(
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             Message message) {
+
+        public @Nullable String ringLabel() {
+            return TableFindings.label(patchGroup, ring);
+        }
+
         public @Nullable Message why() {
             return Message.besideOptional(reason, message);
         }

@@ -1,10 +1,12 @@
 package io.hotfleet.inventory;
 
+import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// A file that cannot be read as a fleet. The message is one line: file, line, place, what is wrong, what is accepted.
 public final class FleetInvalid extends RuntimeException {
@@ -15,6 +17,7 @@ public final class FleetInvalid extends RuntimeException {
     private final transient List<Message> errors;
     private final String path;
     private transient Map<String, Message> doubts = Map.of();
+    private transient List<ColumnQuestion> questions = List.of();
 
     public FleetInvalid(String message) {
         this(Message.english(message), "");
@@ -49,6 +52,27 @@ public final class FleetInvalid extends RuntimeException {
         FleetInvalid invalid = new FleetInvalid(errors);
         invalid.doubts = doubts;
         return invalid;
+    }
+
+    /// The same errors, followed by the open questions about columns, whose answers may remove them.
+    public FleetInvalid asking(List<ColumnQuestion> open) {
+        if (open.isEmpty()) {
+            return this;
+        }
+        FleetInvalid invalid =
+                new FleetInvalid(Stream.concat(errors.stream(), open.stream().map(ColumnQuestion::withOptions))
+                        .toList());
+        invalid.doubts = doubts;
+        invalid.questions = open;
+        return invalid;
+    }
+
+    public List<ColumnQuestion> questions() {
+        return questions;
+    }
+
+    public String withoutQuestions() {
+        return String.join(" | ", errors().subList(0, errors.size() - questions.size()));
     }
 
     /// Empty unless leaving out rows would remove the errors.

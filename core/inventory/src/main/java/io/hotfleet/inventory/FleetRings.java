@@ -25,16 +25,17 @@ public final class FleetRings {
 
     /// @param takes by a machine's position in the fleet
     public FleetRings(Fleet fleet, long seed, IntFunction<RingUnit.Takes> takes) {
-        policy = fleet.policy();
-        unitOf = new int
-                [policy.rings().size() > 1 || !policy.orders().isEmpty()
-                        ? fleet.machines().size()
-                        : 0];
+        this(fleet.machines(), fleet.policy(), seed, takes);
+    }
+
+    public FleetRings(List<Machine> machines, Policy policy, long seed, IntFunction<RingUnit.Takes> takes) {
+        this.policy = policy;
+        unitOf = new int[policy.rings().size() > 1 || !policy.orders().isEmpty() ? machines.size() : 0];
         List<RingUnit> units = new ArrayList<>();
         Map<String, Integer> clusters = new HashMap<>();
         Map<Facts, List<String>> roles = new HashMap<>();
         for (int i = 0; i < unitOf.length; i++) {
-            Machine machine = fleet.machines().get(i);
+            Machine machine = machines.get(i);
             boolean node = machine.cluster() != null;
             unitOf[i] = node ? clusters.computeIfAbsent(machine.cluster(), absent -> units.size()) : units.size();
             if (unitOf[i] == units.size()) {
@@ -58,6 +59,13 @@ public final class FleetRings {
     /// The name of the machine's ring; null if the fleet has only one.
     public @Nullable String of(int machine) {
         return policy.rings().size() == 1 ? null : policy.ringName(assignment.ring(unitOf[machine]));
+    }
+
+    /// The ring that names the machine, or else the one that takes the rest, whichever pilots are chosen from it.
+    public int stated(int machine) {
+        return unitOf.length > 0 && assignment.isNamedByItsRing(unitOf[machine])
+                ? assignment.ring(unitOf[machine])
+                : policy.broadRing();
     }
 
     public List<Diagnostic> warnings() {

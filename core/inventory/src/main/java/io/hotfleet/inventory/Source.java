@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// One file that describes a fleet. It is opened once and read from start to end.
 ///
@@ -65,5 +66,11 @@ public record Source(String name, Opener opener, List<String> columns) {
 
     public static Source of(Path file) {
         return new Source(file.toString(), () -> Files.newInputStream(file));
+    }
+
+    /// The same file with further choices.
+    public Source with(List<String> more) {
+        return new Source(
+                name, opener, Stream.concat(columns.stream(), more.stream()).toList());
     }
 }

@@ -4,6 +4,7 @@ import io.hotfleet.assessment.Assessment;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.domain.vendor.VendorData;
@@ -39,7 +40,8 @@ public final class MonthPlan {
                 .with(prepared.warnings().stream()
                         .filter(warning -> warning.code() == DiagnosticCode.RELEASE_UNUSED)
                         .toList())
-                .with(Assessment.sorted(prepared.input().assessment().diagnostics()));
+                .with(Assessment.sorted(prepared.input().assessment().diagnostics()))
+                .withPatchGroups(TableFindings.of(files.statedPolicy().tables()));
     }
 
     static RehearsalPlan prepare(Fleet files, YearMonth month, long seed, VendorData vendor, List<Release> overlay) {

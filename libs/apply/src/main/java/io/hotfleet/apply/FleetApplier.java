@@ -18,6 +18,7 @@ import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.LeftOut;
 import io.hotfleet.inventory.Machine;
+import io.hotfleet.inventory.lint.LintedResource.Change;
 import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.report.rehearsal.Caveats;
 import io.hotfleet.rest.FleetId;
@@ -122,7 +123,7 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
         List<Diagnostic> diagnostics = Assessment.sorted(Stream.of(
                         declared.assessment().diagnostics(),
                         result.ringWarnings(),
-                        leftOutButRegistered(live),
+                        leftOutButRegistered(live, result.changes()),
                         InstallerWarnings.notImported(
                                 declared.fleet(),
                                 simulation == null ? catalogue : catalogue.overlaid(simulation.releases()),
@@ -155,7 +156,7 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
     }
 
     /// Leaving out a row does not retire its machine, so it would go on being updated.
-    private List<Diagnostic> leftOutButRegistered(@Nullable Registered live) {
+    private List<Diagnostic> leftOutButRegistered(@Nullable Registered live, List<Change> changes) {
         Policy policy =
                 live == null || request.prune() ? null : live.definition().policy();
         Set<String> members = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
@@ -163,6 +164,9 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
                 .flatMap(found -> found.rings().stream())
                 .flatMap(ring -> Stream.ofNullable(ring.assigned()))
                 .forEach(members::addAll);
+        changes.stream()
+                .filter(change -> change.subject() == Change.Subject.MACHINE && change.action() == Change.Action.KEEP)
+                .forEach(change -> members.addAll(change.names()));
         List<String> names = files.leftOut().stream()
                 .filter(one -> one.cause().code() == DiagnosticCode.ROWS_LEFT_OUT)
                 .map(LeftOut::machine)

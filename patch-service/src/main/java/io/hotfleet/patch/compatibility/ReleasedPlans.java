@@ -14,6 +14,7 @@ public final class ReleasedPlans {
             DiagnosticCode.SOAK_TOO_SHORT,
             DiagnosticCode.RINGS_LOSE_RELEASES,
             DiagnosticCode.FREEZE,
+            DiagnosticCode.COLUMN_QUESTION,
             DiagnosticCode.FREEZE_SKIPS_RELEASE);
 
     private ReleasedPlans() {}

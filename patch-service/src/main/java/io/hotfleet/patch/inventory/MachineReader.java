@@ -20,6 +20,7 @@ import io.hotfleet.domain.eligibility.Finding;
 import io.hotfleet.domain.eligibility.Span;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.track.Track;
@@ -75,6 +76,7 @@ final class MachineReader {
     private final Instant at;
     private final Policy policy;
     private final Topology topology;
+    private final Map<String, String> patchGroups;
     private final LiveAssessor assessor;
     private final DueBaselines baselines;
     private final SecurityReader security;
@@ -105,6 +107,7 @@ final class MachineReader {
         this.in = in;
         this.policy = plan.definition().policy();
         this.topology = in.known().topology();
+        this.patchGroups = TableFindings.of(policy.tables()).groupByMachine();
         this.facts = facts;
         this.security = new SecurityReader(in, plan);
         this.concerns = concerns;
@@ -258,6 +261,7 @@ final class MachineReader {
                 known.cores(),
                 judgement.roles(),
                 policy.rings().size() > 1 ? policy.ringName(topology.ring(unit)) : null,
+                patchGroups.get(row.getString(0)),
                 concerns.of(row.getString(0)),
                 judgement.baselineDue(),
                 agent(row),

@@ -4,6 +4,7 @@ import io.hotfleet.api.UncodedDetail;
 import io.hotfleet.assessment.monthly.MachineLog;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveFleetTables;
@@ -64,6 +65,7 @@ final class MachineLogs {
 
     private final LiveTransaction in;
     private final KnownFleet known;
+    private final Map<String, String> patchGroups;
     private final int from;
     private final int to;
     private final Map<Integer, List<MonthlyEvent>> events = new HashMap<>();
@@ -74,6 +76,8 @@ final class MachineLogs {
     MachineLogs(LiveTransaction in, KnownFleet known, int from, int to) {
         this.in = in;
         this.known = known;
+        this.patchGroups =
+                TableFindings.of(known.plan().definition().policy().tables()).groupByMachine();
         this.from = from;
         this.to = to;
     }
@@ -176,6 +180,7 @@ final class MachineLogs {
                 row.getString("name"),
                 unit != null && unit.cluster() ? unit.name() : null,
                 unit == null ? null : policy.ringName(unit.ring()),
+                patchGroups.get(row.getString("name")),
                 product,
                 text(row, "kb"),
                 row.getBoolean("confirmed"),

@@ -1,6 +1,8 @@
 package io.hotfleet.patch.plan;
 
+import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.FleetProblem;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.patch.compatibility.ReleasedPlans;
 import io.hotfleet.patch.fleet.Audiences;
@@ -52,9 +54,15 @@ class PlanResource {
             throw ProblemException.invalid(
                     "month", "must not be before %s, because a live fleet is planned from now".formatted(plan.month()));
         }
+        TableFindings found = TableFindings.of(
+                fleets.read(fleet, in -> in.known().plan().definition().policy())
+                        .tables());
         // A policy that cannot work is the plan's first diagnostic.
         return ReleasedPlans.forAnyClient(
-                plan,
+                plan.withPatchGroups(found)
+                        .with(found.forLiveFleet().questions().stream()
+                                .map(ColumnQuestion::warning)
+                                .toList()),
                 fleets.read(fleet, problems::current).stream()
                         .filter(problem -> problem.kind() != ProblemKind.POLICY)
                         .map(problem -> problem.view(audiences.ofCaller(fleet), FleetProblem.SHOWN_MAX))

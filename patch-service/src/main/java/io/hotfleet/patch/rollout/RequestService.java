@@ -1,6 +1,7 @@
 package io.hotfleet.patch.rollout;
 
 import io.hotfleet.api.RequestView;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.LiveTransaction;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// Runs the engine's [MachineRequests] in transactions. Any instance may, under the fleet's lock.
 @NullMarked
@@ -112,6 +114,7 @@ class RequestService {
 
     private static RequestView view(LiveContext in, MachineRequest request, List<String> others) {
         List<Part> parts = request.parts();
+        Map<String, String> patchGroups = TableFindings.of(in.policy().tables()).groupByMachine();
         return new RequestView(
                 request.id(),
                 request.scope().action().name(),
@@ -128,13 +131,15 @@ class RequestService {
                         .flatMap(part -> part.steps().stream())
                         .filter(RequestStep::restart)
                         .count(),
-                parts.stream().map(part -> view(in, part)).toList(),
+                parts.stream()
+                        .map(part -> view(in, part, patchGroups.get(part.machine())))
+                        .toList(),
                 others.size(),
                 others.stream().limit(NAMES_MAX).toList(),
                 request.scope().passFreeze());
     }
 
-    private static RequestView.RequestedMachine view(LiveContext in, Part part) {
+    private static RequestView.RequestedMachine view(LiveContext in, Part part, @Nullable String patchGroup) {
         Obstacle obstacle = part.obstacle();
         String ring = in.topology()
                 .find(part.machine())
@@ -144,6 +149,7 @@ class RequestService {
         return new RequestView.RequestedMachine(
                 part.machine(),
                 ring,
+                patchGroup,
                 part.steps(),
                 part.state().name(),
                 obstacle == null ? null : obstacle.code().name(),

@@ -21,6 +21,7 @@ public record MachineLog(
         String name,
         @Nullable String cluster,
         @Nullable String ring,
+        @Nullable String patchGroup,
         String product,
         @Nullable String kb,
         boolean confirmed,

@@ -83,6 +83,7 @@ public final class MonthAssessor {
                 log.name(),
                 log.cluster(),
                 log.ring(),
+                log.patchGroup(),
                 log.product(),
                 timeline.state(),
                 timeline.kb(),

@@ -117,6 +117,7 @@ class MonthAssessorTest {
                         "a",
                         null,
                         null,
+                        null,
                         "windows-server-2019",
                         "KB5131085",
                         true,
@@ -252,6 +253,7 @@ class MonthAssessorTest {
         }
         return new MachineLog(
                 "a",
+                null,
                 null,
                 null,
                 PRODUCT,

@@ -2,6 +2,7 @@ package io.hotfleet.domain.apply;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.SetupText;
 import java.util.List;
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// @param notes how the plan of the fleet file compares with the windows of the tables
 /// @param diagnostics the warnings about the tables and the rings; empty without a fleet file
 /// @param paces what each would mean; empty unless the request has a pace, and in a large fleet
+/// @param questions about the columns that may change when, whether or with what a server restarts
+/// @param sharesRings whether some patch groups share a ring unless `rings` is given
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SetupProposal(
         List<TableColumn> columns,
@@ -40,8 +43,11 @@ public record SetupProposal(
         List<Omission> omissions,
         List<Message> notes,
         List<Diagnostic> diagnostics,
-        List<PaceOption> paces) {
+        List<PaceOption> paces,
+        List<ColumnQuestion> questions,
+        boolean sharesRings) {
     public SetupProposal {
+        questions = Objects.requireNonNullElse(questions, List.of());
         omissions = Objects.requireNonNullElse(omissions, List.of());
         paces = Objects.requireNonNullElse(paces, List.of());
         notes = Objects.requireNonNullElse(notes, List.of());
@@ -97,6 +103,11 @@ public record SetupProposal(
                 .filter(Omission::lacksEdition)
                 .map(Omission::subject)
                 .toList();
+    }
+
+    /// Those of the [#doubts] that no question settles.
+    public int unusableRows() {
+        return doubts().size() - withoutEdition().size();
     }
 
     /// The rows that must be corrected or left out.

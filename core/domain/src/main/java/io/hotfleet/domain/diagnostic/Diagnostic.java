@@ -94,9 +94,11 @@ public record Diagnostic(
         return machines.stream().anyMatch(name -> HostName.mayBeOne(name, machine));
     }
 
-    /// Whether it is shown before the result, because the policy cannot work or would update exempt machines.
+    /// Whether it is shown before the result, because the policy cannot work or a table may be misread.
     public boolean comesFirst() {
-        return code == DiagnosticCode.RINGS_LOSE_RELEASES || code == DiagnosticCode.EXEMPT_MACHINES_UPDATED;
+        return code == DiagnosticCode.RINGS_LOSE_RELEASES
+                || code == DiagnosticCode.EXEMPT_MACHINES_UPDATED
+                || code == DiagnosticCode.COLUMN_QUESTION;
     }
 
     /// One line in English, starting with the location if there is one.

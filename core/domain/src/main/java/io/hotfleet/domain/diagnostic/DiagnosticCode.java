@@ -464,6 +464,10 @@ public enum DiagnosticCode {
     WINDOW_IN_UTC(
             WARNING,
             "A maintenance window or freeze has no time zone, so its times are in UTC. State the fleet's zone at the top of a fleet file, such as `zone: {zone}`, or give each window its own: {machines}"),
+    COLUMN_QUESTION(WARNING, "{question}"),
+    REMARKS_NOT_FOLLOWED(
+            WARNING, "These remarks may restrict their servers, but Hotfleet does not follow them: {remarks}"),
+    /// Only in the stored reports of earlier releases.
     CLUSTER_COLUMN_UNREAD(
             WARNING,
             "The column \"{heading}\" seems to name clusters or pairs, but is not read, so it does not keep their members from restarting together. Read failover clusters with --column cluster=HEADING, or list the groups under neverTogether and add --column ignore=HEADING: {machines}"),

@@ -18,9 +18,15 @@ import org.jspecify.annotations.Nullable;
 /// @param leaveOut `group=NAME`, `sheet=NAME`, `cell=TEXT`, `machine=NAME`, or [#AUTO]
 /// @param keep what [#AUTO] must not leave out, or [#PLAIN_2022]
 /// @param rings the first entry that matches a row decides its ring
+/// @param found absent if there is nothing to remember
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-public record TableChoices(List<String> columns, List<String> leaveOut, List<String> keep, List<OtherRing> rings) {
+public record TableChoices(
+        List<String> columns,
+        List<String> leaveOut,
+        List<String> keep,
+        List<OtherRing> rings,
+        @Nullable TableFindings found) {
     public static final int ENTRIES_MAX = 5_000;
     /// The patch groups, sheets and cells which say that they get no updates, such as "Do not patch".
     public static final String AUTO = "auto";
@@ -63,10 +69,25 @@ public record TableChoices(List<String> columns, List<String> leaveOut, List<Str
         leaveOut = Objects.requireNonNullElse(leaveOut, List.of());
         keep = Objects.requireNonNullElse(keep, List.of());
         rings = Objects.requireNonNullElse(rings, List.of());
+        found = TableFindings.NONE.equals(found) ? null : found;
+    }
+
+    public TableChoices(List<String> columns, List<String> leaveOut, List<String> keep, List<OtherRing> rings) {
+        this(columns, leaveOut, keep, rings, null);
+    }
+
+    /// Whether the fleet is made from tables. An open question alone does not make it one.
+    public static boolean areStated(@Nullable TableChoices tables) {
+        return tables != null
+                && (tables.found == null || !tables.with(TableFindings.NONE).equals(NONE));
+    }
+
+    public TableChoices with(TableFindings findings) {
+        return new TableChoices(columns, leaveOut, keep, rings, findings);
     }
 
     public TableChoices with(List<OtherRing> others) {
-        return new TableChoices(columns, leaveOut, keep, others);
+        return new TableChoices(columns, leaveOut, keep, others, found);
     }
 
     /// What is wrong with the choices of a request.
@@ -77,18 +98,25 @@ public record TableChoices(List<String> columns, List<String> leaveOut, List<Str
         if (!allMatch(columns, MAPPING) || !allMatch(leaveOut, ENTRY) || !allMatch(keep, ENTRY)) {
             return Optional.of("must list columns as COLUMN=HEADING, and leaveOut and keep as " + ENTRY_ACCEPTED);
         }
+        if (found != null && !found.hasAllFields()) {
+            return Optional.of("must repeat found as it was returned, or omit it");
+        }
         return rings.stream().allMatch(TableChoices::isValid)
                 ? Optional.empty()
                 : Optional.of("must name a ring in each entry of rings, and any group and window must be valid");
     }
 
     boolean sameAs(TableChoices other) {
-        return rings.equals(other.rings) && entries().equals(other.entries());
+        return rings.equals(other.rings)
+                && TableFindings.of(this)
+                        .forLiveFleet()
+                        .equals(TableFindings.of(other).forLiveFleet())
+                && entries().equals(other.entries());
     }
 
     private List<Set<String>> entries() {
         List<String> kept = keep.stream()
-                .filter(entry -> entry.startsWith(GROUP) || entry.startsWith(SHEET))
+                .filter(entry -> entry.startsWith(GROUP) || entry.startsWith(SHEET) || entry.startsWith(CELL))
                 .toList();
         return List.of(Set.copyOf(columns), Set.copyOf(leaveOut), Set.copyOf(kept));
     }
@@ -104,7 +132,7 @@ public record TableChoices(List<String> columns, List<String> leaveOut, List<Str
         }
     }
 
-    private static boolean allMatch(List<String> entries, Pattern pattern) {
+    static boolean allMatch(List<String> entries, Pattern pattern) {
         return entries.stream()
                 .allMatch(entry -> entry != null && pattern.matcher(entry).matches());
     }

@@ -12,6 +12,7 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// @param problems those that a live fleet has now; absent if there are none
 /// @param furtherDiagnostics those that an older client cannot translate; see [#received]
 /// @param days for `month`, and for earlier months whose release is still to come
+/// @param patchGroups by machine, of those whose ring has another name
 @NullMarked
 public record UpdatePlan(
         String fleet,
@@ -48,8 +50,10 @@ public record UpdatePlan(
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FleetProblem> problems,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Diagnostic> furtherDiagnostics,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ProtectionDays> days) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ProtectionDays> days,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> patchGroups) {
     public UpdatePlan {
+        patchGroups = patchGroups == null ? Map.of() : patchGroups;
         furtherDiagnostics = furtherDiagnostics == null ? List.of() : furtherDiagnostics;
         days = days == null ? List.of() : days;
         problems = problems == null ? List.of() : problems;
@@ -82,7 +86,8 @@ public record UpdatePlan(
                 late,
                 List.of(),
                 List.of(),
-                days);
+                days,
+                Map.of());
     }
 
     @Schema(name = "PlannedAction")
@@ -192,7 +197,43 @@ public record UpdatePlan(
     public UpdatePlan with(
             List<Diagnostic> known, List<String> english, List<FleetProblem> present, List<Diagnostic> further) {
         return new UpdatePlan(
-                fleet, month, from, until, paused, rings, totals, machines, known, english, late, present, further,
-                days);
+                fleet,
+                month,
+                from,
+                until,
+                paused,
+                rings,
+                totals,
+                machines,
+                known,
+                english,
+                late,
+                present,
+                further,
+                days,
+                patchGroups);
+    }
+
+    public UpdatePlan withPatchGroups(TableFindings found) {
+        return new UpdatePlan(
+                fleet,
+                month,
+                from,
+                until,
+                paused,
+                rings,
+                totals,
+                machines,
+                diagnostics,
+                warnings,
+                late,
+                problems,
+                furtherDiagnostics,
+                days,
+                found.groupByMachine());
+    }
+
+    public String ringLabel(Entry entry) {
+        return String.valueOf(TableFindings.label(patchGroups.get(entry.name()), entry.ring()));
     }
 }

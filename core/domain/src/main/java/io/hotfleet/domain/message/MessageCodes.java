@@ -23,6 +23,7 @@ final class MessageCodes {
             RolloutReason.values(),
             ScenarioText.values(),
             SetupText.values(),
+            ColumnText.values(),
             TrackText.values(),
             WaitText.values(),
             WindowsError.values());

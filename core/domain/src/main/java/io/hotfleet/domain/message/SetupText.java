@@ -49,9 +49,12 @@ public enum SetupText implements MessageCode {
     UNGROUPED_JOIN(
             "Servers without a patch group join the ring {0}: {1}",
             "Server ohne Patchgruppe kommen in den Ring {0}: {1}"),
-    GROUP_SHARES_RING(
-            "The patch group {0} joins the ring {1}, because one would otherwise delay the other beyond its window.",
-            "Die Patchgruppe {0} kommt in den Ring {1}, weil sonst eine Gruppe die andere über ihr Wartungsfenster hinaus verzögert."),
+    GROUPS_SHARE_RING(
+            "The patch groups {0} share the ring {1}, because one would otherwise delay the other beyond its window.",
+            "Die Patchgruppen {0} teilen sich den Ring {1}, weil sonst eine Gruppe die andere über ihr Wartungsfenster hinaus verzögert."),
+    OWN_RINGS_COST(
+            "With a ring for each group (--rings {0}), each would wait for those before it, also after a delay. Servers that would miss their first window for that: {1} next month, and possibly more in other months or if updates are slow. Servers that could lose an update: {2} instead of {3}.",
+            "Mit einem Ring für jede Gruppe (--rings {0}) würde jede auf die vorherigen warten, auch nach einer Verzögerung. Server, die dadurch ihr erstes Wartungsfenster verpassen würden: {1} im nächsten Monat, in anderen Monaten oder bei langsamen Updates möglicherweise mehr. Server, die ein Update verlieren könnten: {2} statt {3}."),
     WINDOW_IN_OTHER_RING(
             "Servers with the window {0} join the ring {1}, because in their own ring they would miss it or delay others: {2}",
             "Server mit dem Wartungsfenster {0} kommen in den Ring {1}, weil sie es in ihrem eigenen Ring verpassen oder andere verzögern würden: {2}"),

@@ -6,13 +6,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public enum WindowText implements MessageCode {
     PART_UNREAD(
-            "looks like part of a maintenance window, but is not read, so servers could restart outside their window."
-                    + " Map it, as in --column window=\"{0}\" (or windowDay, windowWeek, windowStart, windowEnd,"
-                    + " windowLength, zone), or switch it off with --column ignore=\"{0}\"",
-            "sieht wie ein Teil eines Wartungsfensters aus, wird aber nicht gelesen, sodass Server außerhalb ihres"
-                    + " Fensters neu starten könnten. Ordnen Sie die Spalte zu, etwa mit --column window=\"{0}\" (oder"
-                    + " windowDay, windowWeek, windowStart, windowEnd, windowLength, zone), oder schalten Sie sie mit"
-                    + " --column ignore=\"{0}\" ab"),
+            "looks like part of a maintenance window, but is not read, so servers could restart outside their window",
+            "sieht wie ein Teil eines Wartungsfensters aus, wird aber nicht gelesen, sodass Server außerhalb ihres Fensters neu starten könnten"),
     PART_CONTRADICTS(
             "it does not fit the window {0} (--column ignore=\"{1}\" ignores the column)",
             "das passt nicht zum Wartungsfenster {0} (--column ignore=\"{1}\" ignoriert die Spalte)"),

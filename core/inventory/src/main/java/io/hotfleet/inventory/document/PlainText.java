@@ -11,6 +11,9 @@ public final class PlainText {
     private static final Pattern SPACES = Pattern.compile("[\\p{Z}\\t\\x00\\u200b\\ufeff]+");
     /// Three zeros behind a separator may be thousands.
     private static final Pattern WHOLE = Pattern.compile("(-?[0-9]{1,9})([.,](0{1,2}|0{4,9}))?");
+    private static final Pattern BREAK = Pattern.compile("\\p{Cc}+");
+    private static final Pattern BREAK_IN_WORD =
+            Pattern.compile("(?<=\\S[-_])\\R|(?<=\\S[.])\\R(?=[a-z])|\\R(?=[-_.]\\S)");
     private static final Pattern GROUPED = Pattern.compile("[0-9]{1,2}[.,' ](?!000)[0-9]{3}");
     private static final Pattern HEXADECIMAL = Pattern.compile("0[xX][0-9A-Fa-f]{1,7}");
     private static final Set<String> YES = Set.of("true", "wahr", "vrai", "verdadero", "vero", "waar", "prawda");
@@ -38,6 +41,11 @@ public final class PlainText {
             return plain.substring(1, plain.length() - (plain.endsWith("'") ? 1 : 0));
         }
         return plain;
+    }
+
+    /// The text on one line. A break beside a hyphen or a dot is inside a word.
+    public static String unwrapped(String text) {
+        return of(BREAK.matcher(BREAK_IN_WORD.matcher(text).replaceAll("")).replaceAll(" "));
     }
 
     /// Whether the row is empty, is only the line of dashes below a header, or is the end-of-file mark of MS-DOS.

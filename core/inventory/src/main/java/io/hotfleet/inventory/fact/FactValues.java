@@ -141,6 +141,9 @@ public final class FactValues {
         List<String> words = List.of(part.split(" ", -1));
         boolean phrase = (inList || words.stream().anyMatch(word -> word.matches("\\p{Lu}\\p{Ll}.*|[0-9.]+")))
                 && words.stream().noneMatch(MachineRole::isKnown);
-        return phrase || part.contains(" (") || MachineRole.isKnown(part) ? Stream.of(part) : words.stream();
+        return phrase || part.contains(" (") || MachineRole.isKnown(part)
+                ? Stream.of(part)
+                : Stream.of(part.replaceAll("(?i)(failover )?cluster (node|member)", "failover-cluster")
+                        .split(" ", -1));
     }
 }

@@ -136,7 +136,7 @@ final class RingEntries {
         return value == null ? null : reader.apply(value);
     }
 
-    private static List<String> names(Value value) {
+    static List<String> names(Value value) {
         List<String> names = items(value, NAMES)
                 .flatMap(item -> {
                     String text = item.text(TEXT, NamePatterns.ACCEPTED);

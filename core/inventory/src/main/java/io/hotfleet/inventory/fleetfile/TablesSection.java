@@ -2,11 +2,13 @@ package io.hotfleet.inventory.fleetfile;
 
 import io.hotfleet.domain.Names;
 import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.inventory.document.Value;
 import io.hotfleet.inventory.merge.InventoryFile;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -17,13 +19,24 @@ final class TablesSection {
     private TablesSection() {}
 
     static TableChoices read(Value value, InventoryFile inventory) {
-        Map<String, Value> fields =
-                value.mapping(List.of("columns", "leaveOut", "keep", "rings")).fields();
+        Map<String, Value> fields = value.mapping(List.of("columns", "leaveOut", "keep", "rings", "groups"))
+                .fields();
         return new TableChoices(
                 texts(fields, "columns", TableChoices.MAPPING, "COLUMN=HEADING, such as \"ring=Patch group\""),
                 texts(fields, "leaveOut", TableChoices.ENTRY, TableChoices.ENTRY_ACCEPTED),
                 texts(fields, "keep", TableChoices.ENTRY, TableChoices.ENTRY_ACCEPTED),
-                items(fields, "rings").map(item -> ring(item, inventory)).toList());
+                items(fields, "rings").map(item -> ring(item, inventory)).toList(),
+                new TableFindings(groups(fields), List.of(), List.of()));
+    }
+
+    private static Map<String, List<String>> groups(Map<String, Value> fields) {
+        Map<String, List<String>> groups = new TreeMap<>();
+        items(fields, "groups")
+                .map(item -> item.mapping(List.of("name", "machines")))
+                .forEach(entry -> groups.put(
+                        entry.require("name", "the name of a patch group").asWritten(Names.SPELLING, Names.ACCEPTED),
+                        RingEntries.names(entry.require("machines", "a list of machines"))));
+        return groups;
     }
 
     private static TableChoices.OtherRing ring(Value item, InventoryFile inventory) {

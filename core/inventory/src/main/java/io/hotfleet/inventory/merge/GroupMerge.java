@@ -38,6 +38,16 @@ final class GroupMerge {
     /// @param clusters the fleet's cluster that a file's name means; null if it is ignored
     /// @throws FleetInvalid if a fleet file names an unknown machine, or a group has too few or too many
     void read(InventoryFile file, Function<String, @Nullable Cluster> clusters) {
+        file.columns.groups.forEach((name, machines) -> {
+            List<String> members = machines.stream()
+                    .flatMap(machine -> lookup.find(machine).stream())
+                    .distinct()
+                    .toList();
+            if (add(name, Kind.GENERAL, members).machines().size() > MachineGroup.MACHINES_MAX) {
+                throw new FleetInvalid("%s: the group %s has more than %d machines; give each pair or farm its own name"
+                        .formatted(file.name, name, MachineGroup.MACHINES_MAX));
+            }
+        });
         Set<String> seen = new HashSet<>();
         for (GroupRecord group : file.groups) {
             boolean declared = file.kind != InventoryFile.Kind.IMPORT;

@@ -4,6 +4,7 @@ import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.diagnostic.DiagnosticGroups;
+import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.CommonText;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Everything that one file tells of a fleet, in the order of the file.
 public final class InventoryFile {
@@ -61,6 +63,7 @@ public final class InventoryFile {
 
     final Conflicts notes;
     final RowTally tally = new RowTally();
+    final ColumnFindings columns = new ColumnFindings();
     private final Map<FactSheet, FactSheet> sheets = new HashMap<>();
     private final Map<Window, Window> windows = new HashMap<>();
     private final DiagnosticGroups rejectedCells = new DiagnosticGroups();
@@ -97,6 +100,44 @@ public final class InventoryFile {
 
     public boolean isFleetFile() {
         return kind == Kind.FLEET_FILE;
+    }
+
+    public boolean isTable() {
+        return kind == Kind.TABLE;
+    }
+
+    /// An empty, lenient file of the same name, in which a reading can be tried out.
+    public InventoryFile forTrial() {
+        return new InventoryFile(name, kind, new ReadOptions(images(), catalogue(), false, List.of()));
+    }
+
+    public ColumnFindings columns() {
+        return columns;
+    }
+
+    public void ask(ColumnQuestion question) {
+        columns.questions.add(selection().isOfLiveFleet() ? question.forLiveFleet() : question);
+    }
+
+    public Stream<String> machineNames() {
+        return machines.stream().map(MachineRecord::name);
+    }
+
+    /// The machine of the row that was read last, unless that row was skipped or left out.
+    public Optional<String> machineInLine(int line) {
+        return machines.isEmpty() || machines.getLast().line() != line
+                ? Optional.empty()
+                : Optional.of(machines.getLast().name()).filter(machine -> !leftOut.containsKey(machine));
+    }
+
+    /// The members of each cluster and group of a table.
+    public List<Set<String>> keptApart() {
+        Map<String, Set<String>> nodes = machines.stream()
+                .filter(machine -> machine.cluster() != null)
+                .collect(Collectors.groupingBy(
+                        MachineRecord::cluster, Collectors.mapping(MachineRecord::name, Collectors.toSet())));
+        return Stream.concat(nodes.values().stream(), columns.groups.values().stream())
+                .toList();
     }
 
     public String name() {

@@ -19,6 +19,10 @@ record MachineRecord(
         boolean numbered,
         Resource resource,
         boolean whole) {
+    MachineRecord in(String otherCluster) {
+        return new MachineRecord(name, facts, otherCluster, window, line, numbered, resource, whole);
+    }
+
     MachineRecord with(FactSheet otherFacts) {
         return facts == otherFacts
                 ? this

@@ -6,6 +6,7 @@ import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
+import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.domain.fleet.FailureGate;
 import io.hotfleet.domain.fleet.Policy;
@@ -106,6 +107,20 @@ public final class Merge {
     }
 
     private Fleet fleet(boolean nodesRequired, DeclaredPolicy stated, Policy live, boolean prunes) {
+        List<ColumnQuestion> questions = ColumnFindings.questions(files);
+        for (InventoryFile file : files) {
+            file.columns.joinClusters(file);
+            file.columns.questions.forEach(
+                    question -> conflicts.add(question.warning().in(file.name)));
+        }
+        try {
+            return merged(nodesRequired, stated, live, prunes);
+        } catch (FleetInvalid e) {
+            throw e.asking(questions);
+        }
+    }
+
+    private Fleet merged(boolean nodesRequired, DeclaredPolicy stated, Policy live, boolean prunes) {
         WindowMerge windows = new WindowMerge(files, stated, live);
         windows.check(conflicts);
         ClusterMerge clusterMerge = new ClusterMerge(files, conflicts);
@@ -141,13 +156,18 @@ public final class Merge {
         Scenario scenario = events.scenario().orElse(null);
         files.forEach(file -> conflicts.addAll(file.notes));
         RingMerge rings = new RingMerge(files, described, tables, live, prunes, conflicts::add);
+        Map<String, String> patchGroups = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        DeclaredPolicy policy = rings.policy(windows.stated(), lookup, clusterMerge::name, patchGroups);
+        if (!selection.given().contains(TableChoices.ONLY)) {
+            policy = new FindingsMerge(files, described, lookup, tables, live, prunes).added(policy, patchGroups);
+        }
         return rings.checked(new Fleet(
                 name(files),
                 described,
                 clusters,
                 groups,
                 assumptions(),
-                rings.policy(windows.stated(), lookup, clusterMerge::name),
+                policy,
                 events.rehearsed(),
                 conflicts.toList(),
                 List.copyOf(inputs),

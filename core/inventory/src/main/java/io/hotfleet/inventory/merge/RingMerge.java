@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.domain.Names;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.diagnostic.DiagnosticGroups;
@@ -54,7 +55,12 @@ record RingMerge(
         Consumer<Diagnostic> warnings) {
     private static final int ERRORS_MAX = 20;
 
-    DeclaredPolicy policy(DeclaredPolicy stated, MachineLookup lookup, UnaryOperator<String> clusterName) {
+    /// @param patchGroups receives the group of each machine whose row names one; empty if its ring has that name
+    DeclaredPolicy policy(
+            DeclaredPolicy stated,
+            MachineLookup lookup,
+            UnaryOperator<String> clusterName,
+            Map<String, String> patchGroups) {
         boolean usesLiveRings = files.stream().noneMatch(InventoryFile::isFleetFile)
                 && !live.rings().equals(Policy.DEFAULT.rings())
                 && live.rings().stream().allMatch(ring -> ring.name() != null);
@@ -85,6 +91,16 @@ record RingMerge(
             moveLateWindows(ringOf);
         }
         ringLookup.warnings().forEach(warnings);
+        if (!tables.rings().isEmpty() || usesLiveRings || live.tables() != null) {
+            Map<String, List<String>> namesakes = new HashMap<>();
+            own.forEach((name, cell) -> {
+                String group = String.valueOf(cell.content());
+                boolean same = namesakes
+                        .computeIfAbsent(group, unused -> RingCells.rings(names, group))
+                        .contains(ringOf.get(name));
+                patchGroups.put(name, same || !Names.isValid(group) ? "" : group);
+            });
+        }
         if (ringOf.isEmpty()
                 && (usesLiveRings
                         || rings.stream().allMatch(ring -> assigned(ring).isEmpty()))) {
@@ -104,7 +120,7 @@ record RingMerge(
         machines.forEach(
                 machine -> described.addAll(Arrays.asList(machine.name(), Objects.toString(machine.cluster(), ""))));
         // A machine that stays in the fleet must stay in its ring, because that gives it its window.
-        if (!usesLiveRings && !prunes && live.tables() != null) {
+        if (!usesLiveRings && !prunes && TableChoices.areStated(live.tables())) {
             live.rings().stream().filter(ring -> names.contains(ring.name())).forEach(ring -> assigned(ring).stream()
                     .filter(name -> !described.contains(name))
                     .forEach(name -> ringOf.putIfAbsent(name, ring.name())));

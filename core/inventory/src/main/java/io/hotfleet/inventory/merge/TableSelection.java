@@ -46,6 +46,7 @@ public final class TableSelection {
 
     private final List<String> given;
     private final Policy policy;
+    private final boolean ofLiveFleet;
     private final TableChoices remembered;
     private final List<String> rings;
     private final List<String> leaveOut;
@@ -58,6 +59,7 @@ public final class TableSelection {
     /// @throws InvalidInput if a given choice is malformed
     public TableSelection(List<String> given, @Nullable DeclaredPolicy stated, Policy live) {
         this.given = given;
+        this.ofLiveFleet = !live.equals(Policy.DEFAULT);
         this.policy = stated == null ? live : stated.appliedTo(live, DeclaredPolicy.NONE);
         this.rings = policy.rings().stream()
                 .map(Policy.Ring::name)
@@ -164,6 +166,26 @@ public final class TableSelection {
         return leavesOut(TableChoices.CELL, chosen -> Names.same(chosen, cell), true)
                 ? Optional.of(leftOut(SetupText.CELL_LEFT_OUT, cell))
                 : Optional.empty();
+    }
+
+    /// For any other cell, which `auto` does not cover.
+    ///
+    /// @param outOfService whether a column of states has it, and it does not mean in service
+    public Optional<Diagnostic> otherCell(String cell, boolean outOfService) {
+        boolean chosen = leavesOut(TableChoices.CELL, entry -> Names.same(entry, cell), false);
+        return chosen || (outOfService && !keeps(TableChoices.CELL + cell))
+                ? Optional.of(leftOut(SetupText.CELL_LEFT_OUT, cell))
+                : Optional.empty();
+    }
+
+    public boolean leavesOutCellsUnder(String heading) {
+        return entries(leaveOut, TableChoices.CELL).stream()
+                .anyMatch(entry -> Names.key(entry).startsWith(Names.key(heading + ":")));
+    }
+
+    /// Whether the tables are for a fleet that exists.
+    public boolean isOfLiveFleet() {
+        return ofLiveFleet;
     }
 
     /// Whether the tables are read as the set-up reads them, which also draws conclusions from names.

@@ -1,6 +1,7 @@
 package io.hotfleet.inventory.reader;
 
 import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.TableChoices;
@@ -18,6 +19,7 @@ import io.hotfleet.inventory.document.Row;
 import io.hotfleet.inventory.document.TextFile;
 import io.hotfleet.inventory.fleetfile.FleetFile;
 import io.hotfleet.inventory.imported.ImportedFile;
+import io.hotfleet.inventory.merge.ColumnFindings;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.merge.Merge;
 import io.hotfleet.inventory.merge.ReadOptions;
@@ -202,11 +204,18 @@ public final class FleetReader {
     }
 
     private static void requireAllRows(List<InventoryFile> files, TableSelection selection) {
+        List<ColumnQuestion> questions = ColumnFindings.questions(files);
+        files.stream()
+                .flatMap(file -> file.columns().refusal().stream())
+                .findFirst()
+                .ifPresent(refusal -> {
+                    throw refusal.asking(questions);
+                });
         Map<String, Message> doubts = new LinkedHashMap<>();
         files.forEach(file -> file.rowErrors(selection.policy())
                 .forEach((machine, error) -> doubts.putIfAbsent(TableChoices.MACHINE + machine, error)));
         if (!doubts.isEmpty()) {
-            throw FleetInvalid.ofRows(doubts, selection.advice());
+            throw FleetInvalid.ofRows(doubts, selection.advice()).asking(questions);
         }
     }
 

@@ -11,6 +11,7 @@ import io.hotfleet.inventory.table.ColumnChoices;
 import io.hotfleet.inventory.table.Layout;
 import io.hotfleet.inventory.table.NameCell;
 import io.hotfleet.inventory.table.ToolExport;
+import io.hotfleet.inventory.table.UpdateResults;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -47,6 +48,9 @@ record Header(Line line, Layout layout, Kind kind) {
     ///
     /// @param respelled whether the headings are the fields' names as words, such as "Hot Fix ID" or "hot_fix_id"
     record Objects(boolean respelled) implements Kind {}
+
+    /// A row for each machine and update, under headings that do not say so.
+    record Results(UpdateResults columns) implements Kind {}
 
     /// The first row with known headings. A title such as "Server", or a line such as "Name: Jo", gives way to a wider
     /// row below it.
@@ -96,7 +100,11 @@ record Header(Line line, Layout layout, Kind kind) {
 
     private static Optional<Header> of(Line line, List<Line> below, ColumnChoices choices) {
         Layout layout = new Layout(line.cells(), below, choices);
-        return kind(line, below, layout).map(kind -> new Header(line, layout, kind));
+        return kind(line, below, layout)
+                .map(kind -> kind instanceof Machines
+                        ? UpdateResults.of(layout).<Kind>map(Results::new).orElse(kind)
+                        : kind)
+                .map(kind -> new Header(line, layout, kind));
     }
 
     private static Optional<Kind> kind(Line line, List<Line> below, Layout layout) {

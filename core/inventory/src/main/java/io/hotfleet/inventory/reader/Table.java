@@ -20,6 +20,7 @@ import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.merge.ReadOptions;
 import io.hotfleet.inventory.table.Column;
 import io.hotfleet.inventory.table.ColumnChoices;
+import io.hotfleet.inventory.table.ColumnReview;
 import io.hotfleet.inventory.table.Layout;
 import io.hotfleet.inventory.table.MachineRows;
 import io.hotfleet.inventory.table.NameCell;
@@ -27,6 +28,7 @@ import io.hotfleet.inventory.table.OtherRows;
 import io.hotfleet.inventory.table.ToolExport;
 import io.hotfleet.inventory.table.ToolRows;
 import io.hotfleet.inventory.table.UnreadWindowParts;
+import io.hotfleet.inventory.table.UpdateResults;
 import io.hotfleet.inventory.windows.FileName;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -127,14 +129,17 @@ final class Table implements AutoCloseable {
                 .forEach(title -> inventory.tally().skippedLine(InputText.TITLE_LINE, title.number()));
         switch (found.kind()) {
             case Header.Machines unused -> machines(found.line(), found.layout(), inventory);
-            case Header.OfTool(ToolExport tool) -> ofTool(found.line(), tool, inventory);
-            case Header.Objects unused -> {
-                RowImport rows = new RowImport(inventory, choices);
-                objects(found.line(), rows::row, inventory.tally()::skippedLine);
-                rows.finish();
-            }
+            case Header.OfTool(ToolExport tool) -> ofTool(found.line(), found.layout(), tool, inventory);
+            case Header.Objects unused -> imported(found.line(), inventory);
+            case Header.Results unused -> imported(found.line(), inventory);
         }
         return inventory;
+    }
+
+    private void imported(Line headings, InventoryFile inventory) {
+        RowImport rows = new RowImport(inventory, choices);
+        objects(headings, rows::row, inventory.tally()::skippedLine);
+        rows.finish();
     }
 
     /// The rows as objects, whatever kind of table it is.
@@ -147,7 +152,9 @@ final class Table implements AutoCloseable {
         if (header.map(found -> found.kind() instanceof Header.Machines).orElseGet(() -> !isList())) {
             Line headings = header.map(Header::line).orElseGet(this::firstLine);
             Layout layout = header.map(Header::layout).orElseGet(() -> new Layout(headings.cells(), choices));
-            eachBelow(headings, layout.index(Column.Other.NAME), survey.table(headings.cells(), layout));
+            layout.findSystems();
+            Consumer<Line> rows = survey.table(headings.cells(), layout, choices);
+            eachBelow(headings, layout.index(Column.Other.NAME), line -> rows.accept(layout.unwrapped(line)));
         }
     }
 
@@ -162,7 +169,7 @@ final class Table implements AutoCloseable {
         Column.all().forEach(column -> choices.take(headings.cells(), column));
         requireGuestNames(headings, layout);
         MachineRows rows = new MachineRows(layout, headings.number(), cells.canShift(), choices, inventory);
-        eachBelow(headings, layout.index(Column.Other.NAME), rows::row);
+        eachBelow(headings, layout.index(Column.Other.NAME), line -> rows.row(layout.unwrapped(line)));
         rows.finish();
     }
 
@@ -257,7 +264,7 @@ final class Table implements AutoCloseable {
                                 searched));
     }
 
-    private void ofTool(Line headings, ToolExport tool, InventoryFile inventory) {
+    private void ofTool(Line headings, Layout layout, ToolExport tool, InventoryFile inventory) {
         Map<String, Integer> indexes = new HashMap<>();
         int chosen = choices.take(headings.cells(), Column.Other.NAME);
         indexes.put(ToolRows.CHOSEN_NAME, chosen);
@@ -278,15 +285,20 @@ final class Table implements AutoCloseable {
                         .orElseThrow();
         OtherRows otherRows = new OtherRows(names, indexes.values());
         RowImport rows = new RowImport(inventory, choices);
-        UnreadWindowParts.requireNone(headings, below(headings), indexes.values(), choices, inventory);
-        eachBelow(headings, names, line -> otherRows
-                .kind(line)
-                .ifPresentOrElse(
-                        kind -> inventory.tally().skippedLine(kind, line.number()),
-                        () -> rows.toolRow(
-                                tool,
-                                key -> line.cell(indexes.getOrDefault(key, -1)),
-                                new Location(name, line.number(), ""))));
+        ColumnReview review = new ColumnReview(layout, headings.number(), indexes.values(), choices, inventory);
+        eachBelow(headings, names, line -> {
+            Optional<InputText> other = otherRows.kind(line);
+            if (other.isPresent()) {
+                inventory.tally().skippedLine(other.get(), line.number());
+                return;
+            }
+            rows.toolRow(tool, key -> line.cell(indexes.getOrDefault(key, -1)), new Location(name, line.number(), ""));
+            inventory
+                    .machineInLine(line.number())
+                    .filter(machine -> !review.leavesOut(machine, line))
+                    .ifPresent(machine -> review.row(machine, line, null));
+        });
+        review.finish(UnreadWindowParts.ofExport(layout, indexes.values(), choices, inventory), (index, cell) -> false);
         rows.finish();
     }
 
@@ -301,8 +313,11 @@ final class Table implements AutoCloseable {
         OtherRows otherRows = new OtherRows(
                 Math.max(names, 0),
                 IntStream.range(0, headings.cells().size()).boxed().toList());
-        boolean respelled = header.map(Header::kind).equals(Optional.of(new Header.Objects(true)));
-        int kb = respelled ? choices.take(headings.cells(), Header.KB) : -1;
+        Header.Kind kind = header.map(Header::kind).orElse(null);
+        UpdateResults results = kind instanceof Header.Results(UpdateResults columns) ? columns : null;
+        boolean respelled = results != null || new Header.Objects(true).equals(kind);
+        int chosenKb = respelled ? choices.take(headings.cells(), Header.KB) : -1;
+        int kb = results != null && chosenKb < 0 ? results.kb() : chosenKb;
         List<String> fieldNames = headings.cells().stream()
                 .map(heading -> respelled ? Headings.key(heading) : heading.replace(" ", ""))
                 .toList();
@@ -322,6 +337,12 @@ final class Table implements AutoCloseable {
                             i == kb ? "kbid" : fieldNames.get(i),
                             new Value.Scalar(new Location(name, line.number(), heading), line.cell(i)));
                 }
+            }
+            if (results != null) {
+                results.states().forEach(index -> fields.remove(fieldNames.get(index)));
+                fields.put(
+                        "installationstate",
+                        new Value.Scalar(new Location(name, line.number(), ""), results.state(line)));
             }
             Row row = new Row(new Value.Mapping(new Location(name, line.number(), ""), fields));
             rows.accept(chosen < 0 || line.cell(chosen).isEmpty() ? row : row.named(line.cell(chosen)));

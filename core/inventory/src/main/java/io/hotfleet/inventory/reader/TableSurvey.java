@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.reader;
 
+import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.document.Cells;
 import io.hotfleet.inventory.merge.TableSelection;
@@ -21,7 +22,7 @@ public final class TableSurvey {
     private static final int COLUMNS_MAX = 200;
     private static final int VALUES_MAX = 100;
 
-    /// @param meaning a [Column#label]; empty if the column is not read
+    /// @param meaning one of [ColumnChoices#labels]; empty if the column is not read
     /// @param values the first distinct ones, with the number of their rows
     /// @param mayRestrictWindow whether it is not read although it may be part of a window
     public record Found(String heading, String meaning, Map<String, Integer> values, boolean mayRestrictWindow) {}
@@ -53,13 +54,14 @@ public final class TableSurvey {
     }
 
     /// Returns the reader of the table's rows.
-    Consumer<Cells.Line> table(List<String> headings, Layout layout) {
+    Consumer<Cells.Line> table(List<String> headings, Layout layout, ColumnChoices choices) {
         Map<Integer, String> meanings = new HashMap<>();
         Column.all().forEach(column -> meanings.put(layout.index(column), column.label()));
         List<String> suspects = layout.unreadWindowHeadings();
         Map<Integer, Found> own = new HashMap<>();
         for (int i = 0; i < headings.size() && columns.size() < COLUMNS_MAX; i++) {
-            String meaning = meanings.getOrDefault(i, "");
+            String meaning = meanings.getOrDefault(
+                    i, choices.use(headings.get(i)).map(ColumnUse::label).orElse(""));
             if (!headings.get(i).isEmpty()) {
                 own.put(
                         i,

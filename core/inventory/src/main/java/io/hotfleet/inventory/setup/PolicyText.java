@@ -9,6 +9,7 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.SettingType;
 import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.time.Durations;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
@@ -107,7 +108,11 @@ final class PolicyText {
                         "keep",
                         tables.keep(),
                         "rings",
-                        written(tables.rings()));
+                        written(tables.rings()),
+                        "groups",
+                        TableFindings.of(tables).groups().entrySet().stream()
+                                .map(group -> fields("name", group.getKey(), "machines", group.getValue()))
+                                .toList());
                 lists.values().removeIf(List.of()::equals);
                 // An empty section would be omitted.
                 yield lists.isEmpty() ? fields("leaveOut", List.of()) : lists;

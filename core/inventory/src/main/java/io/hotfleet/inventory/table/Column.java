@@ -37,8 +37,12 @@ public sealed interface Column {
         /// Days to add to the day.
         WINDOW_OFFSET("windowOffset"),
         WINDOW_START("windowStart"),
+        /// Beside a column that has only the hour.
+        WINDOW_START_MINUTE("windowStartMinute"),
         WINDOW_END("windowEnd"),
         WINDOW_LENGTH("windowLength"),
+        /// Beside a column that has whole hours.
+        WINDOW_LENGTH_MINUTES("windowLengthMinutes"),
         ZONE("zone"),
         /// No heading selects it, because a table's rings may be those of another tool.
         RING("ring"),

@@ -1,6 +1,8 @@
 package io.hotfleet.inventory.table;
 
 import io.hotfleet.domain.InvalidInput;
+import io.hotfleet.domain.ShellCommand;
+import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Source;
@@ -8,7 +10,9 @@ import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.document.Row;
 import io.hotfleet.inventory.document.Value;
 import io.hotfleet.inventory.merge.TableSelection;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,14 +24,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The user's mappings from columns to headings, such as `name=Server ID`. An empty heading switches a column off, and
-/// `ignore=HEADING` a heading.
+/// `ignore=HEADING` a heading. That is one of the [ColumnUse]s.
 ///
 /// A mapping applies to every table that has the heading. It is an error if no table has it, unless the
 /// fleet only remembers the mapping.
 public final class ColumnChoices {
     static final int CHOICES_MAX = 50;
-
-    private static final String IGNORE = "ignore=";
 
     private static final Pattern PATCH_GROUPS = Pattern.compile(
             "(patch(ing)?|update|wsus|deployment|rollout|wartungs)(group|grp|gruppe|ring|wave|welle|phase)|ring|wave|welle");
@@ -35,7 +37,11 @@ public final class ColumnChoices {
     private final List<String> mappings;
     private final Set<Column> required;
     private final Map<Column, String> headings;
-    private final List<String> ignored;
+    private final Map<ColumnUse, List<String>> uses = new EnumMap<>(ColumnUse.class);
+
+    /// The given uses whose heading no table has had yet.
+    private final List<String> unusedAnswers;
+
     private final Set<Column> found = new HashSet<>();
     private final Set<Column> seen = new HashSet<>();
 
@@ -44,7 +50,7 @@ public final class ColumnChoices {
     /// @throws InvalidInput if one is not of the form `COLUMN=HEADING`
     public static ColumnChoices of(List<Source> sources) {
         List<String> given = TableSelection.mappings(Source.choices(sources));
-        return new ColumnChoices(given, parse(given).keySet());
+        return new ColumnChoices(given, given);
     }
 
     /// The given mappings, and the remembered ones whose column and heading they do not mention.
@@ -54,10 +60,25 @@ public final class ColumnChoices {
         Stream<String> remembered = selection.remembered().columns().stream()
                 .filter(earlier ->
                         Collections.disjoint(chosen, parse(List.of(earlier)).keySet())
-                                && given.stream().noneMatch(later -> same(heading(later), heading(earlier))));
+                                && given.stream().noneMatch(later -> replaces(later, earlier)));
         return new ColumnChoices(
-                Stream.concat(remembered, given.stream()).sorted().toList(),
-                selection.given().contains(TableChoices.OPTIONAL) ? Set.of() : chosen);
+                Stream.concat(remembered, given.stream()).distinct().sorted().toList(),
+                selection.given().contains(TableChoices.OPTIONAL) ? List.of() : given);
+    }
+
+    private static boolean replaces(String later, String earlier) {
+        boolean sameUse = ColumnUse.in(later).isPresent() && ColumnUse.in(later).equals(ColumnUse.in(earlier));
+        return (sameUse && heading(later).isEmpty())
+                || (same(heading(later), heading(earlier)) && !ColumnUse.canCombine(later, earlier));
+    }
+
+    /// These choices with further mappings, to try them out.
+    ColumnChoices with(List<String> more) {
+        Set<Column> replaced = parse(more).keySet();
+        Stream<String> others = mappings.stream()
+                .filter(one ->
+                        Collections.disjoint(replaced, parse(List.of(one)).keySet()));
+        return new ColumnChoices(Stream.concat(others, more.stream()).toList(), List.of());
     }
 
     private static String heading(String mapping) {
@@ -92,14 +113,16 @@ public final class ColumnChoices {
         }
     }
 
-    private ColumnChoices(List<String> mappings, Set<Column> required) {
+    private ColumnChoices(List<String> mappings, List<String> required) {
         this.mappings = mappings;
-        this.required = required;
+        this.required = parse(required).keySet();
         this.headings = parse(mappings);
-        this.ignored = mappings.stream()
-                .filter(mapping -> mapping.startsWith(IGNORE))
-                .map(mapping -> mapping.substring(IGNORE.length()).strip())
-                .toList();
+        mappings.forEach(
+                mapping -> ColumnUse.in(mapping).ifPresent(use -> uses.computeIfAbsent(use, unused -> new ArrayList<>())
+                        .add(heading(mapping))));
+        this.unusedAnswers = new ArrayList<>(required);
+        unusedAnswers.removeIf(mapping ->
+                heading(mapping).isEmpty() || ColumnUse.in(mapping).orElse(ColumnUse.IGNORE) == ColumnUse.IGNORE);
     }
 
     private static Map<Column, String> parse(List<String> mappings) {
@@ -108,7 +131,7 @@ public final class ColumnChoices {
         }
         Map<Column, String> headings = new LinkedHashMap<>();
         for (String mapping : mappings) {
-            if (mapping.startsWith(IGNORE)) {
+            if (ColumnUse.in(mapping).isPresent()) {
                 continue;
             }
             int equals = mapping.indexOf('=');
@@ -133,9 +156,17 @@ public final class ColumnChoices {
                 return column;
             }
         }
-        List<String> labels = Column.all().stream().map(Column::label).toList();
+
         throw invalid("\"" + label + "\" is not a column: use name, cluster, window, ring or a fact such as vbs"
-                + Value.suggestion(label, labels));
+                + Value.suggestion(label, labels()));
+    }
+
+    /// Everything that a column can be read as.
+    public static List<String> labels() {
+        return Stream.concat(
+                        Column.all().stream().map(Column::label),
+                        Stream.of(ColumnUse.values()).map(ColumnUse::label))
+                .toList();
     }
 
     private static InvalidInput invalid(String what) {
@@ -191,7 +222,28 @@ public final class ColumnChoices {
 
     /// Whether the user has switched off the column with this heading.
     boolean ignores(String heading) {
-        return ignored.stream().anyMatch(chosen -> same(chosen, heading));
+        return has(ColumnUse.IGNORE, heading) || has(ColumnUse.HYPERVISOR, heading);
+    }
+
+    /// Whether the heading must not be read by its usual meaning.
+    boolean overrides(String heading) {
+        return ignores(heading)
+                || Stream.of(ColumnUse.STATE, ColumnUse.ORDER, ColumnUse.NEVER_TOGETHER)
+                        .anyMatch(use -> has(use, heading));
+    }
+
+    public Optional<ColumnUse> use(String heading) {
+        return uses.keySet().stream().filter(use -> has(use, heading)).findFirst();
+    }
+
+    private boolean has(ColumnUse use, String heading) {
+        return uses.containsKey(use) && uses.get(use).stream().anyMatch(chosen -> same(chosen, heading));
+    }
+
+    /// Like [#use], for a reader that goes on to follow it.
+    Optional<ColumnUse> takeUse(String heading) {
+        unusedAnswers.removeIf(mapping -> same(heading(mapping), heading));
+        return use(heading);
     }
 
     boolean isOff(Column column) {
@@ -208,6 +260,10 @@ public final class ColumnChoices {
 
     /// @throws FleetInvalid for a mapping that no table has used
     public void requireAllUsed() {
+        if (!unusedAnswers.isEmpty()) {
+            throw new FleetInvalid("--column %s: no table has a column with this heading"
+                    .formatted(ShellCommand.local().word(unusedAnswers.getFirst())));
+        }
         headings.forEach((column, heading) -> {
             if (!heading.isEmpty() && required.contains(column) && !found.contains(column)) {
                 throw new FleetInvalid("--column %s=\"%s\": %s"

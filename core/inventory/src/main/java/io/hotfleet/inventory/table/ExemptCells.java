@@ -8,6 +8,7 @@ import io.hotfleet.inventory.fact.ValueSpellings;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
@@ -43,13 +44,26 @@ final class ExemptCells {
     }
 
     private static Predicate<String> exempts(String heading) {
-        Predicate<String> anywhere = cell -> VERDICT.matcher(cell).lookingAt();
+        Matcher verdict = VERDICT.matcher("");
+        Predicate<String> anywhere = cell ->
+                Character.isLetter(cell.charAt(0)) && verdict.reset(cell).lookingAt();
         if (ALLOWING_HEADING.matcher(heading).matches()) {
             return cell -> Boolean.FALSE.equals(ValueSpellings.flag(cell)) || new PatchGroup(cell, 0).seemsExempt();
         }
         return EXCLUDING_HEADING.matcher(heading).matches()
                 ? anywhere.or(cell -> Boolean.TRUE.equals(ValueSpellings.flag(cell)))
                 : anywhere;
+    }
+
+    boolean exempts(int index, String cell) {
+        return rules.stream()
+                .anyMatch(rule -> rule.index() == index && rule.exempts().test(cell));
+    }
+
+    /// A cell as `--keep` and `--leave-out` name it.
+    static String shown(String heading, String cell) {
+        String shown = PlainText.of(heading + ": " + cell).replaceAll("\\p{Cc}", " ");
+        return shown.substring(0, Math.min(shown.length(), SHOWN_CHARS_MAX));
     }
 
     /// The first such cell of the row after its heading, as in `Status: Decommissioned`, or
@@ -61,9 +75,7 @@ final class ExemptCells {
         for (Rule rule : rules) {
             String cell = line.cell(rule.index());
             if (!cell.isEmpty() && rule.exempts().test(cell)) {
-                String shown =
-                        PlainText.of(header.get(rule.index()) + ": " + cell).replaceAll("\\p{Cc}", " ");
-                return Optional.of(shown.substring(0, Math.min(shown.length(), SHOWN_CHARS_MAX)));
+                return Optional.of(shown(header.get(rule.index()), cell));
             }
         }
         return Optional.empty();

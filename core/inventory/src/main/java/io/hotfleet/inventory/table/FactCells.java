@@ -18,12 +18,14 @@ import io.hotfleet.inventory.fact.PrintedUpdates;
 import io.hotfleet.inventory.fact.SystemName;
 import io.hotfleet.inventory.fact.ValueSpellings;
 import io.hotfleet.inventory.merge.InventoryFile;
+import io.hotfleet.windows.WindowsBuild;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -262,6 +264,11 @@ final class FactCells {
                     && Sample.buildPrecision(text(Fact.OS_BUILD)) >= Sample.buildPrecision(text(Fact.BUILD));
             Column column = column(inOsBuild ? Fact.OS_BUILD : Fact.BUILD);
             String text = text(column);
+            Optional<String> inName = buildInName(text);
+            if (inName.isPresent()) {
+                facts.put(Fact.BUILD, inName.get());
+                return true;
+            }
             if (isOpen(text)
                     || isSystemName(text)
                     || MARKETING_VERSION.matcher(text).matches()) {
@@ -289,6 +296,22 @@ final class FactCells {
                 reject(column, e);
             }
             return true;
+        }
+
+        /// The build in the name of the system, unless other columns say as much, or something else.
+        private Optional<String> buildInName(String stated) {
+            boolean named = isSystemName(stated);
+            boolean silent = named
+                    || isOpen(stated)
+                    || MARKETING_VERSION.matcher(stated).matches()
+                    || stated.matches("1607|1809");
+            return SystemCells.buildIn(named ? stated : "")
+                    .or(() -> SystemCells.buildIn(text(Fact.PRODUCT)))
+                    .filter(build -> silent
+                            || (isOpen(text(Column.Other.REVISION))
+                                    && build.startsWith(stated.replace("10.0.", "") + ".")))
+                    .filter(build -> !(facts.get(Fact.PRODUCT) instanceof String product)
+                            || WindowsBuild.fits(product, WindowsBuild.number(build)));
         }
 
         private @Nullable String product(Map<Fact, Object> known) {

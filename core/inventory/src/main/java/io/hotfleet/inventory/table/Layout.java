@@ -4,9 +4,11 @@ import io.hotfleet.domain.Spelling;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.inventory.document.Cells;
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.document.Location;
+import io.hotfleet.inventory.document.PlainText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -26,8 +28,10 @@ public final class Layout {
     private static final Set<Fact> ONLY_OURS =
             Set.of(Fact.VBS, Fact.HOT_PATCH_TABLE, Fact.ARC, Fact.OPT_IN, Fact.UPDATE_SOURCE);
 
-    private static final Column PRODUCT = new Column.OfFact(Fact.PRODUCT);
-    private static final Column BUILD = new Column.OfFact(Fact.BUILD);
+    static final Column PRODUCT = new Column.OfFact(Fact.PRODUCT);
+    static final Column BUILD = new Column.OfFact(Fact.BUILD);
+    private static final Column PLATFORM = new Column.OfFact(Fact.PLATFORM);
+    private static final List<Column> OF_NAMES = List.of(Column.Other.NAME, Column.Other.CLUSTER, Column.Other.RING);
     private static final Column SUBSCRIPTION = new Column.OfFact(Fact.SUBSCRIPTION);
 
     /// Headings that mean the operating system only if their values say so.
@@ -63,7 +67,7 @@ public final class Layout {
     public Layout(List<String> header, List<Cells.Line> rows, ColumnChoices choices) {
         this.header = header;
         this.keys = header.stream()
-                .map(heading -> choices.ignores(heading) ? "" : Headings.key(heading))
+                .map(heading -> choices.overrides(heading) ? "" : Headings.key(heading))
                 .toList();
         for (Column column : Column.all()) {
             int index = choices.indexIn(header, column);
@@ -161,15 +165,68 @@ public final class Layout {
                 .filter(i -> !indexes.containsValue(i) && !header.get(i).isEmpty());
     }
 
-    /// The unread columns that might stand for this one: none if the user has switched it off, and none that the user
-    /// ignores or that has its usual heading.
-    IntStream unreadBeside(Column column) {
-        return chosen.contains(column) && !indexes.containsKey(column)
-                ? IntStream.empty()
-                : unread().filter(i -> !keys.get(i).isEmpty() && !column.equals(Column.BY_HEADING.get(keys.get(i))));
+    /// Takes the only column that is full of operating systems, whatever its heading is. Call it once the table is
+    // known
+    /// to list machines, because lists of licences and of updates have such a column too.
+    ///
+    /// @return its heading
+    public Optional<String> findSystems() {
+        int[] found = IntStream.range(0, keys.size())
+                .filter(i -> !keys.get(i).isEmpty() && sample.isFullOfSystems(i))
+                .toArray();
+        if (indexes.containsKey(PRODUCT)
+                || chosen.contains(PRODUCT)
+                || found.length != 1
+                || SystemCells.mayBeOfOtherSystem(header.get(found[0]))) {
+            return Optional.empty();
+        }
+        if (!chosen.contains(PLATFORM)) {
+            indexes.remove(PLATFORM, found[0]);
+        }
+        if (indexes.containsValue(found[0])) {
+            return Optional.empty();
+        }
+        indexes.put(PRODUCT, found[0]);
+        return Optional.of(header.get(found[0]));
     }
 
-    /// Unread columns whose values are systems or builds. They may as well be targets, so the user decides.
+    /// Whether no column shows the version of Windows, and the user has not chosen that.
+    boolean lacksProduct() {
+        return !chosen.contains(PRODUCT) && !sample.namesSystems(index(PRODUCT)) && !sample.namesSystems(index(BUILD));
+    }
+
+    /// The same for the build and its revision.
+    boolean lacksBuild() {
+        return !chosen.contains(BUILD)
+                && index(Column.Other.REVISION) < 0
+                && Stream.of(PRODUCT, BUILD, new Column.OfFact(Fact.OS_BUILD))
+                        .noneMatch(column -> sample.hasRevisions(index(column)));
+    }
+
+    /// Whether the user has mapped the column in this table, or switched it off.
+    boolean isChosen(Column column) {
+        return chosen.contains(column);
+    }
+
+    /// The row without the line breaks with which a spreadsheet wraps the name of a machine, cluster or patch group.
+    public Cells.Line unwrapped(Cells.Line line) {
+        Cells.Line whole = line;
+        for (Column column : OF_NAMES) {
+            int index = index(column);
+            if (line.cell(index).indexOf('\n') >= 0 || line.cell(index).indexOf('\r') >= 0) {
+                List<String> cells = new ArrayList<>(whole.cells());
+                cells.set(index, PlainText.unwrapped(line.cell(index)));
+                whole = new Cells.Line(line.number(), cells, line.struck());
+            }
+        }
+        return whole;
+    }
+
+    Sample sample() {
+        return sample;
+    }
+
+    /// Unread fields of an object whose values are systems or builds. They may as well be targets, so the user decides.
     List<Diagnostic> suggestions() {
         boolean hasBuild = index(new Column.OfFact(Fact.OS_BUILD)) >= 0;
         return Stream.concat(
@@ -268,7 +325,7 @@ public final class Layout {
         return header;
     }
 
-    List<String> ignoredHeadings() {
+    List<String> ignoredHeadings(ColumnChoices choices) {
         List<String> missing = Column.all().stream()
                 .filter(column -> column != Column.Other.RING && !WindowHeadings.isPart(column))
                 .filter(column -> !indexes.containsKey(column) && !keys.contains(Headings.key(column.label())))
@@ -276,7 +333,10 @@ public final class Layout {
                 .toList();
         List<String> ignored = new ArrayList<>();
         for (int i = 0; i < header.size(); i++) {
-            if (!indexes.containsValue(i) && !header.get(i).isEmpty()) {
+            boolean used = choices.use(header.get(i))
+                    .filter(use -> use != ColumnUse.IGNORE)
+                    .isPresent();
+            if (!indexes.containsValue(i) && !header.get(i).isEmpty() && !used) {
                 String key = keys.get(i);
                 Optional<String> meant = key.length() < SUGGESTED_CHARS_MIN
                                 || Column.BY_HEADING.containsKey(key)

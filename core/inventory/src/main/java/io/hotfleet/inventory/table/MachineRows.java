@@ -6,6 +6,7 @@ import io.hotfleet.domain.diagnostic.DiagnosticGroups;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.fleet.Window;
+import io.hotfleet.domain.message.ColumnText;
 import io.hotfleet.domain.message.InputText;
 import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.inventory.FleetInvalid;
@@ -25,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Reads a table that a person keeps, one machine per row.
@@ -34,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 public final class MachineRows {
     private static final Set<String> NO_CLUSTER = Set.of("none", "kein", "keiner", "keins", "standalone");
 
+    private static final Pattern DASH = Pattern.compile("(?i)[-–—]+|n/a");
+
     private record RejectedCells(FactCells.Rejected first, List<String> machines) {}
 
     private final Layout layout;
@@ -41,7 +45,8 @@ public final class MachineRows {
     private final FactCells facts;
     private final OtherRows otherRows;
     private final ExemptCells exemptCells;
-    private final UnreadClusters unreadClusters;
+    private final ColumnReview review;
+    private final NameColumn names;
     private final int nameIndex;
     private final int clusterIndex;
 
@@ -63,13 +68,16 @@ public final class MachineRows {
     public MachineRows(
             Layout layout, int headerLine, boolean canShift, ColumnChoices choices, InventoryFile inventory) {
         layout.requireUniqueHeadings(new Location(inventory.name(), headerLine, ""));
-        layout.ignoredHeadings().forEach(inventory.tally()::unread);
-        layout.suggestions().forEach(inventory::note);
+        layout.findSystems()
+                .ifPresent(heading ->
+                        inventory.tally().remark(ColumnText.SYSTEM_FOUND_BY_CELLS.of(ColumnCells.shortened(heading))));
+        layout.ignoredHeadings(choices).forEach(inventory.tally()::unread);
         this.layout = layout;
         this.windows = new WindowColumns(layout, inventory);
         this.inventory = inventory;
         this.facts = new FactCells(layout, inventory);
-        this.unreadClusters = new UnreadClusters(layout);
+        this.review = new ColumnReview(layout, headerLine, layout.indexes().values(), choices, inventory);
+        this.names = new NameColumn(layout, choices);
         this.nameIndex = layout.index(Column.Other.NAME);
         this.clusterIndex = layout.index(Column.Other.CLUSTER);
 
@@ -88,8 +96,8 @@ public final class MachineRows {
             return;
         }
         inventory.tally().read();
-        String name = NameCell.of(line.cell(nameIndex));
-        if (isLeftOut(name, line.cell(groupIndex)) || isExempt(name, line)) {
+        String name = names.machine(line);
+        if (isLeftOut(name, line.cell(groupIndex)) || review.leavesOut(name, line) || isExempt(name, line)) {
             lose(line);
             return;
         }
@@ -103,23 +111,27 @@ public final class MachineRows {
             cluster = result.exclusion() == null ? cluster(line) : null;
             window = result.exclusion() == null ? windows.read(name, line) : null;
         } catch (FleetInvalid e) {
-            // A column that may restrict the windows must be mapped or ignored, whatever becomes of this row.
-            if (inventory.isStrict() && layout.unreadWindowHeadings().contains(e.path())) {
-                throw e;
-            }
+            // An unread column may be what the row lacks.
+            review.row(name, line, null);
             inventory.tally().refused(name, e.reason());
             lose(line);
             return;
         }
-        if (layout.listsOtherThings()
-                && !seen.add(List.of(name, result, line.cell(clusterIndex), Optional.ofNullable(window)))) {
+        if (result.exclusion() == null) {
+            review.row(name, line, window);
+        }
+        if ((layout.listsOtherThings() || names.listsInstances())
+                && !seen.add(List.of(
+                        name,
+                        result,
+                        line.cell(clusterIndex),
+                        names.listsInstances() ? line.cell(ringIndex) : "",
+                        Optional.ofNullable(window)))) {
             return;
         }
         inventory.machine(name, result.facts(), cluster, window, line.number());
         noteIfLabel(name, line);
-        if (cluster == null && result.exclusion() == null) {
-            unreadClusters.check(name, line);
-        }
+
         if (!line.cell(ringIndex).isEmpty() && !isDash(line.cell(ringIndex)) && result.exclusion() == null) {
             inventory.settings().ring(name, cell(line, ringIndex));
         }
@@ -181,11 +193,16 @@ public final class MachineRows {
         if (!lostNodes.isEmpty()) {
             inventory.rejectLoneNodes(lostNodes);
         }
+        names.question().ifPresent(inventory::ask);
+        review.finish(
+                windows.finish(),
+                (index, cell) -> exemptCells.exempts(index, cell)
+                        || (UpdateResults.isResult(cell) && layout.index(new Column.OfFact(Fact.KB)) >= 0));
         if (inventory.tally().refusedAll() && !inventory.isStrict()) {
-            throw new FleetInvalid(inventory.tally().firstRefused().orElseThrow(), "");
+            throw new FleetInvalid(inventory.tally().firstRefused().orElseThrow(), "")
+                    .asking(inventory.columns().questions());
         }
-        windows.finish();
-        unreadClusters.finish(inventory);
+
         grouped.toList().forEach(inventory::note);
         for (RejectedCells cells : rejected.values()) {
             inventory.note(Diagnostic.of(
@@ -271,7 +288,7 @@ public final class MachineRows {
 
     /// In the columns for the cluster and the window, these mean that the machine has none.
     static boolean isDash(String text) {
-        return text.length() <= 3 && text.matches("(?i)[-–—]+|n/a");
+        return text.length() <= 3 && DASH.matcher(text).matches();
     }
 
     private Value.Scalar cell(Line line, int index) {

@@ -58,7 +58,9 @@ public final class PlainRows {
         }
         if (!windowPartsSeen && layout.windowHeadings().hasWindow()) {
             windowPartsSeen = true;
-            UnreadWindowParts.requireNone(new Line(0, headings), List.of(line), List.of(), choices, inventory);
+            ColumnReview review = new ColumnReview(layout, line.number(), List.of(), choices, inventory);
+            review.row(line.cell(layout.index(Column.Other.NAME)), line, null);
+            review.finish(UnreadWindowParts.ofExport(layout, List.of(), choices, inventory), (index, cell) -> true);
         }
         String name = NameCell.of(line.cell(layout.index(Column.Other.NAME)));
         if (name.isEmpty() || name.equalsIgnoreCase("localhost")) {

@@ -76,6 +76,23 @@ record Sample(List<String> keys, List<Line> lines) {
                 .orElse(0);
     }
 
+    boolean isFullOfSystems(int index) {
+        return values(index).anyMatch(SystemCells::namesWindows)
+                && most(
+                        index,
+                        text -> SystemCells.namesWindows(text) || SystemName.of(text) instanceof SystemName.NotWindows);
+    }
+
+    boolean namesSystems(int index) {
+        return values(index).anyMatch(SystemCells::namesVersion);
+    }
+
+    boolean hasRevisions(int index) {
+        return values(index)
+                .anyMatch(text ->
+                        buildPrecision(text) == 2 || SystemCells.buildIn(text).isPresent());
+    }
+
     int buildPrecision(int index) {
         return values(index).mapToInt(Sample::buildPrecision).max().orElse(0);
     }
@@ -102,11 +119,11 @@ record Sample(List<String> keys, List<Line> lines) {
         return values(index).anyMatch(text -> text.startsWith("10.0.") && buildPrecision(text) > 0);
     }
 
-    private boolean most(int index, Predicate<String> test) {
+    boolean most(int index, Predicate<String> test) {
         return values(index).filter(test).count() * 2 > values(index).count();
     }
 
-    private Stream<String> values(int index) {
+    Stream<String> values(int index) {
         return lines.stream().map(line -> line.cell(index)).filter(text -> !text.isEmpty());
     }
 }

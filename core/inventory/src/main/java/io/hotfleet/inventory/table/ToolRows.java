@@ -287,6 +287,7 @@ public final class ToolRows {
             } else if (text(tool.versions()).matches("[0-9]{5}")) {
                 build = text(tool.versions());
             }
+            build = build == null ? SystemCells.buildIn(system).orElse(null) : build;
             WindowsVersion windows = WindowsVersion.of(
                     build == null ? null : "10.0." + build,
                     null,

@@ -3,17 +3,16 @@ package io.hotfleet.inventory.table;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.fleet.Window;
-import io.hotfleet.domain.message.WindowText;
-import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.document.Headings;
-import io.hotfleet.inventory.document.Location;
 import io.hotfleet.inventory.fact.ValueSpellings;
 import io.hotfleet.inventory.merge.InventoryFile;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// Finds unread cells that may restrict a row's window. Ignoring one would restart the machine outside its agreed
-/// hours, so a strict reading fails until the column is mapped or switched off. Any other reading warns.
+/// hours, so [ColumnReview] asks about the column, and a strict reading fails until that is answered.
 @NullMarked
 public final class UnreadWindowParts {
     public static final Pattern DAY = Pattern.compile(
@@ -41,7 +40,8 @@ public final class UnreadWindowParts {
     private final WindowHeadings headings;
     private final InventoryFile inventory;
     private final int[] suspects;
-    private final Set<Integer> reported = new HashSet<>();
+    private final Set<Integer> named = new TreeSet<>();
+    private final Map<Integer, Integer> restricting = new HashMap<>();
 
     UnreadWindowParts(List<String> header, WindowHeadings headings, IntStream unread, InventoryFile inventory) {
         this.header = header;
@@ -51,20 +51,30 @@ public final class UnreadWindowParts {
     }
 
     /// For the first rows of a tool's export, whose reader takes no window at all.
-    public static void requireNone(
-            Line header, List<Line> rows, Collection<Integer> read, ColumnChoices choices, InventoryFile inventory) {
-        Sample sample = new Sample(header.cells().stream().map(Headings::key).toList(), rows);
+    public static Map<Integer, Integer> ofExport(
+            Layout layout, Collection<Integer> read, ColumnChoices choices, InventoryFile inventory) {
         UnreadWindowParts parts = new UnreadWindowParts(
-                header.cells(),
-                new WindowHeadings(header.cells(), sample, choices),
-                IntStream.range(0, header.cells().size()).filter(i -> !read.contains(i)),
+                layout.header(),
+                new WindowHeadings(layout.header(), layout.sample(), choices),
+                IntStream.range(0, layout.header().size()).filter(i -> !read.contains(i)),
                 inventory);
-        rows.forEach(row -> parts.check(row, null, false));
+        layout.sample().lines().forEach(row -> parts.check(row, null, false));
+        return parts.finish();
+    }
+
+    /// Warns of the columns of which only the heading suggests a window.
+    ///
+    /// @return for each of the others, the first line that it restricts
+    Map<Integer, Integer> finish() {
+        named.stream()
+                .filter(index -> !restricting.containsKey(index))
+                .forEach(
+                        index -> inventory.note(Diagnostic.of(DiagnosticCode.WINDOW_COLUMN_UNREAD, header.get(index))));
+        return restricting;
     }
 
     /// @param window what was read of the row
     /// @param daysAssumed whether it is daily only because the table has no column for the day
-    /// @throws FleetInvalid only in a strict reading
     void check(Line line, @Nullable Window window, boolean daysAssumed) {
         check(line, window, daysAssumed, headings::namesWindow);
     }
@@ -77,19 +87,16 @@ public final class UnreadWindowParts {
     private void check(Line line, @Nullable Window window, boolean daysAssumed, IntPredicate isNamed) {
         for (int index : suspects) {
             String cell = line.cell(index);
-            boolean named = isNamed.test(index);
-            if (cell.isEmpty() || MachineRows.isDash(cell) || (isSwitch(index) && isYes(cell))) {
+            if (restricting.containsKey(index)
+                    || cell.isEmpty()
+                    || MachineRows.isDash(cell)
+                    || (isSwitch(index) && isYes(cell))) {
                 continue;
             }
-            boolean restricts = named ? statesSchedule(index, cell) : narrows(cell, window, daysAssumed);
-            if (restricts && inventory.isStrict()) {
-                String heading = header.get(index);
-                throw new Location(inventory.name(), line.number(), heading)
-                        .invalid(WindowText.PART_UNREAD.of(heading));
-            }
-            if ((named || restricts) && reported.add(index)) {
-                inventory.note(Diagnostic.of(DiagnosticCode.WINDOW_COLUMN_UNREAD, header.get(index))
-                        .in(inventory.name()));
+            if (isNamed.test(index) ? statesSchedule(index, cell) : narrows(cell, window, daysAssumed)) {
+                restricting.put(index, line.number());
+            } else if (isNamed.test(index)) {
+                named.add(index);
             }
         }
     }

@@ -41,7 +41,7 @@ record WindowCells(Map<Other, String> cells) {
     /// Hours in a table without any column for days apply every day. An empty cell in such a column does not say that.
     boolean assumesDaily() {
         String hours = (get(Other.WINDOW) + " " + get(Other.WINDOW_START)).strip();
-        return Stream.of(Other.WINDOW_DAY, Other.WINDOW_WEEK, Other.WINDOW_RECURRENCE)
+        return Stream.of(Other.WINDOW_DAY, Other.WINDOW_WEEK, Other.WINDOW_RECURRENCE, Other.WINDOW_OFFSET)
                         .noneMatch(cells::containsKey)
                 && !DATE.matcher(hours).find()
                 && !UnreadWindowParts.DAY.matcher(hours).find()
@@ -55,16 +55,23 @@ record WindowCells(Map<Other, String> cells) {
                 .replaceFirst("(?i)^(all|every|each|any|weekly|alle|jede)( weeks?| wochen?)?$", "")
                 .replaceFirst("(?i)^(?:(?:w|wk|week|woche)[. _-]*)?([0-9](?:\\W+[0-9])*)$", "week $1")
                 .replaceFirst("(?i) (week|woche)$", "");
-        String offset = get(Other.WINDOW_OFFSET).isEmpty() ? "" : "offset" + get(Other.WINDOW_OFFSET);
         String rest = isComplete()
                 ? get(Other.WINDOW)
-                : String.join(" ", get(Other.WINDOW_DAY), offset, get(Other.WINDOW), times());
+                : String.join(" ", get(Other.WINDOW_DAY), offset(), get(Other.WINDOW), times());
         if (!get(Other.WINDOW_START).isEmpty()) {
             recurrence = recurrence.replaceFirst(" effective .*", "");
         }
         return String.join(" ", assumesDaily() ? "daily" : recurrence, week, rest)
                 .strip()
                 .replaceAll(" +", " ");
+    }
+
+    /// In a table without days, it counts from Patch Tuesday.
+    private String offset() {
+        String days = get(Other.WINDOW_OFFSET).replaceFirst("(?i)^(pt|[tdj])? ?\\+ ?", "");
+        boolean hasDays = cells.containsKey(Other.WINDOW_DAY) || cells.containsKey(Other.WINDOW_RECURRENCE);
+        String prefix = hasDays ? "offset" : "patch-tuesday+";
+        return days.isEmpty() ? "" : prefix + days;
     }
 
     boolean isReadable() {
@@ -127,7 +134,7 @@ record WindowCells(Map<Other, String> cells) {
         return cells.size() > 1 && parsed(get(Other.WINDOW)).isPresent();
     }
 
-    private static Optional<Window> parsed(String text) {
+    static Optional<Window> parsed(String text) {
         try {
             return Optional.of(Window.parse(text)).filter(window -> window.name() == null);
         } catch (IllegalArgumentException e) {
@@ -136,7 +143,7 @@ record WindowCells(Map<Other, String> cells) {
     }
 
     /// A workbook stores a time as a fraction of a day. 0.30 is a time with a dot.
-    private static String time(String text) {
+    static String time(String text) {
         return text.matches("0\\.(5|[27]5|[0-9]{3,20})|[0-9]\\.[0-9]{1,20}E-[0-9]")
                 ? LocalTime.MIDNIGHT
                         .plusMinutes(Math.round(Double.parseDouble(text) * 1_440))

@@ -105,8 +105,12 @@ final class WindowColumns {
         }
     }
 
-    void finish() {
+    /// Returns the unread columns that restrict a window, each with its first such line.
+    Map<Integer, Integer> finish() {
         warnings.toList().forEach(inventory::note);
+        Map<Integer, Integer> restricting = new HashMap<>(unread.finish());
+        restricting.putAll(ringNames.finish());
+        return restricting;
     }
 
     private Reading remembered(Line line) {
@@ -137,14 +141,22 @@ final class WindowColumns {
                         Other.WINDOW_RECURRENCE,
                         Other.WINDOW_START,
                         Other.WINDOW_WEEK,
-                        Other.WINDOW_END)
+                        Other.WINDOW_END,
+                        Other.WINDOW_OFFSET)
                 .filter(part -> !cell(line, part).isEmpty())
                 .findFirst()
                 .orElse(null);
         if (first == null) {
             return cell(line, Other.ZONE).isEmpty() ? NONE : new Reading(null, unusedZone(), false);
         }
-        written.computeIfPresent(Other.WINDOW_LENGTH, (part, cell) -> length(line));
+        String minutes = cell(line, Other.WINDOW_LENGTH_MINUTES);
+        written.computeIfPresent(
+                Other.WINDOW_LENGTH, (part, cell) -> minutes.isEmpty() ? length(line) : cell + "h" + minutes + "m");
+        if (parts.contains(Other.WINDOW_START_MINUTE)) {
+            String minute = cell(line, Other.WINDOW_START_MINUTE);
+            written.put(
+                    Other.WINDOW_START, cell(line, Other.WINDOW_START) + (minute.length() == 1 ? ":0" : ":") + minute);
+        }
         WindowCells cells = new WindowCells(written);
         Window window;
         try {
@@ -230,7 +242,7 @@ final class WindowColumns {
         }
         String heading = Headings.key(heading(Other.WINDOW_LENGTH));
         boolean inHours = heading.matches(".*((?<!t)h|hrs|hours|std|stunden)");
-        if (heading.matches(".*min(s|utes|uten)?")
+        if (heading.matches(".*min(s|utes|uten)?|minute.*")
                 || (!inHours && cell(line, Other.WINDOW_RECURRENCE).startsWith("Occurs "))) {
             return text + "m";
         }

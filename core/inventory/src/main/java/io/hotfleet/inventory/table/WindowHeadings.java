@@ -58,13 +58,15 @@ final class WindowHeadings {
         this.keys = header.stream()
                 .map(heading -> {
                     Matcher zoned = WITH_ZONE.matcher(heading);
-                    return choices.ignores(heading) ? "" : Headings.key(zoned.matches() ? zoned.group(1) : heading);
+                    return choices.overrides(heading) ? "" : Headings.key(zoned.matches() ? zoned.group(1) : heading);
                 })
                 .toList();
     }
 
     static boolean isPart(Column column) {
-        return column != Other.WINDOW && PARTS.containsKey(column);
+        return (column != Other.WINDOW && PARTS.containsKey(column))
+                || column == Other.WINDOW_START_MINUTE
+                || column == Other.WINDOW_LENGTH_MINUTES;
     }
 
     /// The zone that a heading names; empty if it names none.
@@ -112,10 +114,15 @@ final class WindowHeadings {
 
     /// Those of the unread columns that the user has not switched off, and that look like part of a window.
     IntStream suspects(IntStream unread) {
-        return unread.filter(i -> !keys.get(i).isEmpty() && (hasWindow || !isOff()))
-                .filter(i -> !OF_OTHER_WORK.matcher(keys.get(i)).matches())
-                .filter(i -> PARTS.keySet().stream().noneMatch(part -> choices.isOff(part) && fits(part, i)))
-                .filter(i -> namesWindow(i) || any(i, SCHEDULE_VALUE));
+        return unread.filter(i -> mayBePart(i) && (namesWindow(i) || any(i, SCHEDULE_VALUE)));
+    }
+
+    /// False if the user has switched the column off, or its heading is about other work.
+    boolean mayBePart(int index) {
+        return !keys.get(index).isEmpty()
+                && (hasWindow || !isOff())
+                && !OF_OTHER_WORK.matcher(keys.get(index)).matches()
+                && PARTS.keySet().stream().noneMatch(part -> choices.isOff(part) && fits(part, index));
     }
 
     boolean hasWindow() {

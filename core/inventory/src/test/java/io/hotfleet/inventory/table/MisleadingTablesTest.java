@@ -138,14 +138,14 @@ class MisleadingTablesTest {
         "HA group, sql, ignore=HA group, false",
         "HA group, sql, cluster=, false"
     })
-    void unreadColumnOfClustersIsAWarning(String heading, String value, String choice, boolean warns) {
+    void unreadColumnOfClustersIsAQuestion(String heading, String value, String choice, boolean warns) {
         String table = "Name,OS,%s\na1,WS2025,%2$s\na2,WS2025,%2$s\nb1,WS2025,\n".formatted(heading, value);
 
         assertThat(read("t.csv", table, Stream.ofNullable(choice).toArray(String[]::new))
                         .diagnostics())
-                .filteredOn(warning -> warning.code() == DiagnosticCode.CLUSTER_COLUMN_UNREAD)
-                .flatMap(Diagnostic::machines)
-                .isEqualTo(warns ? List.of("a1", "a2") : List.of());
+                .filteredOn(warning -> warning.code() == DiagnosticCode.COLUMN_QUESTION)
+                .allMatch(warning -> warning.text().contains("(a1 + a2)"))
+                .hasSize(warns ? 1 : 0);
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.ClusteredRole;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.topology.MachineSpec;
@@ -65,7 +66,7 @@ final class DeclaredMembers {
         this.schedules = new NamedSchedules(membership.definition().policy());
         this.ringWindows = new RingWindows(membership.definition().policy());
         this.keepsOwnWindows = !declared.isPartial()
-                && before.tables() != null
+                && TableChoices.areStated(before.tables())
                 && before.windowsOfRings()
                         .equals(membership.definition().policy().windowsOfRings());
     }

@@ -2,6 +2,7 @@ package io.hotfleet.planner.registry;
 
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.planner.topology.StatedCluster;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ final class RingWindows {
     private final int rest;
 
     RingWindows(Policy policy) {
-        windows = policy.tables() == null ? List.of() : new ArrayList<>(policy.windowsOfRings());
+        windows = TableChoices.areStated(policy.tables()) ? new ArrayList<>(policy.windowsOfRings()) : List.of();
         for (int ring = 0; ring < windows.size(); ring++) {
             for (String name :
                     Objects.requireNonNullElse(policy.rings().get(ring).assigned(), List.<String>of())) {

@@ -6,6 +6,7 @@ import io.hotfleet.assessment.InstalledBuilds;
 import io.hotfleet.assessment.InstallerWarnings;
 import io.hotfleet.assessment.PatchLevels;
 import io.hotfleet.domain.InvalidInput;
+import io.hotfleet.domain.ShellCommand;
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.apply.PaceOption;
 import io.hotfleet.domain.apply.SetupProposal;
@@ -15,6 +16,7 @@ import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
+import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.FailureGate;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.NamePatterns;
@@ -22,6 +24,7 @@ import io.hotfleet.domain.fleet.Pace;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.ScheduleText;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.SetupText;
@@ -35,7 +38,7 @@ import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.reader.TableSurvey;
 import io.hotfleet.inventory.setup.FleetText;
-import io.hotfleet.inventory.table.Column;
+import io.hotfleet.inventory.table.ColumnChoices;
 import io.hotfleet.rehearsal.FleetPaces;
 import io.hotfleet.windows.HostName;
 import io.hotfleet.windows.MachineRole;
@@ -49,6 +52,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -113,7 +117,7 @@ public record FleetSetup(
             Fleet fleet,
             List<Message> notes,
             List<Diagnostic> alerts,
-            boolean ringsDelay) {
+            int delayed) {
         int losing() {
             return alerts.stream()
                     .filter(alert -> alert.code() == DiagnosticCode.RINGS_LOSE_RELEASES)
@@ -124,6 +128,11 @@ public record FleetSetup(
 
     /// @throws InvalidInput if an answer is not acceptable
     public SetupProposal propose(List<Source> files, Context context) {
+        return propose(files, context, question -> false);
+    }
+
+    /// @param accepts sees each question about a column, and returns whether to give its proposed answer
+    public SetupProposal propose(List<Source> files, Context context, Predicate<ColumnQuestion> accepts) {
         checkAnswers();
         boolean hasFleetFile = files.stream().anyMatch(TableSurvey::isFleetFile);
         Optional<Policy> live = hasFleetFile ? Optional.empty() : context.live().apply(fleet);
@@ -143,7 +152,18 @@ public record FleetSetup(
             problem = reading.problem();
         } catch (FleetInvalid e) {
             // The user has never seen the fleet file with which the tables of a new fleet are read.
-            problem = isNew ? String.valueOf(e.getMessage()).replaceAll("fleet\\.yaml:[0-9]+: ", "") : e.getMessage();
+            problem = isNew ? e.withoutQuestions().replaceAll("fleet\\.yaml:[0-9]+: ", "") : e.withoutQuestions();
+        }
+        // One at a time, because an answer can settle or change the other questions.
+        for (ColumnQuestion question : reading.questions()) {
+            if (accepts.test(question) && !Source.choices(files).containsAll(question.proposed())) {
+                return propose(
+                        files.stream()
+                                .map(file -> file.with(question.proposed()))
+                                .toList(),
+                        context,
+                        accepts);
+            }
         }
         List<String> controllers = tables == null ? List.of() : controllers(tables);
         ScheduledRings scheduled = tables != null && isNew
@@ -168,10 +188,15 @@ public record FleetSetup(
                         new ScheduledRings.Draft(policy, base.draft().notes()), scheduled, tables, reading, context);
             }
         }
+        List<Message> notes = new ArrayList<>();
+        if (written != null && tables != null && scheduled != null) {
+            notes.addAll(written.notes());
+            costOfOwnRings(written, scheduled, tables, reading, context).ifPresent(notes::add);
+        }
         Fleet result = written == null ? tables : written.fleet();
         return new SetupProposal(
                 columns.stream().map(FleetSetup::shown).toList(),
-                Column.all().stream().map(Column::label).toList(),
+                ColumnChoices.labels(),
                 reading.choices(),
                 problem,
                 hasFleetFile && tables != null ? tables.name() : null,
@@ -186,9 +211,23 @@ public record FleetSetup(
                 controllers,
                 written == null ? null : written.text(),
                 reading.omissions(tables),
-                written == null ? List.of() : written.notes(),
+                notes,
                 written == null ? List.of() : warnings(written, context),
-                options);
+                options,
+                reading.questions(),
+                scheduled != null && scheduled.sharesRings());
+    }
+
+    /// Where the set-up departs from the user's groups, what a ring for each would cost.
+    private Optional<Message> costOfOwnRings(
+            Written chosen, ScheduledRings scheduled, Fleet tables, TableReading reading, Context context) {
+        List<String> order = scheduled.declinedOrder(chosen.draft());
+        if (order.isEmpty() || tables.machines().size() > PLANNED_MACHINES_MAX) {
+            return Optional.empty();
+        }
+        Written other = written(scheduled.inOrder(order).getLast(), scheduled, tables, reading, context);
+        return Optional.of(SetupText.OWN_RINGS_COST.of(
+                ShellCommand.local().word(String.join(",", order)), other.delayed(), other.losing(), chosen.losing()));
     }
 
     private static SetupProposal.TableColumn shown(TableSurvey.Found column) {
@@ -203,7 +242,11 @@ public record FleetSetup(
         return PROTECTED
                 .with(PolicySetting.ZONE, zone)
                 .with(PolicySetting.APPROVAL_REQUIRED, approval)
-                .with(PolicySetting.TABLES, tables.statedPolicy().tables());
+                .with(
+                        PolicySetting.TABLES,
+                        Optional.ofNullable(tables.statedPolicy().tables())
+                                .map(choices -> choices.with(TableFindings.NONE))
+                                .orElse(null));
     }
 
     /// Of the drafts in whose plan no ring or batch costs a server its window, takes the first that loses
@@ -219,7 +262,7 @@ public record FleetSetup(
         Written best = null;
         for (ScheduledRings.Draft draft : drafts) {
             Written written = written(draft, scheduled, tables, reading, context);
-            if (!written.ringsDelay() || (best == null && draft.equals(drafts.getLast()))) {
+            if (written.delayed() == 0 || (best == null && draft.equals(drafts.getLast()))) {
                 best = best == null || written.losing() < best.losing() ? written : best;
                 if (best.losing() == 0) {
                     break;
@@ -237,11 +280,11 @@ public record FleetSetup(
         notes.addAll(draft.notes());
         if (result.machines().size() > PLANNED_MACHINES_MAX) {
             notes.add(SetupText.SCHEDULE_NOT_COMPARED.of(PLANNED_MACHINES_MAX));
-            return new Written(draft, text, result, notes, List.of(), false);
+            return new Written(draft, text, result, notes, List.of(), 0);
         }
         ScheduleCheck check = new ScheduleCheck(result, context.month(), context.vendor());
         notes.addAll(check.notes());
-        return new Written(draft, text, result, notes, check.alerts(), check.ringsDelay());
+        return new Written(draft, text, result, notes, check.alerts(), check.delayedByRings());
     }
 
     /// The members of patch groups stay in the tables, and are not copied into the file.

@@ -6,17 +6,21 @@ import io.hotfleet.domain.NaturalOrder;
 import io.hotfleet.domain.apply.SetupProposal.PatchGroup;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.merge.RingCells;
+import io.hotfleet.inventory.table.OrderCells;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /// The patch groups that the cells of a column name, and what their names say about them.
 final class PatchGroups {
     private static final int GROUPS_MAX = 20;
+    private static final int RING_NAME_CHARS_MAX = 40;
     private static final Pattern TEST = Pattern.compile("(?<![a-z])(test|tst|dev(?!ice)|entw|lab(?![a-z])|sandbox)");
     private static final Pattern TRIAL =
             Pattern.compile("(?<![a-z])(qa|qs|uat|stag(ing|e$)|abnahme|(pre|non|vor).?prod)");
@@ -26,7 +30,8 @@ final class PatchGroups {
 
     private PatchGroups() {}
 
-    /// Test groups first, and critical and exempt ones last. Cells are one group if [Names] says that they are the
+    /// Test groups first, then by their numbers, or else critical and exempt ones last.
+    /// Cells are one group if [Names] says that they are the
     /// same. A cell that is no name is left to the merge, whose message has its row.
     static List<PatchGroup> of(Map<String, Integer> cells) {
         Map<String, PatchGroup> groups = new LinkedHashMap<>();
@@ -45,9 +50,36 @@ final class PatchGroups {
         List<String> written = groups.values().stream().map(PatchGroup::name).toList();
         groups.replaceAll((key, group) -> new PatchGroup(RingCells.ringName(group.name(), written), group.machines()));
         return groups.values().stream()
-                .sorted(Comparator.<PatchGroup>comparingInt(group -> rank(group.name()))
-                        .thenComparing(PatchGroup::name, NaturalOrder::compare))
+                .sorted(Comparator.comparing(
+                        PatchGroup::name,
+                        order(groups.values().stream().map(PatchGroup::name).toList())))
                 .toList();
+    }
+
+    private static Comparator<String> order(List<String> groups) {
+        Comparator<String> byKind = Comparator.comparingInt(PatchGroups::rank).thenComparing(NaturalOrder::compare);
+        return areNumbered(groups)
+                ? Comparator.<String, Boolean>comparing(group -> !isPilot(group))
+                        .thenComparingInt(OrderCells::number)
+                        .thenComparing(byKind)
+                : byKind;
+    }
+
+    /// Whether each production group has a number of its own.
+    static boolean areNumbered(Collection<String> groups) {
+        List<Integer> numbers = groups.stream()
+                .filter(group -> !isPilot(group))
+                .map(OrderCells::number)
+                .toList();
+        return !numbers.contains(-1) && Set.copyOf(numbers).size() == numbers.size() && numbers.size() > 1;
+    }
+
+    /// The name of a ring that these groups share. That of one group would mislabel the servers of the others.
+    static String ringName(List<String> groups) {
+        String all = String.join("+", groups);
+        String abridged = groups.getFirst() + "+" + (groups.size() - 1) + "-more";
+        String name = groups.size() == 1 || all.length() <= RING_NAME_CHARS_MAX ? all : abridged;
+        return Names.isValid(name) ? name : groups.getFirst();
     }
 
     /// The groups in the user's order; empty if there is none.

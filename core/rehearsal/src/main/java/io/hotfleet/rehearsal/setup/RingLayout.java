@@ -70,7 +70,7 @@ final class RingLayout {
         static final Batches ONE = new Batches(1, 0);
     }
 
-    /// A future ring. It is named after the group of its first slot.
+    /// A future ring. Its first slot is that of its largest group.
     record Stage(List<Slot> slots, boolean pilot, int soakMinutes, Batches batches) {
         String name() {
             return slots.getFirst().group();

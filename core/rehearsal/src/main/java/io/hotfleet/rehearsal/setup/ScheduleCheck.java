@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,8 @@ final class ScheduleCheck {
                 List.of());
         release = RingLayout.release(month);
         machines = fleet.machines().stream().collect(Collectors.toMap(Machine::name, machine -> machine));
-        grouped = fleet.related();
+        grouped = new HashSet<>(fleet.related());
+        policy.orders().forEach(order -> grouped.addAll(order.then()));
         soaked = new long[policy.rings().size()];
         for (Entry entry : plan.timed()) {
             int ring = ring(entry);
@@ -113,9 +115,12 @@ final class ScheduleCheck {
         return RingLayout.usable(window, ready).start();
     }
 
-    /// Whether a ring or a batch costs a server its window, apart from the pilots.
-    boolean ringsDelay() {
-        return delays.keySet().stream().anyMatch(delay -> delay.reason() == SetupText.BECAUSE_OF_ORDER);
+    /// How many servers a ring or a batch costs their window, apart from the pilots.
+    int delayedByRings() {
+        return delays.entrySet().stream()
+                .filter(delay -> delay.getKey().reason() == SetupText.BECAUSE_OF_ORDER)
+                .mapToInt(delay -> delay.getValue().size())
+                .sum();
     }
 
     /// The warning of a policy that loses releases.

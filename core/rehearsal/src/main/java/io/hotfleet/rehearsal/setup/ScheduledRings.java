@@ -112,9 +112,34 @@ final class ScheduledRings {
                 : orderOf(derived().getFirst());
     }
 
-    /// Whether the user has chosen another order than the windows give.
+    /// Whether the user has chosen other rings than the windows give.
     boolean isReordered() {
-        return !answers.rings().isEmpty() && !order().equals(orderOf(derived().getFirst()));
+        return !answers.rings().isEmpty()
+                && (sharesRings() || !order().equals(orderOf(derived().getFirst())));
+    }
+
+    boolean sharesRings() {
+        return hasGroups()
+                && derived().getFirst().stream()
+                        .anyMatch(stage -> groupsOf(stage).size() > 1);
+    }
+
+    /// The groups as the user would expect their rings; empty if the draft has these, or the user has chosen others.
+    List<String> declinedOrder(Draft draft) {
+        List<String> expected = PatchGroups.areNumbered(members.keySet()) ? List.copyOf(members.keySet()) : order();
+        List<String> rings = draft.policy().rings().stream()
+                .map(Policy.Ring::name)
+                .filter(members::containsKey)
+                .toList();
+        return rings.equals(expected) || !answers.rings().isEmpty() ? List.of() : expected;
+    }
+
+    /// The policies with a ring for each group.
+    List<Draft> inOrder(List<String> order) {
+        return layout.ordered(groups(order, true)).stream()
+                .map(this::ofPatchGroups)
+                .distinct()
+                .toList();
     }
 
     /// The policies to try, the most careful one first.
@@ -122,8 +147,9 @@ final class ScheduledRings {
         if (members.isEmpty()) {
             return withoutPatchGroups();
         }
-        return (isReordered() ? layout.ordered(groups(order(), true)) : derived())
-                .stream().map(this::ofPatchGroups).distinct().toList();
+        return isReordered()
+                ? inOrder(order())
+                : derived().stream().map(this::ofPatchGroups).distinct().toList();
     }
 
     /// Pilots get a weeknight at the prompt pace, so sharing the earliest window must not make a whole role pilots.
@@ -136,11 +162,18 @@ final class ScheduledRings {
     }
 
     private List<String> orderOf(List<Stage> stages) {
-        return stages.stream()
-                .flatMap(stage -> stage.slots().stream())
-                .filter(slot -> slot.main() && members.containsKey(slot.group()))
-                .map(Slot::group)
+        return stages.stream().flatMap(stage -> groupsOf(stage).stream()).toList();
+    }
+
+    private List<String> groupsOf(Stage stage) {
+        return members.keySet().stream()
+                .filter(group -> stage.slots().stream()
+                        .anyMatch(slot -> slot.main() && slot.group().equals(group)))
                 .toList();
+    }
+
+    private String name(Stage stage) {
+        return groupsOf(stage).size() > 1 ? PatchGroups.ringName(groupsOf(stage)) : stage.name();
     }
 
     private List<List<Stage>> derived() {
@@ -265,28 +298,29 @@ final class ScheduledRings {
                 .filter(group -> UnreadWindowParts.DAY.matcher(group).find()
                         && common(group).isEmpty())
                 .forEach(group -> notes.add(SetupText.GROUP_NAMES_DAY.of(group)));
-        Map<String, String> ringOfGroup = new HashMap<>(Map.of(others, broad.name()));
+        Map<String, String> ringOfGroup = new HashMap<>(Map.of(others, name(broad)));
         stages.forEach(stage ->
-                stage.slots().stream().filter(Slot::main).forEach(slot -> ringOfGroup.put(slot.group(), stage.name())));
+                stage.slots().stream().filter(Slot::main).forEach(slot -> ringOfGroup.put(slot.group(), name(stage))));
         for (Stage stage : stages) {
             for (Slot slot : stage.slots()) {
                 String group = slot.group().equals(others) ? null : slot.group();
-                if (!stage.name().equals(ringOfGroup.get(slot.group()))) {
-                    moved.addFirst(new OtherRing(group, text(slot), stage.name()));
+                if (!name(stage).equals(ringOfGroup.get(slot.group()))) {
+                    moved.addFirst(new OtherRing(group, text(slot), name(stage)));
                     notes.add(SetupText.WINDOW_IN_OTHER_RING.of(
-                            Window.of(slot.window()).words(), stage.name(), ChangeWords.names(slot.machines())));
+                            Window.of(slot.window()).words(), name(stage), ChangeWords.names(slot.machines())));
                 } else if (group == null) {
-                    notes.add(SetupText.UNGROUPED_JOIN.of(stage.name(), ChangeWords.names(slot.machines())));
-                } else if (slot.main() && !group.equals(stage.name())) {
-                    moved.add(new OtherRing(group, null, stage.name()));
-                    notes.add(SetupText.GROUP_SHARES_RING.of(group, stage.name()));
+                    notes.add(SetupText.UNGROUPED_JOIN.of(name(stage), ChangeWords.names(slot.machines())));
+                } else if (slot.main() && !group.equals(name(stage))) {
+                    moved.add(new OtherRing(group, null, name(stage)));
                 }
+            }
+            if (groupsOf(stage).size() > 1) {
+                notes.add(SetupText.GROUPS_SHARE_RING.of(String.join(", ", groupsOf(stage)), name(stage)));
             }
         }
         List<Policy.Ring> rings = stages.stream()
                 .map(stage -> ring(stage, stage.equals(broad), List.of()))
-                .map(ring -> ring.sharePercent() == 0
-                                && ring.name().equals(production.getFirst().name())
+                .map(ring -> ring.sharePercent() == 0 && ring.name().equals(name(production.getFirst()))
                         ? ring.withoutPilots()
                         : ring)
                 .toList();
@@ -354,10 +388,10 @@ final class ScheduledRings {
                 .toList();
     }
 
-    private static Policy.Ring ring(Stage stage, boolean broad, List<String> names) {
+    private Policy.Ring ring(Stage stage, boolean broad, List<String> names) {
         boolean batched = stage.batches().count() > 1;
         return new Policy.Ring(
-                stage.name(),
+                name(stage),
                 broad ? 100 : 0,
                 stage.soakMinutes(),
                 names,
@@ -378,7 +412,7 @@ final class ScheduledRings {
                     .or(() -> Optional.of(stage.slots().getFirst())
                             .filter(main -> common(main.group()).isPresent()
                                     || main.machines().size() * 2 > stage.machines()))
-                    .ifPresent(slot -> windows.put(stage.name(), text(slot)));
+                    .ifPresent(slot -> windows.put(name(stage), text(slot)));
         }
         return windows;
     }

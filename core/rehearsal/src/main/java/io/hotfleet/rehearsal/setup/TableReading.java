@@ -12,9 +12,12 @@ import io.hotfleet.domain.apply.SetupProposal.Omission;
 import io.hotfleet.domain.apply.SetupProposal.PatchGroup;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.fleet.ColumnQuestion;
+import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.domain.vendor.VendorData;
@@ -52,6 +55,7 @@ final class TableReading {
     private final Function<String, Policy> live;
     private final List<String> choices;
     private final Map<String, Message> doubts = new LinkedHashMap<>();
+    private List<ColumnQuestion> questions = List.of();
 
     /// @param live returns [Policy#DEFAULT] for a fleet that does not exist
     TableReading(List<Source> files, VendorData vendor, Function<String, Policy> live) {
@@ -78,7 +82,8 @@ final class TableReading {
                 .forEach(ring -> choices.add(KEEP + GROUP + ring));
         if (!ColumnChoices.of(selection()).isChosen(Column.Other.RING)) {
             columns.stream()
-                    .filter(column -> column.meaning().isEmpty() && ColumnChoices.namesPatchGroups(column.heading()))
+                    .filter(column -> List.of("", ColumnUse.CONFIRM.label()).contains(column.meaning())
+                            && ColumnChoices.namesPatchGroups(column.heading()))
                     .findFirst()
                     .ifPresent(column -> choices.add(RING + "=" + (readsGroups.apply(column) ? column.heading() : "")));
         }
@@ -123,6 +128,7 @@ final class TableReading {
             known = doubts.size();
             try {
                 fleet = read(fleetFile);
+                ask(TableFindings.of(fleet.statedPolicy().tables()).questions());
                 fleet.machines().stream()
                         .filter(machine -> machine.facts().isProductOpen())
                         .forEach(machine -> doubts.put(
@@ -131,6 +137,7 @@ final class TableReading {
                                         ? SetupText.EDITION_2022_OPEN.of()
                                         : SetupText.PRODUCT_OPEN.of(machine.name())));
             } catch (FleetInvalid e) {
+                ask(e.questions());
                 if (doubts.isEmpty() && e.doubts().isEmpty()) {
                     throw e;
                 }
@@ -140,6 +147,15 @@ final class TableReading {
                 && doubts.size() <= DOUBTS_MAX
                 && doubts.keySet().stream().allMatch(TableChoices.ENTRY.asMatchPredicate()));
         return fleet;
+    }
+
+    /// Only the first reading has all rows.
+    private void ask(List<ColumnQuestion> found) {
+        questions = doubts.isEmpty() ? found : questions;
+    }
+
+    List<ColumnQuestion> questions() {
+        return questions;
     }
 
     Fleet read(@Nullable String fleetFile) {

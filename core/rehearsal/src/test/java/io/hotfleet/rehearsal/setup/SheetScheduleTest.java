@@ -74,7 +74,7 @@ class SheetScheduleTest {
         assertThat(List.of(starts.get("a1"), starts.get("b1"), starts.get("c1")))
                 .allMatch(start -> start.startsWith("15T2"));
         assertThat(starts.get("b1")).isGreaterThan(starts.get("a1"));
-        assertThat(notes(table)).anyMatch(note -> note.startsWith("The patch group C joins the ring B"));
+        assertThat(notes(table)).anyMatch(note -> note.startsWith("The patch groups B, C share the ring B+C"));
     }
 
     @Test

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class MonthlyCsv {
     private static final String HEADER =
             "month,final,name,cluster,ring,product,state,kb,confirmed,patchedAt,daysExposed,atMost,due,late,restarts,installed,"
-                    + "missing,missingSince,missingOutOfBand,missingOthers,searched,cvesClosed,approvers,references,tickets,exceptions,joined,left,otherDaysExposed,overdue,lapseMinutes\r\n";
+                    + "missing,missingSince,missingOutOfBand,missingOthers,searched,cvesClosed,approvers,references,tickets,exceptions,joined,left,otherDaysExposed,overdue,lapseMinutes,patchGroup\r\n";
 
     private MonthlyCsv() {}
 
@@ -68,7 +68,8 @@ final class MonthlyCsv {
                             one.left(),
                             exposure.otherDays(),
                             joined(exposure.overdue().stream()),
-                            exposure.lapseMinutes())
+                            exposure.lapseMinutes(),
+                            one.patchGroup())
                     .map(value -> CsvField.of(Objects.toString(value, "")))
                     .collect(Collectors.joining(",", "", "\r\n")));
         }

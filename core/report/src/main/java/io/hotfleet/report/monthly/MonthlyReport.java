@@ -55,6 +55,7 @@ public record MonthlyReport(
             String name,
             @Nullable String cluster,
             @Nullable String ring,
+            @Nullable String patchGroup,
             String product,
             MonthlyState state,
             @Nullable String kb,

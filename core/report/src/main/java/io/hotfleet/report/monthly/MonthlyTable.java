@@ -2,6 +2,7 @@ package io.hotfleet.report.monthly;
 
 import static io.hotfleet.report.wording.Language.tr;
 
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyCve;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyMachine;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyMissing;
@@ -97,7 +98,7 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
                         .sorted(WORST_FIRST)
                         .map(one -> row(
                                 one.name(),
-                                one.ring(),
+                                TableFindings.label(one.patchGroup(), one.ring()),
                                 switch (one.state()) {
                                     case PATCHED ->
                                         one.missing().others().isEmpty() ? tr("patched") : tr("partly patched");

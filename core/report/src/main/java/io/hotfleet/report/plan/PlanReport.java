@@ -28,7 +28,7 @@ import org.jspecify.annotations.NullMarked;
 public final class PlanReport {
 
     private static final String CSV_HEADER =
-            "name,cluster,ring,product,action,kb,restart,start,end,zone,localStart,localEnd,night,rollout,awaitsApproval,held,reason,others,missedDeadline,lateCause\r\n";
+            "name,cluster,ring,product,action,kb,restart,start,end,zone,localStart,localEnd,night,rollout,awaitsApproval,held,reason,others,missedDeadline,lateCause,patchGroup\r\n";
 
     private static final int TEXT_ROWS_MAX = 200;
     private static final int PAGE_ROWS_MAX = 2_000;
@@ -109,7 +109,8 @@ public final class PlanReport {
                             entry.reason(),
                             String.join(" ", entry.others()),
                             late == null ? null : late.due(),
-                            late == null ? null : late.cause())
+                            late == null ? null : late.cause(),
+                            plan.patchGroups().get(entry.name()))
                     .map(value -> CsvField.of(Objects.toString(value, "")))
                     .collect(Collectors.joining(",", "", "\r\n")));
         }

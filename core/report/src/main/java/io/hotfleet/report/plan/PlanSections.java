@@ -175,7 +175,7 @@ record PlanSections(UpdatePlan plan) {
                 plan.timed(),
                 entry -> Row.of(
                         entry.name(),
-                        entry.ring(),
+                        plan.ringLabel(entry),
                         update(entry),
                         entry.restart() ? tr("yes") : tr("no"),
                         span(entry.localStart(), entry.localEnd()),

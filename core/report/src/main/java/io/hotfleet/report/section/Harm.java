@@ -60,6 +60,8 @@ enum Harm {
                     WINDOW_UNREAD,
                     WINDOW_COLUMN_UNREAD,
                     CLUSTER_COLUMN_UNREAD,
+                    COLUMN_QUESTION,
+                    REMARKS_NOT_FOLLOWED,
                     NODE_NOT_UP,
                     NODE_NOT_UP_WITHOUT_VOTE,
                     NODES_EXCLUDED,

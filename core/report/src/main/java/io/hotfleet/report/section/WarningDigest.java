@@ -3,7 +3,6 @@ package io.hotfleet.report.section;
 import static io.hotfleet.report.wording.Language.tr;
 
 import io.hotfleet.domain.diagnostic.Diagnostic;
-import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.report.wording.Language;
 import io.hotfleet.report.wording.WarningCodes;
 import io.hotfleet.report.wording.Words;
@@ -51,7 +50,11 @@ public record WarningDigest(List<String> lines, boolean complete) {
 
     /// The argument in which warnings with one code must agree to share a line.
     private static String distinction(Diagnostic diagnostic) {
-        return diagnostic.code() == DiagnosticCode.ROWS_LEFT_OUT ? "reason" : "issue";
+        return switch (diagnostic.code()) {
+            case ROWS_LEFT_OUT -> "reason";
+            case COLUMN_QUESTION -> "question";
+            default -> "issue";
+        };
     }
 
     /// @param english the warnings, of which some may have no diagnostic

@@ -181,6 +181,49 @@ class SetupAndChoresTest {
         assertThat(page.innerText("#freezes")).contains("year-end", "06.01.2099");
     }
 
+    @Test
+    void questionsAboutColumnsStayListedUntilTheyAreAnswered(Visitor visitor, @TempDir Path folder) throws IOException {
+        Path table = Files.writeString(folder.resolve("servers.csv"), """
+        Server,OS,Patch group,Night,Agreed,Status,Remarks <b>
+        t1,Win2019,0 Test,Wed,20:00-23:00,Active,
+        a1,Win2019,1 A,3rd Sat,20:00-04:00,Active,Partner of a2
+        a2,Win2019,1 A,3rd Sat,20:00-04:00,Active,
+        b1,Win2019,2 B,3rd Sun,01:00-05:00,Active,
+        b2,Win2019,2 B,3rd Sun,01:00-05:00,Planned,
+        """);
+        Page page = visitor.signedIn("operator", new NewContextOptions().setLocale("de-DE"));
+        upload(page, "asked", table);
+        assertThat(page.innerText("#column-questions")).contains("„Night“, „Agreed“", "Planned", "Remarks <b>");
+        assertThat(visitor.barriers(page, "column-questions")).isEmpty();
+        page.locator("[name=answer]").last().selectOption("");
+        step(page, "questions");
+        assertThat(page.isChecked("[name=ownRings]")).isFalse();
+        step(page, "preview");
+        step(page, "apply");
+        page.waitForURL("**/fleets/*/setup");
+
+        assertThat(page.innerText("#column-questions")).contains("a1 + a2");
+        assertThat(api.get("fleets/asked/plan").path("warnings").toString()).contains("partnerNotes");
+        for (String path : List.of("machines", "plan", "report")) {
+            page.navigate("/fleets/asked/" + path);
+            assertThat(page.innerText("main"))
+                    .as(path)
+                    .contains("2 B (1-A+2-B)")
+                    .doesNotContain("b2");
+        }
+        Path export = Files.writeString(folder.resolve("fleet.yaml"), run("fleet", "export", "asked"));
+        assertThat(run("apply", export.toString())).contains("is unchanged");
+
+        page.navigate("/start?fleet=asked");
+        page.setInputFiles("[name=files]", table);
+        step(page, "questions");
+        step(page, "apply");
+        page.waitForURL("**/fleets/asked");
+        assertThat(api.get("fleets/asked/groups").at("/items/0/machines").toString())
+                .contains("a1", "a2");
+        assertThat(api.get("fleets/asked/plan").path("warnings").toString()).doesNotContain("partnerNotes");
+    }
+
     private void addController(Page page, Visitor visitor) {
         page.navigate("/fleets/chores/machines");
         follow(page, "Add a server");

@@ -1,0 +1,127 @@
+package io.hotfleet.domain.fleet;
+
+import io.hotfleet.domain.ShellCommand;
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.message.ColumnText;
+import io.hotfleet.domain.message.Message;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.NullMarked;
+/// A question about columns that may change when, whether or together with what a server restarts.
+///
+/// @param headings several only for the parts of one schedule
+/// @param example what the cells say
+/// @param yes the choices, as in a request's `columns`, that give this answer; empty if the table must be corrected
+
+@NullMarked
+public record ColumnQuestion(
+        @Schema(required = true) Topic topic,
+        @Schema(required = true) List<String> headings,
+        @Schema(required = true) String example,
+        @Schema(required = true) List<String> yes,
+        @Schema(required = true) List<String> no,
+        @Schema(required = true) Proposal proposal) {
+
+    @Schema(name = "ColumnTopic")
+    public enum Topic {
+        WINDOW,
+        ORDER,
+        STATE,
+        CLUSTER,
+        PARTNERS,
+        HYPERVISOR,
+        INSTANCE,
+        SYSTEM
+    }
+
+    @Schema(name = "ProposedAnswer")
+    public enum Proposal {
+        YES,
+        NO,
+        /// A wrong guess either way would restart servers outside their hours.
+        NONE;
+
+        public static Proposal of(boolean yes) {
+            return yes ? YES : NO;
+        }
+    }
+
+    public List<String> proposed() {
+        return switch (proposal) {
+            case YES -> yes;
+            case NO -> no;
+            case NONE -> List.of();
+        };
+    }
+
+    public Message words() {
+        ColumnText text =
+                switch (topic) {
+                    case WINDOW -> yes.isEmpty() ? ColumnText.ASK_UNREADABLE_WINDOW : ColumnText.ASK_WINDOW;
+                    case ORDER -> ColumnText.ASK_ORDER;
+                    case STATE -> ColumnText.ASK_STATE;
+                    case CLUSTER -> ColumnText.ASK_CLUSTER;
+                    case PARTNERS -> ColumnText.ASK_PARTNERS;
+                    case HYPERVISOR -> ColumnText.ASK_HYPERVISOR;
+                    case INSTANCE -> ColumnText.ASK_INSTANCE;
+                    case SYSTEM -> ColumnText.ASK_SYSTEM;
+                };
+        return text.of(
+                Message.joined(
+                        ", ",
+                        headings.stream().map(ColumnText.QUOTED_HEADING::of).toList()),
+                example);
+    }
+
+    /// The question, and the command's options for either answer.
+    public Message withOptions() {
+        ColumnText answers =
+                switch (proposal) {
+                    case YES -> ColumnText.PROPOSING_YES;
+                    case NO -> ColumnText.PROPOSING_NO;
+                    case NONE -> ColumnText.PROPOSING_NEITHER;
+                };
+        return answers.of(words(), yes.isEmpty() ? ColumnText.WRITE_THE_WINDOW.of() : options(yes), options(no));
+    }
+
+    public Diagnostic warning() {
+        return Diagnostic.of(DiagnosticCode.COLUMN_QUESTION, withOptions());
+    }
+
+    /// A registered machine cannot join a cluster, but it can be kept apart from others.
+    public ColumnQuestion forLiveFleet() {
+        if (topic != Topic.CLUSTER) {
+            return this;
+        }
+        String heading = headings.getFirst();
+        ColumnUse use =
+                yes.contains(ColumnUse.CLUSTER_NOTES.of(heading)) ? ColumnUse.PARTNER_NOTES : ColumnUse.NEVER_TOGETHER;
+        return new ColumnQuestion(Topic.PARTNERS, headings, example, List.of(use.of(heading)), no, proposal);
+    }
+
+    boolean hasAllFields() {
+        return Stream.of(topic, headings, example, yes, no, proposal).allMatch(Objects::nonNull)
+                && !headings.isEmpty()
+                && headings.stream().allMatch(Objects::nonNull)
+                && TableChoices.allMatch(yes, TableChoices.MAPPING)
+                && TableChoices.allMatch(no, TableChoices.MAPPING);
+    }
+
+    private static String options(List<String> choices) {
+        return choices.stream().map(ColumnQuestion::option).collect(Collectors.joining(" "));
+    }
+
+    private static String option(String choice) {
+        int equals = choice.indexOf('=');
+        String value = choice.substring(equals + 1);
+        return switch (choice.substring(0, equals + 1)) {
+            case TableChoices.KEEP -> "--keep " + ShellCommand.local().word(value);
+            case TableChoices.LEAVE_OUT -> "--leave-out " + ShellCommand.local().word(value);
+            default -> "--column " + ShellCommand.local().assignment(choice.substring(0, equals), value);
+        };
+    }
+}

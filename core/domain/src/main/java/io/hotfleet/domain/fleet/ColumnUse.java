@@ -1,0 +1,57 @@
+package io.hotfleet.domain.fleet;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+/// The answers about a table's column that are no fact and no part of a window, as in `--column state=Status`. Each
+/// can be given for several headings.
+
+@NullMarked
+public enum ColumnUse {
+    /// The servers that are not in service are left out.
+    STATE("state"),
+    ORDER("order"),
+    /// Servers with the same cell are kept apart, and so is a server from those that its cell names.
+    NEVER_TOGETHER("neverTogether"),
+    /// Free text, in which the names of clusters and of partners count.
+    CLUSTER_NOTES("clusterNotes"),
+    /// The same, but the nodes of a cluster are only kept apart.
+    PARTNER_NOTES("partnerNotes"),
+    /// The cluster on which a virtual machine runs, which does not affect its restarts.
+    HYPERVISOR("hypervisor"),
+    /// The names have the form `HOST\INSTANCE`.
+    INSTANCE("instance"),
+    /// The column is read as before, without a question.
+    CONFIRM("confirm"),
+    IGNORE("ignore");
+
+    private final String label;
+
+    ColumnUse(String label) {
+        this.label = label;
+    }
+
+    public static Optional<ColumnUse> in(String mapping) {
+        return Stream.of(values())
+                .filter(use -> mapping.regionMatches(true, 0, use.of(""), 0, use.label.length() + 1))
+                .findAny();
+    }
+
+    /// Whether a heading can have both mappings, like a column of roles that also mentions clusters.
+    public static boolean canCombine(String one, String other) {
+        List<ColumnUse> uses =
+                Stream.of(one, other).flatMap(mapping -> in(mapping).stream()).toList();
+        return uses.size() == 1
+                && EnumSet.of(CLUSTER_NOTES, PARTNER_NOTES, INSTANCE, CONFIRM).containsAll(uses);
+    }
+
+    public String label() {
+        return label;
+    }
+
+    public String of(String heading) {
+        return label + "=" + heading;
+    }
+}

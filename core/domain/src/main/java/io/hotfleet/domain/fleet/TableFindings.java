@@ -1,0 +1,92 @@
+package io.hotfleet.domain.fleet;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.hotfleet.domain.Names;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+/// What a fleet remembers of the rows of its tables, because a later table may list only some of the servers.
+///
+/// @param groups by patch group, the machines that are in a ring of another name
+/// @param turns from which some entries of the policy's order follow
+/// @param questions those that are not answered yet
+
+@NullMarked
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record TableFindings(Map<String, List<String>> groups, List<Turn> turns, List<ColumnQuestion> questions) {
+    public static final TableFindings NONE = new TableFindings(Map.of(), List.of(), List.of());
+
+    /// The machines of one ring and window that have the same position in a column of restart orders.
+    ///
+    /// @param window empty for that of the ring
+    @Schema(name = "TableTurn")
+    public record Turn(
+            @Schema(required = true) String ring,
+            @Schema(required = true) String window,
+            int position,
+            @Schema(required = true) List<String> machines) {}
+
+    public TableFindings {
+        groups = Objects.requireNonNullElse(groups, Map.of());
+        turns = Objects.requireNonNullElse(turns, List.of());
+        questions = Objects.requireNonNullElse(questions, List.of());
+    }
+
+    public static TableFindings of(@Nullable TableChoices tables) {
+        return tables == null || tables.found() == null ? NONE : tables.found();
+    }
+
+    /// A machine's ring for people, after its patch group if the ring has another name.
+    public static @Nullable String label(@Nullable String patchGroup, @Nullable String ring) {
+        return patchGroup == null || ring == null ? ring : "%s (%s)".formatted(patchGroup, ring);
+    }
+
+    public TableFindings forLiveFleet() {
+        return new TableFindings(
+                groups,
+                turns,
+                questions.stream().map(ColumnQuestion::forLiveFleet).toList());
+    }
+
+    public Map<String, String> groupByMachine() {
+        Map<String, String> byMachine = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        groups.forEach((group, machines) -> machines.forEach(machine -> byMachine.put(machine, group)));
+        return byMachine;
+    }
+
+    /// A turn waits for all earlier ones, because the one directly before it may have nothing due.
+    public List<Policy.Order> orders() {
+        List<Policy.Order> orders = new ArrayList<>();
+        for (Turn turn : turns) {
+            List<String> first = turns.stream()
+                    .filter(other -> other.position < turn.position
+                            && other.ring.equals(turn.ring)
+                            && other.window.equals(turn.window))
+                    .flatMap(other -> other.machines.stream())
+                    .toList();
+            if (!first.isEmpty()) {
+                orders.add(new Policy.Order(first, turn.machines));
+            }
+        }
+        return orders;
+    }
+
+    boolean hasAllFields() {
+        return groups.keySet().stream().allMatch(Names::isValid)
+                && groups.values().stream().allMatch(TableFindings::areNames)
+                && turns.size() <= TableChoices.ENTRIES_MAX
+                && turns.stream()
+                        .allMatch(turn ->
+                                turn != null && turn.ring != null && turn.window != null && areNames(turn.machines))
+                && questions.stream().allMatch(question -> question != null && question.hasAllFields());
+    }
+
+    private static boolean areNames(@Nullable List<String> machines) {
+        return RingRules.checkNames(machines).isEmpty();
+    }
+}

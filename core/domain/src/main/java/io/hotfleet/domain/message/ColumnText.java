@@ -1,0 +1,55 @@
+package io.hotfleet.domain.message;
+
+import org.jspecify.annotations.NullMarked;
+/// The questions about the columns of a table. Each takes the headings, and an example of their cells.
+
+@NullMarked
+public enum ColumnText implements MessageCode {
+    ASK_WINDOW(
+            "Should the maintenance window be read from {0}? It would be, for example, {1}.",
+            "Soll das Wartungsfenster aus {0} gelesen werden? Es wäre zum Beispiel {1}."),
+    ASK_UNREADABLE_WINDOW(
+            "Do the cells under {0} limit when servers restart? They cannot be read as the window: {1}.",
+            "Schränken die Zellen unter {0} ein, wann Server neu starten? Sie lassen sich nicht als Wartungsfenster lesen: {1}."),
+    ASK_ORDER(
+            "Is the column {0} the order of restarts ({1})? It would apply among servers with the same ring and window, and a failed server would delay those after it.",
+            "Ist die Spalte {0} die Reihenfolge der Neustarts ({1})? Sie würde unter Servern mit demselben Ring und Wartungsfenster gelten, und ein fehlgeschlagener Server würde die folgenden verzögern."),
+    ASK_STATE(
+            "Does the column {0} say which servers are in service, so that the others are left out? These states are not known to mean in service: {1}.",
+            "Sagt die Spalte {0}, welche Server in Betrieb sind, sodass die übrigen ausgelassen werden? Diese Zustände gelten nicht als in Betrieb: {1}."),
+    ASK_CLUSTER(
+            "Does the column {0} name failover clusters or pairs, whose servers must restart one at a time? It has {1}.",
+            "Nennt die Spalte {0} Failovercluster oder Paare, deren Server nacheinander neu starten müssen? Sie enthält {1}."),
+    ASK_PARTNERS(
+            "Does the column {0} name servers that must never restart together? It has {1}.",
+            "Nennt die Spalte {0} Server, die nie gleichzeitig neu starten dürfen? Sie enthält {1}."),
+    ASK_HYPERVISOR(
+            "Is the column {0} the cluster of the hypervisor on which the servers run? It is read as their own failover cluster, so these are updated one at a time: {1}.",
+            "Ist die Spalte {0} der Cluster des Hypervisors, auf dem die Server laufen? Sie wird als deren eigener Failovercluster gelesen, daher werden diese nacheinander aktualisiert: {1}."),
+    ASK_INSTANCE(
+            "In the column {0}, is the part before the backslash the server, as for an instance of SQL Server? It is read as a domain: {1}.",
+            "Ist in der Spalte {0} der Teil vor dem umgekehrten Schrägstrich der Server, wie bei einer Instanz von SQL Server? Er wird als Domäne gelesen: {1}."),
+    ASK_SYSTEM(
+            "Does the column {0} show what the servers run now? It has {1}.",
+            "Zeigt die Spalte {0}, was derzeit auf den Servern läuft? Sie enthält {1}."),
+    QUOTED_HEADING("\"{0}\"", "„{0}“"),
+    PROPOSING_YES("{0} Yes (proposed): {1} No: {2}", "{0} Ja (vorgeschlagen): {1} Nein: {2}"),
+    PROPOSING_NO("{0} Yes: {1} No (proposed): {2}", "{0} Ja: {1} Nein (vorgeschlagen): {2}"),
+    PROPOSING_NEITHER("{0} Yes: {1} No: {2}", "{0} Ja: {1} Nein: {2}"),
+    WRITE_THE_WINDOW(
+            "write whole windows, such as \"3rd Saturday 22:00-02:00\", in one column, and pass --column window=HEADING.",
+            "Schreiben Sie ganze Wartungsfenster wie „3. Samstag 22:00-02:00“ in eine Spalte, und geben Sie --column window=ÜBERSCHRIFT an."),
+    SYSTEM_FOUND_BY_CELLS("operating system read from \"{0}\"", "Betriebssystem aus „{0}“ gelesen");
+
+    @SuppressWarnings("ImmutableEnumChecker") // A record of strings.
+    private final Wording wording;
+
+    ColumnText(String english, String german) {
+        wording = new Wording(english, german);
+    }
+
+    @Override
+    public Wording wording() {
+        return wording;
+    }
+}

@@ -1,0 +1,110 @@
+package io.hotfleet.inventory.merge;
+
+import io.hotfleet.domain.fleet.ColumnQuestion;
+import io.hotfleet.domain.message.WindowText;
+import io.hotfleet.inventory.FleetInvalid;
+import io.hotfleet.inventory.document.Headings;
+import io.hotfleet.inventory.document.Location;
+import io.hotfleet.windows.HostName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+/// What the review of one table's columns has found, besides its machines.
+
+@NullMarked
+public final class ColumnFindings {
+    /// As [Headings#key] returns them.
+    final Set<String> headings = new HashSet<>();
+
+    final List<ColumnQuestion> questions = new ArrayList<>();
+    final Map<String, Integer> positions = new HashMap<>();
+
+    /// The machines that must not restart together, by the name of their group.
+    final Map<String, Set<String>> groups = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+    /// The names of the groups that are failover clusters, each with that of its cluster.
+    final Map<String, String> clusters = new HashMap<>();
+
+    private @Nullable Location unreadSchedule;
+
+    public void seen(String heading) {
+        headings.add(Headings.key(heading));
+    }
+
+    /// @param position -1 takes the machine out of the order
+    public void position(String machine, int position) {
+        positions.merge(machine, position, Math::min);
+    }
+
+    /// @param label empty if the machines only name each other
+    public void partners(String label, boolean cluster, Set<String> machines) {
+        String name = GroupMerge.name("partners", label.isEmpty() ? String.join("_", machines) : label);
+        groups.computeIfAbsent(name, unused -> new TreeSet<>()).addAll(machines);
+        if (cluster && HostName.isValid(label)) {
+            clusters.put(name, label);
+        }
+    }
+
+    public void refuse(Location schedule) {
+        unreadSchedule = schedule;
+    }
+
+    /// Why a strict reading fails.
+    public Optional<FleetInvalid> refusal() {
+        return Optional.ofNullable(unreadSchedule).map(place -> place.invalid(WindowText.PART_UNREAD.of()));
+    }
+
+    public List<ColumnQuestion> questions() {
+        return questions;
+    }
+
+    /// Sheets with the same columns share their questions.
+    public static List<ColumnQuestion> questions(List<InventoryFile> files) {
+        Map<List<?>, ColumnQuestion> all = new LinkedHashMap<>();
+        files.forEach(file -> file.columns.questions.forEach(
+                question -> all.putIfAbsent(List.of(question.topic(), question.headings()), question)));
+        return List.copyOf(all.values());
+    }
+
+    /// Makes nodes of the machines whose remarks name a cluster. They stay a group if they cannot be one unit, for
+    /// example because their windows differ.
+    void joinClusters(InventoryFile file) {
+        if (clusters.isEmpty()) {
+            return;
+        }
+        Map<String, List<MachineRecord>> rows =
+                file.machines.stream().collect(Collectors.groupingBy(MachineRecord::name));
+        Map<String, String> clusterOf = new HashMap<>();
+        clusters.forEach((group, cluster) -> {
+            Set<String> names = groups.getOrDefault(group, Set.of());
+            List<MachineRecord> nodes = names.stream()
+                    .flatMap(name -> rows.getOrDefault(name, List.of()).stream())
+                    .toList();
+            boolean alike = nodes.stream()
+                    .allMatch(node -> node.cluster() == null
+                            && !clusterOf.containsKey(node.name())
+                            && Objects.equals(node.window(), nodes.getFirst().window())
+                            && !file.settings.ringsDiffer(
+                                    node.name(), nodes.getFirst().name()));
+            if (alike
+                    && rows.keySet().containsAll(names)
+                    && names.size() >= ClusterMerge.NODES_MIN
+                    && names.size() <= ClusterMerge.NODES_MAX) {
+                names.forEach(name -> clusterOf.put(name, cluster));
+                groups.remove(group);
+            }
+        });
+        file.machines.replaceAll(row -> clusterOf.containsKey(row.name()) ? row.in(clusterOf.get(row.name())) : row);
+    }
+}

@@ -1,0 +1,66 @@
+package io.hotfleet.inventory.table;
+
+import io.hotfleet.domain.fleet.ColumnQuestion;
+import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
+import io.hotfleet.inventory.document.PlainText;
+import io.hotfleet.inventory.fact.SystemName;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/// Recognises operating systems and builds by their cells.
+final class SystemCells {
+    private static final Pattern WINDOWS =
+            Pattern.compile("(?i)(microsoft |ms )?(win|ws ?20|w2k|server 20)(?!.*guest).*");
+    private static final Pattern YEAR = Pattern.compile("(?i)20[12][0-9]([ -](r2|st|d[ac]|core|ess).*)?");
+
+    /// Not the `20348.1` of `20348.1.amd64fre`, which is the build of the installation media.
+    private static final Pattern BUILD = Pattern.compile("(?<![0-9])[12][0-9]{4}\\.[1-9][0-9]{0,4}(?![0-9]|\\.\\w)");
+
+    private static final Pattern OF_OTHER_SYSTEM = HeadingWords.beginning(
+            "target ziel soll cible plan upgrad migrat future next new neu desired requir expect min latest baseline prev old"
+                    + " former orig image templ vorlage licen lizenz host hyperv config support group grupp collection ou$"
+                    + " agent client driver sql app software comment note remark bemerk descr beschr");
+
+    private SystemCells() {}
+
+    static boolean namesVersion(String text) {
+        SystemName system = SystemName.of(text);
+        return system instanceof SystemName.Supported || system instanceof SystemName.Unsupported;
+    }
+
+    /// Stricter than [#namesVersion], which would also accept a year or an asset tag.
+    static boolean namesWindows(String text) {
+        return WINDOWS.matcher(text).matches() && namesVersion(text);
+    }
+
+    static boolean mayBeOfOtherSystem(String heading) {
+        return OF_OTHER_SYSTEM.matcher(HeadingWords.of(heading)).find();
+    }
+
+    /// The last build with a revision in the name of a system.
+    static Optional<String> buildIn(String text) {
+        return PlainText.isCut(text)
+                ? Optional.empty()
+                : BUILD.matcher(text).results().map(MatchResult::group).reduce((first, last) -> last);
+    }
+
+    /// A build is never read unasked, because that of a target or an agent would show a server as patched.
+    static Optional<ColumnQuestion> question(ColumnCells column, Layout layout) {
+        boolean products = layout.lacksProduct()
+                && (column.any(SystemCells::namesWindows)
+                        || column.most(cell -> YEAR.matcher(cell).matches() && namesVersion(cell)));
+        boolean builds = layout.lacksBuild() && column.most(cell -> isBuild(cell, layout.lacksProduct()));
+        if (!products && !builds) {
+            return Optional.empty();
+        }
+        boolean likely = !mayBeOfOtherSystem(column.heading()) && !column.most(cell -> cell.matches("[0-9]{4}"));
+        Column meaning = products ? Layout.PRODUCT : Layout.BUILD;
+        return Optional.of(column.question(Topic.SYSTEM, column.examples(cell -> true), meaning.label(), likely));
+    }
+
+    private static boolean isBuild(String cell, boolean evenWithoutRevision) {
+        boolean ofWindows = cell.matches("(10\\.0\\.|14393|17763|20348|26[12]00).*");
+        return ofWindows && Sample.buildPrecision(cell) >= (evenWithoutRevision ? 1 : 2);
+    }
+}
