@@ -102,7 +102,7 @@ record Header(Line line, Layout layout, Kind kind) {
         Layout layout = new Layout(line.cells(), below, choices);
         return kind(line, below, layout)
                 .map(kind -> kind instanceof Machines
-                        ? UpdateResults.of(layout).<Kind>map(Results::new).orElse(kind)
+                        ? UpdateResults.ofList(layout).<Kind>map(Results::new).orElse(kind)
                         : kind)
                 .map(kind -> new Header(line, layout, kind));
     }

@@ -56,7 +56,7 @@ final class ColumnCells {
         }
         Rows rows = cells.get(cell);
         if (rows == null) {
-            boolean complete = keepsAll || Remarks.mayMatter(cell);
+            boolean complete = keepsAll || Remarks.mayMatter(cell) || (cells.size() < DISTINCT_MAX && PartnerCells.isSide(cell));
             if ((!complete && cells.size() >= DISTINCT_MAX) || MachineRows.isDash(cell)) {
                 return;
             }

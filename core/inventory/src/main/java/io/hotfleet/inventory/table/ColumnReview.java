@@ -216,8 +216,9 @@ public final class ColumnReview {
                     .map(column ->
                             uses.getOrDefault(column, ColumnUse.PARTNER_NOTES).of(column.heading()))
                     .toList();
-            new ScheduleQuestion(layout, choices, inventory, !ofTool)
-                    .of(parts, refusal.isPresent(), notes)
+            Stream<String> declined = ofSchedule.stream().map(column -> restricting.containsKey(column.index()) ? ColumnUse.IGNORE.of(column.heading()) : column.declined());
+new ScheduleQuestion(layout, choices, inventory, !ofTool)
+                    .of(parts, refusal.isPresent(), Stream.concat(declined, notes.stream()).toList())
                     .ifPresent(inventory::ask);
         }
         return ofSchedule;
@@ -235,8 +236,10 @@ public final class ColumnReview {
             return state.filter(unused -> StateCells.showsLifeCycle(column))
                     .or(() -> OrderCells.question(column).filter(unused -> column.isHeaded(OF_RESTARTS)));
         }
-        boolean noOrder = PartnerCells.isHeaded(column.heading())
-                || (choices.isOff(Other.RING) && ColumnChoices.namesPatchGroups(column.heading()));
+        if (hasLabels(column) && !StateCells.showsLifeCycle(column)) {
+return Optional.empty();
+}
+boolean noOrder = choices.isOff(Other.RING) && ColumnChoices.namesPatchGroups(column.heading());
         return SystemCells.question(column, layout)
                 .or(() -> state)
                 .or(() -> noOrder ? Optional.empty() : OrderCells.question(column));
@@ -329,7 +332,7 @@ public final class ColumnReview {
     }
 
     private static boolean hasLabels(ColumnCells column) {
-        return PartnerCells.isHeaded(column.heading()) || PartnerCells.isMutual(column);
+        return PartnerCells.isHeaded(column.heading()) || PartnerCells.isMutual(column) || PartnerCells.hasSides(column);
     }
 
     private boolean isNotes(ColumnCells column) {

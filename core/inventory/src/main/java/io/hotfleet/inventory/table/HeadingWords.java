@@ -17,7 +17,7 @@ final class HeadingWords {
     /// Where a server is, and whose it is.
     static final Pattern OF_PLACES = beginning(
             "vmware vsphere vcenter esx host hypervisor storage datastore folder path ou$ distinguished resource network"
-                    + " location site standort country land$ city rack owner contact vendor manufact hersteller model fqdn dns$");
+                    + " location site data.?cent standort country land$ city rack owner contact vendor manufact hersteller model fqdn dns$");
 
     private HeadingWords() {}
 

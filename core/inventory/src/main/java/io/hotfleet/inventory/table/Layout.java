@@ -325,7 +325,7 @@ public final class Layout {
         return header;
     }
 
-    List<String> ignoredHeadings(ColumnChoices choices) {
+    List<String> ignoredHeadings(Set<Integer> read, ColumnChoices choices) {
         List<String> missing = Column.all().stream()
                 .filter(column -> column != Column.Other.RING && !WindowHeadings.isPart(column))
                 .filter(column -> !indexes.containsKey(column) && !keys.contains(Headings.key(column.label())))
@@ -336,7 +336,7 @@ public final class Layout {
             boolean used = choices.use(header.get(i))
                     .filter(use -> use != ColumnUse.IGNORE)
                     .isPresent();
-            if (!indexes.containsValue(i) && !header.get(i).isEmpty() && !used) {
+            if (!read.contains(i) && !header.get(i).isEmpty() && !used) {
                 String key = keys.get(i);
                 Optional<String> meant = key.length() < SUGGESTED_CHARS_MIN
                                 || Column.BY_HEADING.containsKey(key)

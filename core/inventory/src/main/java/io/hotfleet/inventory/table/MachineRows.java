@@ -71,12 +71,15 @@ public final class MachineRows {
         layout.findSystems()
                 .ifPresent(heading ->
                         inventory.tally().remark(ColumnText.SYSTEM_FOUND_BY_CELLS.of(ColumnCells.shortened(heading))));
-        layout.ignoredHeadings(choices).forEach(inventory.tally()::unread);
+        Optional<UpdateResults> results = UpdateResults.ofMachines(layout);
+Set<Integer> read = new HashSet<>(layout.indexes().values());
+results.ifPresent(columns -> columns.indexes().forEach(read::add));
+layout.ignoredHeadings(read, choices).forEach(inventory.tally()::unread);
         this.layout = layout;
         this.windows = new WindowColumns(layout, inventory);
         this.inventory = inventory;
-        this.facts = new FactCells(layout, inventory);
-        this.review = new ColumnReview(layout, headerLine, layout.indexes().values(), choices, inventory);
+        this.facts = new FactCells(layout, results, inventory);
+        this.review = new ColumnReview(layout, headerLine, read, choices, inventory);
         this.names = new NameColumn(layout, choices);
         this.nameIndex = layout.index(Column.Other.NAME);
         this.clusterIndex = layout.index(Column.Other.CLUSTER);
@@ -197,7 +200,7 @@ public final class MachineRows {
         review.finish(
                 windows.finish(),
                 (index, cell) -> exemptCells.exempts(index, cell)
-                        || (UpdateResults.isResult(cell) && layout.index(new Column.OfFact(Fact.KB)) >= 0));
+                        || (UpdateResults.isResult(cell) && layout.index(UpdateResults.KB_COLUMN) >= 0));
         if (inventory.tally().refusedAll() && !inventory.isStrict()) {
             throw new FleetInvalid(inventory.tally().firstRefused().orElseThrow(), "")
                     .asking(inventory.columns().questions());

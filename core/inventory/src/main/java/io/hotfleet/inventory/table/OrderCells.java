@@ -30,7 +30,7 @@ public final class OrderCells {
     private static final Pattern NUMBERED =
             Pattern.compile("(\\D{0,30})([0-9]{1,3})(?:[.,]0|st|nd|rd|th)?(?:[-. _)]\\D.*|\\.)?");
     private static final Pattern STEP =
-            Pattern.compile("(?i)((group|gruppe|wave|welle|step|batch|phase|stage)[-_ ]?)?[0-9]{1,3}");
+            Pattern.compile("(?i)((group|gruppe|wave|welle|step|batch|phase|stage)[-_ ]?)?([0-9]{1,3}|(?-i:[A-D]))");
     private static final Pattern LETTER = Pattern.compile("(?:\\p{L}+[-_ ])?([A-H])");
     private static final int TURNS_MAX = 12;
     private static final Map<String, Integer> WORDS = Map.of(
@@ -70,8 +70,8 @@ public final class OrderCells {
                 .sorted(Comparator.comparingInt(OrderCells::position))
                 .toList();
         List<Object> slots =
-                turns.stream().flatMap(cell -> column.slots(cell).stream()).toList();
-        boolean likely = headed || column.all(cell -> Character.isLetter(cell.charAt(0)));
+                turns.stream().flatMap(cell -> column.slots(cell).stream().map(slot -> List.of(slot, position(cell)))).distinct().map(List::getFirst).toList();
+        boolean likely = headed || column.all(cell -> cell.length() > 1 && Character.isLetter(cell.charAt(0)));
         return Set.copyOf(slots).size() == slots.size()
                 ? Optional.empty()
                 : Optional.of(column.question(
@@ -89,13 +89,13 @@ public final class OrderCells {
             return false;
         }
         int[] numbers = column.values().stream()
-                .mapToInt(OrderCells::number)
+                .mapToInt(OrderCells::position)
                 .filter(number -> number > 0)
                 .distinct()
                 .sorted()
                 .toArray();
         return numbers.length > 1
                 && (numbers[0] == 1 || numbers[0] == 10)
-                && numbers[numbers.length - 1] == numbers[0] * numbers.length;
+                && numbers[1] <= numbers[0] * 3;
     }
 }

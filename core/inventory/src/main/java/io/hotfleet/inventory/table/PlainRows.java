@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.table;
 
+import java.util.Optional;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.document.Cells.Line;
@@ -130,7 +131,7 @@ public final class PlainRows {
         layout.indexes().keySet().stream()
                 .filter(column -> column != Column.Other.RING)
                 .forEach(column -> choices.take(layout.header(), column));
-        FactCells.Result result = new FactCells(layout, inventory).read(line);
+        FactCells.Result result = new FactCells(layout, Optional.empty(), inventory).read(line);
         inventory.imported(name, false, result.facts(), place);
         if (result.exclusion() != null) {
             inventory.leaveOut(name, result.exclusion());

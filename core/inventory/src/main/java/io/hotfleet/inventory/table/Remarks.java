@@ -15,7 +15,7 @@ final class Remarks {
                     + " balanced balancing balancer loadbalanced together simultaneously zusammen gleichzeitig zeitgleich");
     private static final Set<String> RESTRICTING = words(
             "reboot reboots rebooted restart restarted neustart neustarten patchen never nie only nur before after vor nach"
-                    + " first zuerst zuletzt until during während except avoid manual manually manuell call notify anrufen absprache"
+                    + " first zuerst zuletzt until during während except avoid manual manually manuell call ask notify anrufen absprache"
                     + " approval freeze blackout downtime drain depends weekend weekends wochenende monatsende"
                     + " monday tuesday wednesday thursday friday saturday sunday samstag sonntag");
     private static final Set<String> NEGATIONS = words("not no nicht kein keine");
@@ -26,7 +26,8 @@ final class Remarks {
             Pattern.compile("(?i)\\b(not|no|nicht|keine?) (at|in|on|between|am|im|zum|patch|updat|touch|be )");
     private static final Pattern RESTRICTING_HEADING = Pattern.compile(
             "blackout|freeze|sperrzeit|depend|abhängig|restrict|constraint|einschränk"
-                    + "|(boot|start|patch(ing)?|maintenance) ?(after|before|nach|vor|order|seq|gr)|(next|planned|scheduled) (patch|maint|reboot)");
+                    + "|(boot|start|patch(ing)?|maintenance) ?(after|before|nach|vor|order|seq|gr)|(next|planned|scheduled) (patch|maint|reboot|start|date)"
++ "|^(patch(ing)?|maintenance|wartungs) ?(date|termin)|waits? for|prerequi|^after$");
 
     private static final Pattern TIMESTAMP = Pattern.compile("\\p{L}+, [\\p{L}0-9., ]{1,20} 20[0-9]{2}\\b[0-9:, APM]*");
 

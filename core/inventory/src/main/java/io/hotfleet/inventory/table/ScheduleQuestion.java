@@ -32,8 +32,8 @@ record ScheduleQuestion(Layout layout, ColumnChoices choices, InventoryFile inve
     /// Empty if the parts only repeat the windows that are read.
     ///
     /// @param refused whether the table cannot be planned without an answer
-    /// @param alsoIfDeclined what else to read from the same columns
-    Optional<ColumnQuestion> of(List<Part> parts, boolean refused, List<String> alsoIfDeclined) {
+    /// @param no the choices that leave the windows as they are
+    Optional<ColumnQuestion> of(List<Part> parts, boolean refused, List<String> no) {
         List<String> yes = parts.stream()
                 .flatMap(part -> Stream.ofNullable(part.meaning())
                         .map(meaning -> meaning.label() + "=" + part.column().heading()))
@@ -66,12 +66,7 @@ record ScheduleQuestion(Layout layout, ColumnChoices choices, InventoryFile inve
                 parts.stream().map(part -> part.column().heading()).toList(),
                 example,
                 readable ? yes : List.of(),
-                Stream.concat(
-                                parts.stream()
-                                        .map(part -> ColumnUse.IGNORE.of(
-                                                part.column().heading())),
-                                alsoIfDeclined.stream())
-                        .toList(),
+                no,
                 proposal));
     }
 

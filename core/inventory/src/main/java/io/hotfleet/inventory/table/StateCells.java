@@ -38,7 +38,10 @@ final class StateCells {
     private static final Pattern SWITCHED_OFF = Pattern.compile(
             "ina[ck]ti(ve?|f|vo)|offline|down|shutdown|poweredoff|suspended|(vm)?(stopped|(stopped)?deallocated)|abgeschaltet");
 
-    private StateCells() {}
+    private static final Pattern EXEMPT = Pattern.compile("manu[ae]ll?|excluded?|exempt|onhold|no(auto)?(reboot|restart|patch)");
+private static final Pattern OF_ORIGINS = HeadingWords.beginning("source discover start dhcp ip$");
+
+private StateCells() {}
 
     static boolean passes(String cell) {
         return cell.isEmpty()
@@ -55,20 +58,22 @@ final class StateCells {
 
     /// @param settled whether the user has decided about a cell, or is warned of it elsewhere
     static Optional<ColumnQuestion> question(ColumnCells column, Predicate<String> settled) {
-        if (column.isHeaded(HeadingWords.OF_OTHER_WORK) || column.isHeaded(OF_OTHER_STATES)) {
+        boolean ofServer = !column.isHeaded(OF_OTHER_STATES);
+if (column.isHeaded(HeadingWords.OF_OTHER_WORK) || column.isHeaded(OF_ORIGINS) || ColumnChoices.namesPatchGroups(column.heading())) {
             return Optional.empty();
         }
-        Predicate<String> out = cell -> is(cell, NOT_IN_SERVICE) || is(cell, SWITCHED_OFF);
+        Predicate<String> stopped = cell -> ofServer && (is(cell, NOT_IN_SERVICE) || is(cell, SWITCHED_OFF));
+Predicate<String> out = stopped.or(cell -> is(cell, EXEMPT));
         Predicate<String> open = cell -> !passes(cell) && !settled.test(cell);
         // "State" is also part of an address.
         boolean headed = column.isHeaded(FLAG_HEADING)
-                || (column.isHeaded(HEADING) && !column.all(cell -> cell.matches("[A-Z]{2}")));
-        boolean byCells = column.most(out.or(cell -> is(cell, IN_SERVICE)));
+                || (ofServer && column.isHeaded(HEADING) && !column.all(cell -> cell.matches("[A-Z]{2}")));
+        boolean byCells = ofServer && column.most(stopped.or(cell -> is(cell, IN_SERVICE)));
         if (!(headed || byCells || column.any(out)) || !column.any(headed || byCells ? open : open.and(out))) {
             return Optional.empty();
         }
         List<String> yes = new ArrayList<>(List.of(ColumnUse.STATE.of(column.heading())));
-        if (!headed && !byCells) {
+        if (!headed && !(byCells && column.any(cell -> is(cell, IN_SERVICE)))) {
             // Among other remarks, a state concerns only its own rows.
             yes.clear();
             open = open.and(out);
@@ -76,7 +81,10 @@ final class StateCells {
                     .filter(open)
                     .forEach(cell -> yes.add(TableChoices.LEAVE_OUT + entry(column, cell)));
         }
-        // Where no state is understood, yes would leave out every server.
+        if (yes.isEmpty()) {
+return Optional.empty();
+}
+// Where no state is understood, yes would leave out every server.
         boolean understood = column.any(out.or(StateCells::passes));
         if (!understood) {
             yes.add(TableChoices.KEEP

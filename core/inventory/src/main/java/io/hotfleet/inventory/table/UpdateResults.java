@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.table;
 
+import java.util.regex.Matcher;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.document.Headings;
@@ -23,17 +24,47 @@ public record UpdateResults(int kb, List<Integer> states) {
                     + "|uninstall(ed|ation)?|remov(e|ed|al)|roll(ed)?back");
     private static final Pattern OF_OTHER_THINGS = HeadingWords.beginning(
             "download scan approv backup sync agent client missing needed supersed asset serial ticket change cost");
-    private static final int CELL_CHARS_MAX = 500;
+    static final Column KB_COLUMN = new Column.OfFact(Fact.KB);
+private static final Pattern NUMBER = Pattern.compile("(?i)(?:^|KB ?)([0-9]{7})");
+private static final int CELL_CHARS_MAX = 500;
 
-    /// Empty for a table that says more about its machines than a list of updates can keep.
-    public static Optional<UpdateResults> of(Layout layout) {
-        Column kbColumn = new Column.OfFact(Fact.KB);
-        boolean onlyUpdates = Set.of(Column.Other.NAME, kbColumn, Layout.PRODUCT)
-                .containsAll(layout.indexes().keySet());
-        if (!layout.hasNames() || !onlyUpdates) {
-            return Optional.empty();
-        }
-        Sample sample = layout.sample();
+    /// For a list with several rows for each machine, and nothing about its schedule.
+public static Optional<UpdateResults> ofList(Layout layout) {
+List<String> names = layout.sample().values(layout.index(Column.Other.NAME)).toList();
+boolean onlyUpdates = Set.of(Column.Other.NAME, KB_COLUMN, Layout.PRODUCT).containsAll(layout.indexes().keySet());
+if (!onlyUpdates || Set.copyOf(names).size() == names.size() || layout.header().stream().anyMatch(ColumnChoices::namesPatchGroups)) {
+return Optional.empty();
+}
+return of(layout).filter(found -> layout.unreadWindowHeadings().isEmpty() && found.hasSeveralUpdatesOfAMachine(layout));
+}
+
+/// For a table of machines in which no other column says what they have installed.
+static Optional<UpdateResults> ofMachines(Layout layout) {
+boolean open = layout.index(KB_COLUMN) < 0 && !layout.isChosen(KB_COLUMN) && layout.index(Column.Other.UPDATES) < 0;
+return open && layout.lacksBuild() ? of(layout) : Optional.empty();
+}
+
+private boolean hasSeveralUpdatesOfAMachine(Layout layout) {
+int name = layout.index(Column.Other.NAME);
+return layout.sample().lines().stream().map(line -> List.of(line.cell(name), line.cell(kb), state(line))).distinct().count() > layout.sample().values(name).distinct().count();
+}
+
+IntStream indexes() {
+return IntStream.concat(IntStream.of(kb), states.stream().mapToInt(Integer::intValue));
+}
+
+/// Empty unless the row says that its update is installed.
+Optional<String> installed(Line line) {
+Matcher number = NUMBER.matcher(line.cell(kb));
+return isKb(line.cell(kb)) && number.find() && INSTALLED.matcher(Headings.key(state(line))).matches() ? Optional.of("KB" + number.group(1)) : Optional.empty();
+}
+
+private static boolean isKb(String cell) {
+return cell.length() <= CELL_CHARS_MAX && KB.matcher(cell).matches();
+}
+
+private static Optional<UpdateResults> of(Layout layout) {
+Sample sample = layout.sample();
         List<Integer> columns = IntStream.range(0, layout.header().size())
                 .filter(i -> !sample.keys().get(i).isEmpty()
                         && !OF_OTHER_THINGS
@@ -44,12 +75,7 @@ public record UpdateResults(int kb, List<Integer> states) {
         List<Integer> states = columns.stream()
                 .filter(i -> sample.most(i, UpdateResults::isResult))
                 .toList();
-        List<String> names = sample.values(layout.index(Column.Other.NAME)).toList();
-        boolean listsMachines = layout.index(kbColumn) >= 0 && Set.copyOf(names).size() == names.size();
-        if (states.isEmpty()
-                || listsMachines
-                || !layout.unreadWindowHeadings().isEmpty()
-                || layout.header().stream().anyMatch(ColumnChoices::namesPatchGroups)) {
+if (states.isEmpty()) {
             return Optional.empty();
         }
         List<Integer> withRemovals = columns.stream()
@@ -58,9 +84,10 @@ public record UpdateResults(int kb, List<Integer> states) {
         return columns.stream()
                 .filter(i -> sample.most(
                         i,
-                        cell -> cell.length() <= CELL_CHARS_MAX
-                                && KB.matcher(cell).matches()))
-                .max(Comparator.comparing(i -> sample.most(i, cell -> cell.contains("KB"))))
+                        UpdateResults::isKb))
+                // A bare number may as well be that of an asset.
+.filter(i -> sample.keys().get(i).matches(".*(kb|arti|patch|update|hotfix).*") || sample.most(i, cell -> !cell.matches("[0-9]+")))
+.max(Comparator.comparing(i -> sample.most(i, cell -> cell.contains("KB"))))
                 .map(kb -> new UpdateResults(kb, withRemovals));
     }
 

@@ -71,6 +71,8 @@ class ColumnQuestionsTest {
         Expression | cron(0 2 ? * SUN#3 *)
         Tag value | Prod_Sat_2200~Test_Wed_2000
         Night | Saturday~Sunday
+        Wed,Sat | x,~,x
+        Dag,Tijd | za,22:00-02:00
         DayOfMonth,Opens,Closes | 15,20:00,23:00
         """)
     void scheduleThatCannotBeReadIsRefusedWithoutAProposal(String headings, String rows) {
@@ -92,6 +94,8 @@ class ColumnQuestionsTest {
         In service | Yes~No | state=In service
         Notes | Payroll~Intranet~Powered off | leaveOut=cell=Notes: Powered off
         Cluster / HA Pair | SQL farm~SQL farm~- | neverTogether=Cluster / HA Pair
+        Side | Active~Passive | neverTogether=Side
+        Patch status | Done~Excluded | leaveOut=cell=Patch status: Excluded
         Clustered | Yes~Yes~N | neverTogether=Clustered
         SQL cluster | CL1~CL1~ | cluster=SQL cluster
         Other half | srv-2~srv-1~ | neverTogether=Other half
@@ -100,7 +104,7 @@ class ColumnQuestionsTest {
         Notes | Node of cluster FSCL01~FSCL01 cluster (passive) | clusterNotes=Notes
         Notes | Do not reboot at the same time as srv-2~ | partnerNotes=Notes
         Cluster | ESX-01~ESX-01 | hypervisor=Cluster
-        Cluster,vCPUs | sql,4~sql,4 | confirm=Cluster
+        Cluster,vCPUs | a,4~a,4~a,4~a,4~a,4 | confirm=Cluster
         Level | 20348.6016~20348.5870 | build=Level
         Required level | 20348.6016 | ignore=Required level
         """)
@@ -126,6 +130,7 @@ class ColumnQuestionsTest {
         ESX cluster,Clustered,HA partner | Prod,N,-~Prod,N,-
         Description,WSUS server | Runs on VMware cluster PROD01,srv-2~Runs on VMware cluster PROD01,srv-2
         Description,SQL | Same setup as srv-2,2019~Witness for cluster CL01,2022
+        Cluster,vCPUs | sql,4~sql,4
         Customer,Purchase order | Contoso AG,12~Contoso AG,13
         Cluster,Notes | sql,Cluster SQL01~sql,Cluster SQL01
         """)
@@ -138,6 +143,16 @@ class ColumnQuestionsTest {
     }
 
     @Test
+void primaryAndSecondaryAreKeptApart() {
+assertOneAtATime(plan(answered(table("HA role", "Primary~Secondary~Primary~Secondary"))));
+}
+
+@Test
+void resultsDoNotHideTheOtherColumnsOfATableOfMachines() {
+assertThat(answered(table("Patched with,Result,Status", "KB5133464,Success,Active~KB5133464,Success,Planned")).machines()).map(machine -> machine.facts().kb()).containsExactly("KB5133464");
+}
+
+@Test
     void guestsOfAHypervisorFormNoCluster() {
         Fleet fleet = answered(
                 "Name,Status,Cluster,Platform,VCPUs\napp01,Active,prod-a,%1$s,4.00\ncrm01,Active,prod-a,%1$s,4.00\nhr01,Planned,prod-a,%1$s,4.00"
@@ -253,6 +268,7 @@ class ColumnQuestionsTest {
         Name,OS,Build~a1,Win2022 10.0.20348.6016,20348.5870~a2,Win2019 10.0.20348.6016, | 12 | MISSING UNKNOWN
         Computer Name,Article ID,Title,Deployment Status~a1,5131080,Security Update (KB5131080),Installed~a2,5131080,Security Update (KB5131080),Failed | 11 | SUFFICES UNKNOWN
         Host,What,Job,How~a1,KB5131080,Completed,Installed~a2,KB5131080,Completed,Failed~a3,KB5131080,Completed, | 11 | SUFFICES UNKNOWN UNKNOWN
+        Host,What,How~a1,KB5131080,Installed~a1,KB5122871,Installed~a2,KB5131080,Failed~a2,KB5122871,Installed | 11 | SUFFICES MISSING
         Host,What,Action,How~a1,KB5131080,Install,Succeeded~a2,KB5131080,Uninstall,Succeeded | 11 | SUFFICES UNKNOWN
         """)
     void buildsAndResultsAreFoundInCells(String rows, int month, String states) {
