@@ -40,7 +40,7 @@ final class ColumnCells {
 
     /// @param read whether the column already has a meaning
     /// @param keepsAll whether each row is needed. Otherwise, a column of unique values keeps only its first ones
-    // and its remarks
+    /// and its remarks
     ColumnCells(int index, String heading, boolean read, boolean keepsAll) {
         this.index = index;
         this.heading = PlainText.unwrapped(heading);
@@ -56,7 +56,8 @@ final class ColumnCells {
         }
         Rows rows = cells.get(cell);
         if (rows == null) {
-            boolean complete = keepsAll || Remarks.mayMatter(cell) || (cells.size() < DISTINCT_MAX && PartnerCells.isSide(cell));
+            boolean complete =
+                    keepsAll || Remarks.mayMatter(cell) || (cells.size() < DISTINCT_MAX && PartnerCells.isSide(cell));
             if ((!complete && cells.size() >= DISTINCT_MAX) || MachineRows.isDash(cell)) {
                 return;
             }

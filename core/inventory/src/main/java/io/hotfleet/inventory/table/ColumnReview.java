@@ -216,9 +216,15 @@ public final class ColumnReview {
                     .map(column ->
                             uses.getOrDefault(column, ColumnUse.PARTNER_NOTES).of(column.heading()))
                     .toList();
-            Stream<String> declined = ofSchedule.stream().map(column -> restricting.containsKey(column.index()) ? ColumnUse.IGNORE.of(column.heading()) : column.declined());
-new ScheduleQuestion(layout, choices, inventory, !ofTool)
-                    .of(parts, refusal.isPresent(), Stream.concat(declined, notes.stream()).toList())
+            Stream<String> declined = ofSchedule.stream()
+                    .map(column -> restricting.containsKey(column.index())
+                            ? ColumnUse.IGNORE.of(column.heading())
+                            : column.declined());
+            new ScheduleQuestion(layout, choices, inventory, !ofTool)
+                    .of(
+                            parts,
+                            refusal.isPresent(),
+                            Stream.concat(declined, notes.stream()).toList())
                     .ifPresent(inventory::ask);
         }
         return ofSchedule;
@@ -237,9 +243,9 @@ new ScheduleQuestion(layout, choices, inventory, !ofTool)
                     .or(() -> OrderCells.question(column).filter(unused -> column.isHeaded(OF_RESTARTS)));
         }
         if (hasLabels(column) && !StateCells.showsLifeCycle(column)) {
-return Optional.empty();
-}
-boolean noOrder = choices.isOff(Other.RING) && ColumnChoices.namesPatchGroups(column.heading());
+            return Optional.empty();
+        }
+        boolean noOrder = choices.isOff(Other.RING) && ColumnChoices.namesPatchGroups(column.heading());
         return SystemCells.question(column, layout)
                 .or(() -> state)
                 .or(() -> noOrder ? Optional.empty() : OrderCells.question(column));
@@ -332,7 +338,9 @@ boolean noOrder = choices.isOff(Other.RING) && ColumnChoices.namesPatchGroups(co
     }
 
     private static boolean hasLabels(ColumnCells column) {
-        return PartnerCells.isHeaded(column.heading()) || PartnerCells.isMutual(column) || PartnerCells.hasSides(column);
+        return PartnerCells.isHeaded(column.heading())
+                || PartnerCells.isMutual(column)
+                || PartnerCells.hasSides(column);
     }
 
     private boolean isNotes(ColumnCells column) {

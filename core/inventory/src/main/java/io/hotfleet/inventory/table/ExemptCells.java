@@ -5,7 +5,9 @@ import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.fact.ValueSpellings;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -17,6 +19,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ExemptCells {
     private static final int SHOWN_CHARS_MAX = 200;
+    private static final int BEGINNING_CHARS = 3;
     private static final Pattern ALLOWING_HEADING =
             Pattern.compile("(auto(matic|matisch(e[rs]?)?)?)?(patch(ing|en)?|reboot|restart|neustart)"
                     + "(allowed|enabled|erlaubt|method|type|policy|behaviou?r)?"
@@ -45,8 +48,13 @@ final class ExemptCells {
 
     private static Predicate<String> exempts(String heading) {
         Matcher verdict = VERDICT.matcher("");
-        Predicate<String> anywhere = cell ->
-                Character.isLetter(cell.charAt(0)) && verdict.reset(cell).lookingAt();
+        // The beginning of most cells rules a verdict out, which then need not be tried again.
+        Map<String, Boolean> possible = new HashMap<>();
+        Predicate<String> anywhere = cell -> cell.length() > BEGINNING_CHARS
+                && possible.computeIfAbsent(
+                        cell.substring(0, BEGINNING_CHARS),
+                        beginning -> verdict.reset(beginning).lookingAt() || verdict.hitEnd())
+                && verdict.reset(cell).lookingAt();
         if (ALLOWING_HEADING.matcher(heading).matches()) {
             return cell -> Boolean.FALSE.equals(ValueSpellings.flag(cell)) || new PatchGroup(cell, 0).seemsExempt();
         }

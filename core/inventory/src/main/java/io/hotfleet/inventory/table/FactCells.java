@@ -66,11 +66,11 @@ final class FactCells {
     private final InventoryFile inventory;
     private final UpdateStates updateStates;
     private final Optional<UpdateResults> results;
-private final int[] indexes;
+    private final int[] indexes;
     private final Map<List<String>, Result> remembered = new HashMap<>();
 
     FactCells(Layout layout, Optional<UpdateResults> results, InventoryFile inventory) {
-this.results = results;
+        this.results = results;
         this.layout = layout;
         this.inventory = inventory;
         List<Column> others = List.of(Column.Other.NAME, Column.Other.CLUSTER, Column.Other.WINDOW);
@@ -78,7 +78,10 @@ this.results = results;
         IntStream ofFacts = layout.indexes().entrySet().stream()
                 .filter(entry -> !others.contains(entry.getKey()))
                 .mapToInt(Map.Entry::getValue);
-        this.indexes = IntStream.concat(IntStream.concat(ofFacts, updateStates.indexes()), results.stream().flatMapToInt(UpdateResults::indexes)).toArray();
+        this.indexes = IntStream.concat(
+                        IntStream.concat(ofFacts, updateStates.indexes()),
+                        results.stream().flatMapToInt(UpdateResults::indexes))
+                .toArray();
     }
 
     Result read(Line line) {
@@ -122,7 +125,8 @@ this.results = results;
             hotpatchStatus();
             updates();
             dropKbUnlessInstalled();
-results.ifPresent(columns -> facts.put(Fact.KB, columns.installed(line).orElse(FactSheet.UNKNOWN)));
+            results.ifPresent(
+                    columns -> facts.put(Fact.KB, columns.installed(line).orElse(FactSheet.UNKNOWN)));
             boolean buildAsked = build();
             // Without a KB the newest release is assumed, which is wrong if the table was meant to say which it is.
             if (layout.index(column(Fact.KB)) >= 0 || (buildAsked && !facts.containsKey(Fact.BUILD))) {

@@ -9,8 +9,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 /// In a list of virtual machines, "Cluster" says where a guest runs. The nodes of a failover cluster have similar
-// names,
-/// which a hypervisor's guests rarely have.
+/// names, which a hypervisor's guests rarely have.
 
 final class GuestClusters {
     private static final Pattern OF_GUESTS = HeadingWords.beginning(
@@ -20,7 +19,7 @@ final class GuestClusters {
     private static final Pattern OF_WINDOWS = HeadingWords.beginning("failover wsfc");
     private static final Pattern NUMBERING = Pattern.compile("\\..*|[0-9]+[a-z]?$|[0-9]|[-_][a-z]$");
     private static final int USUAL_NODES_MAX = 4;
-private static final int KINDS_OF_NODES_MAX = 2;
+    private static final int KINDS_OF_NODES_MAX = 2;
 
     private GuestClusters() {}
 
@@ -28,14 +27,16 @@ private static final int KINDS_OF_NODES_MAX = 2;
         boolean ofGuests = header.stream().map(HeadingWords::of).anyMatch(OF_GUESTS.asPredicate());
         Predicate<String> named = cell -> !MachineRows.namesNoCluster(cell);
         Predicate<String> ofHypervisor = OF_HYPERVISORS.asPredicate();
-Predicate<String> mixed = cell -> kinds(column.machines(cell)) > KINDS_OF_NODES_MAX;
-Predicate<String> unusual = cell -> kinds(column.machines(cell)) > 1 || column.rows(cell) == 1 || column.rows(cell) > USUAL_NODES_MAX;
-if (column.isHeaded(OF_WINDOWS) || !column.any(named.and(ofHypervisor.or(ofGuests ? unusual : mixed)))) {
-return Optional.empty();
-}
-// A wrong yes would restart the nodes of a cluster together.
-boolean likely = column.most(named.and(ofGuests ? ofHypervisor.or(mixed) : ofHypervisor));
-return Optional.of(column.question(Topic.HYPERVISOR, column.examples(named), ColumnUse.HYPERVISOR.label(), likely));
+        Predicate<String> mixed = cell -> kinds(column.machines(cell)) > KINDS_OF_NODES_MAX;
+        Predicate<String> unusual = cell ->
+                kinds(column.machines(cell)) > 1 || column.rows(cell) == 1 || column.rows(cell) > USUAL_NODES_MAX;
+        if (column.isHeaded(OF_WINDOWS) || !column.any(named.and(ofHypervisor.or(ofGuests ? unusual : mixed)))) {
+            return Optional.empty();
+        }
+        // A wrong yes would restart the nodes of a cluster together.
+        boolean likely = column.most(named.and(ofGuests ? ofHypervisor.or(mixed) : ofHypervisor));
+        return Optional.of(
+                column.question(Topic.HYPERVISOR, column.examples(named), ColumnUse.HYPERVISOR.label(), likely));
     }
 
     private static long kinds(List<String> machines) {

@@ -166,8 +166,7 @@ public final class Layout {
     }
 
     /// Takes the only column that is full of operating systems, whatever its heading is. Call it once the table is
-    // known
-    /// to list machines, because lists of licences and of updates have such a column too.
+    /// known to list machines, because lists of licences and of updates have such a column too.
     ///
     /// @return its heading
     public Optional<String> findSystems() {

@@ -72,9 +72,9 @@ public final class MachineRows {
                 .ifPresent(heading ->
                         inventory.tally().remark(ColumnText.SYSTEM_FOUND_BY_CELLS.of(ColumnCells.shortened(heading))));
         Optional<UpdateResults> results = UpdateResults.ofMachines(layout);
-Set<Integer> read = new HashSet<>(layout.indexes().values());
-results.ifPresent(columns -> columns.indexes().forEach(read::add));
-layout.ignoredHeadings(read, choices).forEach(inventory.tally()::unread);
+        Set<Integer> read = new HashSet<>(layout.indexes().values());
+        results.ifPresent(columns -> columns.indexes().forEach(read::add));
+        layout.ignoredHeadings(read, choices).forEach(inventory.tally()::unread);
         this.layout = layout;
         this.windows = new WindowColumns(layout, inventory);
         this.inventory = inventory;
@@ -168,7 +168,10 @@ layout.ignoredHeadings(read, choices).forEach(inventory.tally()::unread);
             return true;
         }
         ofGroup.ifPresent(reason -> inventory.leaveOutRow(name, reason));
-        if (ofGroup.isEmpty() && inventory.isStrict() && inventory.selection().seemsExempt(group)) {
+        if (!group.isEmpty()
+                && ofGroup.isEmpty()
+                && inventory.isStrict()
+                && inventory.selection().seemsExempt(group)) {
             grouped.add(
                     Diagnostic.of(DiagnosticCode.EXEMPT_MACHINES_UPDATED, SetupText.EXEMPT_GROUP_UPDATED.of(group)),
                     name);

@@ -69,8 +69,11 @@ public final class OrderCells {
                 .filter(cell -> position(cell) >= 0)
                 .sorted(Comparator.comparingInt(OrderCells::position))
                 .toList();
-        List<Object> slots =
-                turns.stream().flatMap(cell -> column.slots(cell).stream().map(slot -> List.of(slot, position(cell)))).distinct().map(List::getFirst).toList();
+        List<Object> slots = turns.stream()
+                .flatMap(cell -> column.slots(cell).stream().map(slot -> List.of(slot, position(cell))))
+                .distinct()
+                .map(List::getFirst)
+                .toList();
         boolean likely = headed || column.all(cell -> cell.length() > 1 && Character.isLetter(cell.charAt(0)));
         return Set.copyOf(slots).size() == slots.size()
                 ? Optional.empty()
@@ -94,8 +97,6 @@ public final class OrderCells {
                 .distinct()
                 .sorted()
                 .toArray();
-        return numbers.length > 1
-                && (numbers[0] == 1 || numbers[0] == 10)
-                && numbers[1] <= numbers[0] * 3;
+        return numbers.length > 1 && (numbers[0] == 1 || numbers[0] == 10) && numbers[1] <= numbers[0] * 3;
     }
 }

@@ -1,7 +1,7 @@
 package io.hotfleet.inventory.table;
 
-import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.domain.Names;
+import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.fact.ValueSpellings;
 import io.hotfleet.windows.HostName;
@@ -41,9 +41,11 @@ final class PartnerCells {
     private static final Pattern NOT_A_MEMBER = Pattern.compile(
             "(?i)\\b(vmware|vsphere|esxi?|vsan|nutanix|proxmox|(runs|hosted|vm|guest|läuft) (on|auf)|witness|zeuge|former(ly)?|ehemal\\w*"
                     + "|not|non|no|nicht|kein|uses|manages|monitors)\\b[^,;.]{0,25}cluster|cluster[^,;.]{0,25}witness");
-    private static final Set<String> SIDES = Set.of("primary secondary active passive standby aktiv passiv primaer sekundaer replica principal mirror node1 node2 node3 node4".split(" ", -1));
-private static final int SIDE_CHARS_MAX = 9;
-private static final Pattern BALANCED = Pattern.compile("(?i)nlb|balanc");
+    private static final Set<String> SIDES = Set.of(
+            "primary secondary active passive standby aktiv passiv primaer sekundaer replica principal mirror node1 node2 node3 node4"
+                    .split(" ", -1));
+    private static final int SIDE_CHARS_MAX = 9;
+    private static final Pattern BALANCED = Pattern.compile("(?i)nlb|balanc");
     private static final Pattern SEPARATOR = Pattern.compile("[^\\p{L}\\p{N}_-]+");
 
     /// @param label empty for a server and the partner that it names
@@ -79,22 +81,28 @@ private static final Pattern BALANCED = Pattern.compile("(?i)nlb|balanc");
     }
 
     /// Such as Primary and Secondary, or Active and Passive.
-static boolean hasSides(ColumnCells column) {
-return column.all(cell -> isSide(cell) || !isLabel(cell)) && column.values().stream().filter(cell -> isSide(cell) && !cell.matches("(?i)node.*")).count() > 1;
-}
+    static boolean hasSides(ColumnCells column) {
+        return column.all(cell -> isSide(cell) || !isLabel(cell))
+                && column.values().stream()
+                                .filter(cell -> isSide(cell) && !cell.matches("(?i)node.*"))
+                                .count()
+                        > 1;
+    }
 
-static boolean isSide(String cell) {
-return cell.length() <= SIDE_CHARS_MAX && Character.isLetter(cell.charAt(0)) && SIDES.contains(Headings.key(cell));
-}
+    static boolean isSide(String cell) {
+        return cell.length() <= SIDE_CHARS_MAX
+                && Character.isLetter(cell.charAt(0))
+                && SIDES.contains(Headings.key(cell));
+    }
 
-List<Partners> ofLabels(ColumnCells column) {
+    List<Partners> ofLabels(ColumnCells column) {
         Map<String, Partners> found = new LinkedHashMap<>();
         for (String cell : column.values()) {
             if (isLabel(cell) && !addPairs(found, column, cell)) {
                 boolean failover =
                         column.isHeaded(CLUSTER_HEADING) && HostName.isValid(cell) && ValueSpellings.flag(cell) == null;
                 // Nothing says which primary belongs to which secondary, so all of them take turns.
-add(found, isSide(cell) ? column.heading() : cell, failover && !isSide(cell), column.machines(cell));
+                add(found, isSide(cell) ? column.heading() : cell, failover && !isSide(cell), column.machines(cell));
             }
         }
         return List.copyOf(found.values());

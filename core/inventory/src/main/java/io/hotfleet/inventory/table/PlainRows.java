@@ -1,6 +1,5 @@
 package io.hotfleet.inventory.table;
 
-import java.util.Optional;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.document.Cells.Line;
@@ -16,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;

@@ -18,16 +18,18 @@ final class Remarks {
                     + " first zuerst zuletzt until during während except avoid manual manually manuell call ask notify anrufen absprache"
                     + " approval freeze blackout downtime drain depends weekend weekends wochenende monatsende"
                     + " monday tuesday wednesday thursday friday saturday sunday samstag sonntag");
-    private static final Set<String> NEGATIONS = words("not no nicht kein keine");
+    private static final Set<String> ANY = Stream.of(RELATING, RESTRICTING, words("not no nicht kein keine"))
+            .flatMap(Set::stream)
+            .collect(Collectors.toSet());
     private static final Pattern CLAUSES = Pattern.compile("[.,;] ");
     private static final Pattern APART = Pattern.compile(
             "(?i)\\b(not|never|don.t|nie|nicht)\\b[^,;.]{0,30}\\b(with|mit|while|same (time|night|window)|together|simultaneously)\\b");
     private static final Pattern NEGATED =
             Pattern.compile("(?i)\\b(not|no|nicht|keine?) (at|in|on|between|am|im|zum|patch|updat|touch|be )");
-    private static final Pattern RESTRICTING_HEADING = Pattern.compile(
-            "blackout|freeze|sperrzeit|depend|abhängig|restrict|constraint|einschränk"
+    private static final Pattern RESTRICTING_HEADING =
+            Pattern.compile("blackout|freeze|sperrzeit|depend|abhängig|restrict|constraint|einschränk"
                     + "|(boot|start|patch(ing)?|maintenance) ?(after|before|nach|vor|order|seq|gr)|(next|planned|scheduled) (patch|maint|reboot|start|date)"
-+ "|^(patch(ing)?|maintenance|wartungs) ?(date|termin)|waits? for|prerequi|^after$");
+                    + "|^(patch(ing)?|maintenance|wartungs) ?(date|termin)|waits? for|prerequi|^after$");
 
     private static final Pattern TIMESTAMP = Pattern.compile("\\p{L}+, [\\p{L}0-9., ]{1,20} 20[0-9]{2}\\b[0-9:, APM]*");
 
@@ -35,10 +37,7 @@ final class Remarks {
 
     /// Runs for each cell of a column of unique values, so it uses no regular expression.
     static boolean mayMatter(String cell) {
-        return cell.indexOf(' ') > 0
-                && hasWord(
-                        cell,
-                        word -> RELATING.contains(word) || RESTRICTING.contains(word) || NEGATIONS.contains(word));
+        return cell.indexOf(' ') > 0 && hasWord(cell, ANY::contains);
     }
 
     static boolean relates(String cell) {

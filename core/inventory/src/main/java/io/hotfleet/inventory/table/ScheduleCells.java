@@ -44,17 +44,21 @@ final class ScheduleCells {
     private static final Pattern OF_WEEKS =
             HeadingWords.beginning(".*week$ wk$ woche$ semaine semana settimana occurrence nth$ ordinal");
     private static final Pattern OF_OFFSETS = HeadingWords.beginning("plus offset after delay defer versatz");
-    private static final Pattern OF_DAYS = Pattern.compile("(^| )(day|dow|dom|weekday|weeks|jour|dag|d[ií]a|giorno|wochentag)( |$)");
+    private static final Pattern OF_DAYS =
+            Pattern.compile("(^| )(day|dow|dom|weekday|weeks|jour|dag|d[ií]a|giorno|wochentag)( |$)");
     private static final Pattern OF_LENGTHS = HeadingWords.beginning("dur[aé] duur length .*dauer hours hrs$");
     private static final Pattern OF_MINUTES = HeadingWords.beginning("min$ mins$ minut");
     private static final Pattern OF_STARTS =
             HeadingWords.beginning("start$ begin from$ von$ hour$ heure hora stunde$ uhrzeit");
     private static final Pattern OF_ENDS =
             HeadingWords.beginning("end$ ends$ ende$ stop finish fin$ until to$ bis$ close");
-    private static final Pattern OF_PATCHING = Pattern.compile("^(?!.*(last|letzt)).*(patch|reboot|maint)\\S* (day|night|time|slot|week)");
-private static final Pattern ONE_DAY_OR_WEEK = Pattern.compile("(?i)(week|woche|wk) ?[1-5]|(\\S+ )?" + UnreadWindowParts.DAY + "( [0-9].*)?");
-private static final Predicate<String> MONTHS = matching("((jan|feb|m[aä]r|apr|ma[iy]|ju[nl]|aug|sep|o[ck]t|nov|de[cz])(uary?|ruary?|ch|z|il|[eiy]|ust|t|t?ember|ober)?\\b[,/; ]*){2,12}");
-private static final Pattern OF_SERVICE = HeadingWords.beginning("service betrieb operating working utc.offset");
+    private static final Pattern OF_PATCHING =
+            Pattern.compile("^(?!.*(last|letzt)).*(patch|reboot|maint)\\S* (day|night|time|slot|week)");
+    private static final Pattern ONE_DAY_OR_WEEK =
+            Pattern.compile("(?i)(week|woche|wk) ?[1-5]|(\\S+ )?" + UnreadWindowParts.DAY + "( [0-9].*)?");
+    private static final Predicate<String> MONTHS = matching(
+            "((jan|feb|m[aä]r|apr|ma[iy]|ju[nl]|aug|sep|o[ck]t|nov|de[cz])(uary?|ruary?|ch|z|il|[eiy]|ust|t|t?ember|ober)?\\b[,/; ]*){2,12}");
+    private static final Pattern OF_SERVICE = HeadingWords.beginning("service betrieb operating working utc.offset");
 
     /// How much a column alone says.
     enum Evidence {
@@ -78,8 +82,9 @@ private static final Pattern OF_SERVICE = HeadingWords.beginning("service betrie
     static List<Part> parts(List<ColumnCells> columns, Layout layout, Collection<Window> windows) {
         ScheduleCells cells = new ScheduleCells(layout, windows);
         List<ColumnCells> open = columns.stream()
-                .filter(column -> column.isHeaded(OF_PATCHING) || Stream.of(HeadingWords.OF_OTHER_WORK, HeadingWords.OF_PLACES, OF_SERVICE)
-                        .noneMatch(column::isHeaded))
+                .filter(column -> column.isHeaded(OF_PATCHING)
+                        || Stream.of(HeadingWords.OF_OTHER_WORK, HeadingWords.OF_PLACES, OF_SERVICE)
+                                .noneMatch(column::isHeaded))
                 .toList();
         open.forEach(cells::judgeText);
         List<ColumnCells> numbers = open.stream()
@@ -104,15 +109,21 @@ private static final Pattern OF_SERVICE = HeadingWords.beginning("service betrie
     private void judgeText(ColumnCells column) {
         Predicate<String> hasDay = cell -> UnreadWindowParts.DAY.matcher(cell).find()
                 && !TIMESTAMP.matcher(cell).find();
-        if (ONE_DAY_OR_WEEK.matcher(column.heading()).matches() && !column.values().isEmpty()) {
-// A calendar, with a mark or the hours under each day or week.
-add(column, null, column.heading().equalsIgnoreCase("mon") ? Evidence.COMPLEMENT : Evidence.SCHEDULE);
-} else if (column.most(RECURRENCE)) {
+        if (ONE_DAY_OR_WEEK.matcher(column.heading()).matches()
+                && !column.values().isEmpty()) {
+            // A calendar, with a mark or the hours under each day or week.
+            add(column, null, column.heading().equalsIgnoreCase("mon") ? Evidence.COMPLEMENT : Evidence.SCHEDULE);
+        } else if (column.most(RECURRENCE)) {
             add(column, Other.WINDOW_RECURRENCE, Evidence.COMPLEMENT);
         } else if (column.most(HOURS.and(TIMESTAMP.asPredicate().negate()))) {
             add(column, Other.WINDOW_START, Evidence.SCHEDULE);
         } else if (column.most(TIME.or(ScheduleCells::isFractionOfDay))) {
-            add(column, meaningOfTime(column), column.any(TIME) || column.any(cell -> cell.matches(".*(3333|6666).*")) ? Evidence.HINT : Evidence.COMPLEMENT);
+            add(
+                    column,
+                    meaningOfTime(column),
+                    column.any(TIME) || column.any(cell -> cell.matches(".*(3333|6666).*"))
+                            ? Evidence.HINT
+                            : Evidence.COMPLEMENT);
         } else if (column.most(WEEK) && !OrderCells.isHeaded(column)) {
             add(column, Other.WINDOW_WEEK, Evidence.HINT);
         } else if (column.most(LENGTH)) {
@@ -136,13 +147,16 @@ add(column, null, column.heading().equalsIgnoreCase("mon") ? Evidence.COMPLEMENT
             add(column, Other.WINDOW, Evidence.SCHEDULE);
         } else if (windows.isEmpty() && column.most(hasDay.and(cell -> !cell.matches("(?i).*mon-?[0-9].*")))) {
             add(column, Other.WINDOW, Evidence.HINT);
-        } else if (column.any(MONTHS) || (windows.isEmpty() && column.any(cell -> (cell.contains("=") || ANY_TIME.matcher(cell).find()) && hasDay.test(cell)))) {
-add(column, null, Evidence.HINT);
-} else if (column.isHeaded(OF_DAYS) && column.most(cell -> Character.isLetter(cell.charAt(0)))) {
-add(column, null, Evidence.HINT);
-} else if (has(Other.WINDOW_DAY) && column.most(cell -> cell.matches("[0-2]?[0-9] ?- ?[0-2]?[0-9]"))) {
-add(column, Other.WINDOW_START, Evidence.HINT);
-}
+        } else if (column.any(MONTHS)
+                || (windows.isEmpty()
+                        && column.any(cell ->
+                                (cell.contains("=") || ANY_TIME.matcher(cell).find()) && hasDay.test(cell)))) {
+            add(column, null, Evidence.HINT);
+        } else if (column.isHeaded(OF_DAYS) && column.most(cell -> Character.isLetter(cell.charAt(0)))) {
+            add(column, null, Evidence.HINT);
+        } else if (has(Other.WINDOW_DAY) && column.most(cell -> cell.matches("[0-2]?[0-9] ?- ?[0-2]?[0-9]"))) {
+            add(column, Other.WINDOW_START, Evidence.HINT);
+        }
     }
 
     private Other meaningOfTime(ColumnCells column) {
@@ -266,8 +280,10 @@ add(column, Other.WINDOW_START, Evidence.HINT);
     }
 
     private static boolean isWithin(ColumnCells column, int least, int most) {
-        return column.all(cell ->
-                PlainText.number(cell) instanceof Integer number ? number >= least && number <= most : WEEK.test(cell));
+        return column.all(cell -> {
+            Integer number = PlainText.number(cell);
+            return number == null ? WEEK.test(cell) : number >= least && number <= most;
+        });
     }
 
     private static Predicate<String> matching(String regex) {

@@ -3,7 +3,6 @@ package io.hotfleet.inventory.table;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnQuestion.Proposal;
 import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
-import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.merge.InventoryFile;
@@ -18,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Makes one question of the unread parts of a schedule. Their meanings are offered only if the first rows can be read
-// with them.
+/// with them.
 ///
 /// @param canRead false for the export of a tool, whose reader takes no window
 record ScheduleQuestion(Layout layout, ColumnChoices choices, InventoryFile inventory, boolean canRead) {

@@ -38,10 +38,11 @@ final class StateCells {
     private static final Pattern SWITCHED_OFF = Pattern.compile(
             "ina[ck]ti(ve?|f|vo)|offline|down|shutdown|poweredoff|suspended|(vm)?(stopped|(stopped)?deallocated)|abgeschaltet");
 
-    private static final Pattern EXEMPT = Pattern.compile("manu[ae]ll?|excluded?|exempt|onhold|no(auto)?(reboot|restart|patch)");
-private static final Pattern OF_ORIGINS = HeadingWords.beginning("source discover start dhcp ip$");
+    private static final Pattern EXEMPT =
+            Pattern.compile("manu[ae]ll?|excluded?|exempt|onhold|no(auto)?(reboot|restart|patch)");
+    private static final Pattern OF_ORIGINS = HeadingWords.beginning("source discover start dhcp ip$");
 
-private StateCells() {}
+    private StateCells() {}
 
     static boolean passes(String cell) {
         return cell.isEmpty()
@@ -59,11 +60,13 @@ private StateCells() {}
     /// @param settled whether the user has decided about a cell, or is warned of it elsewhere
     static Optional<ColumnQuestion> question(ColumnCells column, Predicate<String> settled) {
         boolean ofServer = !column.isHeaded(OF_OTHER_STATES);
-if (column.isHeaded(HeadingWords.OF_OTHER_WORK) || column.isHeaded(OF_ORIGINS) || ColumnChoices.namesPatchGroups(column.heading())) {
+        if (column.isHeaded(HeadingWords.OF_OTHER_WORK)
+                || column.isHeaded(OF_ORIGINS)
+                || ColumnChoices.namesPatchGroups(column.heading())) {
             return Optional.empty();
         }
         Predicate<String> stopped = cell -> ofServer && (is(cell, NOT_IN_SERVICE) || is(cell, SWITCHED_OFF));
-Predicate<String> out = stopped.or(cell -> is(cell, EXEMPT));
+        Predicate<String> out = stopped.or(cell -> is(cell, EXEMPT));
         Predicate<String> open = cell -> !passes(cell) && !settled.test(cell);
         // "State" is also part of an address.
         boolean headed = column.isHeaded(FLAG_HEADING)
@@ -82,9 +85,9 @@ Predicate<String> out = stopped.or(cell -> is(cell, EXEMPT));
                     .forEach(cell -> yes.add(TableChoices.LEAVE_OUT + entry(column, cell)));
         }
         if (yes.isEmpty()) {
-return Optional.empty();
-}
-// Where no state is understood, yes would leave out every server.
+            return Optional.empty();
+        }
+        // Where no state is understood, yes would leave out every server.
         boolean understood = column.any(out.or(StateCells::passes));
         if (!understood) {
             yes.add(TableChoices.KEEP

@@ -1,6 +1,5 @@
 package io.hotfleet.inventory.table;
 
-import java.util.regex.Matcher;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.document.Headings;
@@ -8,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 /// The columns of a list of update results, found by their cells: KBs, beside states such as Installed and Failed.
@@ -25,46 +25,60 @@ public record UpdateResults(int kb, List<Integer> states) {
     private static final Pattern OF_OTHER_THINGS = HeadingWords.beginning(
             "download scan approv backup sync agent client missing needed supersed asset serial ticket change cost");
     static final Column KB_COLUMN = new Column.OfFact(Fact.KB);
-private static final Pattern NUMBER = Pattern.compile("(?i)(?:^|KB ?)([0-9]{7})");
-private static final int CELL_CHARS_MAX = 500;
+    private static final Pattern NUMBER = Pattern.compile("(?i)(?:^|KB ?)([0-9]{7})");
+    private static final int CELL_CHARS_MAX = 500;
 
     /// For a list with several rows for each machine, and nothing about its schedule.
-public static Optional<UpdateResults> ofList(Layout layout) {
-List<String> names = layout.sample().values(layout.index(Column.Other.NAME)).toList();
-boolean onlyUpdates = Set.of(Column.Other.NAME, KB_COLUMN, Layout.PRODUCT).containsAll(layout.indexes().keySet());
-if (!onlyUpdates || Set.copyOf(names).size() == names.size() || layout.header().stream().anyMatch(ColumnChoices::namesPatchGroups)) {
-return Optional.empty();
-}
-return of(layout).filter(found -> layout.unreadWindowHeadings().isEmpty() && found.hasSeveralUpdatesOfAMachine(layout));
-}
+    public static Optional<UpdateResults> ofList(Layout layout) {
+        List<String> names =
+                layout.sample().values(layout.index(Column.Other.NAME)).toList();
+        boolean onlyUpdates = Set.of(Column.Other.NAME, KB_COLUMN, Layout.PRODUCT)
+                .containsAll(layout.indexes().keySet());
+        if (!onlyUpdates
+                || Set.copyOf(names).size() == names.size()
+                || layout.header().stream().anyMatch(ColumnChoices::namesPatchGroups)) {
+            return Optional.empty();
+        }
+        return of(layout)
+                .filter(found -> layout.unreadWindowHeadings().isEmpty() && found.hasSeveralUpdatesOfAMachine(layout));
+    }
 
-/// For a table of machines in which no other column says what they have installed.
-static Optional<UpdateResults> ofMachines(Layout layout) {
-boolean open = layout.index(KB_COLUMN) < 0 && !layout.isChosen(KB_COLUMN) && layout.index(Column.Other.UPDATES) < 0;
-return open && layout.lacksBuild() ? of(layout) : Optional.empty();
-}
+    /// For a table of machines in which no other column says what they have installed.
+    static Optional<UpdateResults> ofMachines(Layout layout) {
+        boolean open =
+                layout.index(KB_COLUMN) < 0 && !layout.isChosen(KB_COLUMN) && layout.index(Column.Other.UPDATES) < 0;
+        return open && layout.lacksBuild() ? of(layout) : Optional.empty();
+    }
 
-private boolean hasSeveralUpdatesOfAMachine(Layout layout) {
-int name = layout.index(Column.Other.NAME);
-return layout.sample().lines().stream().map(line -> List.of(line.cell(name), line.cell(kb), state(line))).distinct().count() > layout.sample().values(name).distinct().count();
-}
+    private boolean hasSeveralUpdatesOfAMachine(Layout layout) {
+        int name = layout.index(Column.Other.NAME);
+        return layout.sample().lines().stream()
+                        .map(line -> List.of(line.cell(name), line.cell(kb), state(line)))
+                        .distinct()
+                        .count()
+                > layout.sample().values(name).distinct().count();
+    }
 
-IntStream indexes() {
-return IntStream.concat(IntStream.of(kb), states.stream().mapToInt(Integer::intValue));
-}
+    IntStream indexes() {
+        return IntStream.concat(IntStream.of(kb), states.stream().mapToInt(Integer::intValue));
+    }
 
-/// Empty unless the row says that its update is installed.
-Optional<String> installed(Line line) {
-Matcher number = NUMBER.matcher(line.cell(kb));
-return isKb(line.cell(kb)) && number.find() && INSTALLED.matcher(Headings.key(state(line))).matches() ? Optional.of("KB" + number.group(1)) : Optional.empty();
-}
+    /// Empty unless the row says that its update is installed.
+    Optional<String> installed(Line line) {
+        Matcher number = NUMBER.matcher(line.cell(kb));
+        return isKb(line.cell(kb))
+                        && number.find()
+                        && INSTALLED.matcher(Headings.key(state(line))).matches()
+                ? Optional.of("KB" + number.group(1))
+                : Optional.empty();
+    }
 
-private static boolean isKb(String cell) {
-return cell.length() <= CELL_CHARS_MAX && KB.matcher(cell).matches();
-}
+    private static boolean isKb(String cell) {
+        return cell.length() <= CELL_CHARS_MAX && KB.matcher(cell).matches();
+    }
 
-private static Optional<UpdateResults> of(Layout layout) {
-Sample sample = layout.sample();
+    private static Optional<UpdateResults> of(Layout layout) {
+        Sample sample = layout.sample();
         List<Integer> columns = IntStream.range(0, layout.header().size())
                 .filter(i -> !sample.keys().get(i).isEmpty()
                         && !OF_OTHER_THINGS
@@ -75,19 +89,18 @@ Sample sample = layout.sample();
         List<Integer> states = columns.stream()
                 .filter(i -> sample.most(i, UpdateResults::isResult))
                 .toList();
-if (states.isEmpty()) {
+        if (states.isEmpty()) {
             return Optional.empty();
         }
         List<Integer> withRemovals = columns.stream()
                 .filter(i -> states.contains(i) || sample.most(i, cell -> cell.matches("(?i)(un)?install(ation)?")))
                 .toList();
         return columns.stream()
-                .filter(i -> sample.most(
-                        i,
-                        UpdateResults::isKb))
+                .filter(i -> sample.most(i, UpdateResults::isKb))
                 // A bare number may as well be that of an asset.
-.filter(i -> sample.keys().get(i).matches(".*(kb|arti|patch|update|hotfix).*") || sample.most(i, cell -> !cell.matches("[0-9]+")))
-.max(Comparator.comparing(i -> sample.most(i, cell -> cell.contains("KB"))))
+                .filter(i -> sample.keys().get(i).matches(".*(kb|arti|patch|update|hotfix).*")
+                        || sample.most(i, cell -> !cell.matches("[0-9]+")))
+                .max(Comparator.comparing(i -> sample.most(i, cell -> cell.contains("KB"))))
                 .map(kb -> new UpdateResults(kb, withRemovals));
     }
 

@@ -1,12 +1,12 @@
 package io.hotfleet.inventory.table;
 
-import io.hotfleet.domain.fleet.TableFindings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Installed.Update;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.Source;
@@ -26,25 +26,31 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ToolExportsTest {
     private static Fleet read(String name, String content) {
         Fleet fleet = FleetReader.read(List.of(Sources.text(name, content)));
-assertThat(fleet.diagnostics()).noneMatch(one -> one.code() == DiagnosticCode.COLUMN_QUESTION);
-return fleet;
-}
+        assertThat(fleet.diagnostics()).noneMatch(one -> one.code() == DiagnosticCode.COLUMN_QUESTION);
+        return fleet;
+    }
 
-@Test
-void answersApplyToTheColumnsThatPeopleFillIn() {
-Source export = Sources.text("vInfo.csv", """
+    @Test
+    void answersApplyToTheColumnsThatPeopleFillIn() {
+        Source export = Sources.text("vInfo.csv", """
         VM,Powerstate,Cluster,HA Restart Priority,OS according to the VMware Tools,Annotation,Lifecycle
         a1,poweredOn,Cluster 01,1,Microsoft Windows Server 2019 (64-bit),Partner of a2,Live
         a2,poweredOff,Cluster 01,2,Microsoft Windows Server 2019 (64-bit),,Live
         a3,poweredOn,Cluster 01,2,Microsoft Windows Server 2019 (64-bit),,Retired
         """);
-List<String> proposed = TableFindings.of(FleetReader.read(List.of(export)).statedPolicy().tables()).questions().stream().flatMap(question -> question.proposed().stream()).toList();
-Fleet answered = FleetReader.read(List.of(export.with(proposed)));
+        List<String> proposed =
+                TableFindings.of(
+                                FleetReader.read(List.of(export)).statedPolicy().tables())
+                        .questions()
+                        .stream()
+                        .flatMap(question -> question.proposed().stream())
+                        .toList();
+        Fleet answered = FleetReader.read(List.of(export.with(proposed)));
 
-assertThat(proposed).containsExactly("state=Lifecycle", "partnerNotes=Annotation");
-assertThat(lines(answered)).containsExactly("a1", "a2");
-assertThat(answered.related()).containsExactlyInAnyOrder("a1", "a2");
-}
+        assertThat(proposed).containsExactly("state=Lifecycle", "partnerNotes=Annotation");
+        assertThat(lines(answered)).containsExactly("a1", "a2");
+        assertThat(answered.related()).containsExactlyInAnyOrder("a1", "a2");
+    }
 
     /// One line for each machine: its name, then the facts, with `?` for an unknown one.
     private static List<String> lines(Fleet fleet, Fact... facts) {

@@ -143,16 +143,19 @@ class ColumnQuestionsTest {
     }
 
     @Test
-void primaryAndSecondaryAreKeptApart() {
-assertOneAtATime(plan(answered(table("HA role", "Primary~Secondary~Primary~Secondary"))));
-}
+    void primaryAndSecondaryAreKeptApart() {
+        assertOneAtATime(plan(answered(table("HA role", "Primary~Secondary~Primary~Secondary"))));
+    }
 
-@Test
-void resultsDoNotHideTheOtherColumnsOfATableOfMachines() {
-assertThat(answered(table("Patched with,Result,Status", "KB5133464,Success,Active~KB5133464,Success,Planned")).machines()).map(machine -> machine.facts().kb()).containsExactly("KB5133464");
-}
+    @Test
+    void resultsDoNotHideTheOtherColumnsOfATableOfMachines() {
+        assertThat(answered(table("Patched with,Result,Status", "KB5133464,Success,Active~KB5133464,Success,Planned"))
+                        .machines())
+                .map(machine -> machine.facts().kb())
+                .containsExactly("KB5133464");
+    }
 
-@Test
+    @Test
     void guestsOfAHypervisorFormNoCluster() {
         Fleet fleet = answered(
                 "Name,Status,Cluster,Platform,VCPUs\napp01,Active,prod-a,%1$s,4.00\ncrm01,Active,prod-a,%1$s,4.00\nhr01,Planned,prod-a,%1$s,4.00"
