@@ -46,6 +46,7 @@ final class ExemptCells {
                 .toList();
     }
 
+    @SuppressWarnings("JdkObsolete") // Only hitEnd says whether a longer text could match.
     private static Predicate<String> exempts(String heading) {
         Matcher verdict = VERDICT.matcher("");
         // The beginning of most cells rules a verdict out, which then need not be tried again.
