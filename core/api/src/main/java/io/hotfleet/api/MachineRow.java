@@ -51,13 +51,14 @@ public record MachineRow(
         @Nullable Integer cores,
         List<String> roles,
         @Nullable String ring,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String patchGroup,
+
         List<Concern> concerns,
         boolean baselineDue,
         @Nullable AgentStatus agent,
         @Nullable AgentCondition condition,
         MachineSecurity security,
-        @Nullable MachineWindow window) {
+        @Nullable MachineWindow window,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String patchGroup) {
     public static final String BASELINE_DUE = "BASELINE_DUE";
     public static final String CUMULATIVE_ONLY = "CUMULATIVE_ONLY";
 

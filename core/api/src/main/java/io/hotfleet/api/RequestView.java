@@ -49,9 +49,6 @@ public record RequestView(
             String machine,
             @Nullable String ring,
 
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            String patchGroup,
-
             List<RequestStep> steps,
             @Schema(implementation = RequestState.class) String state,
 
@@ -61,7 +58,10 @@ public record RequestView(
             @Nullable String reason,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            Message message) {
+            Message message,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String patchGroup) {
 
         public @Nullable String ringLabel() {
             return TableFindings.label(patchGroup, ring);

@@ -261,7 +261,6 @@ final class MachineReader {
                 known.cores(),
                 judgement.roles(),
                 policy.rings().size() > 1 ? policy.ringName(topology.ring(unit)) : null,
-                patchGroups.get(row.getString(0)),
                 concerns.of(row.getString(0)),
                 judgement.baselineDue(),
                 agent(row),
@@ -272,7 +271,8 @@ final class MachineReader {
                         row.getInteger("searched"),
                         Boolean.TRUE.equals(row.getBoolean("restart_pending")),
                         NodeCodec.ledger(row.getString("others"))),
-                window(unit, row.getString(1) != null));
+                window(unit, row.getString(1) != null),
+                patchGroups.get(row.getString(0)));
     }
 
     private List<OfferedUpdate> offered(Row row, List<StoredOffer> stored) {

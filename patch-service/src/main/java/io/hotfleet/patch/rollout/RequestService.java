@@ -149,11 +149,11 @@ class RequestService {
         return new RequestView.RequestedMachine(
                 part.machine(),
                 ring,
-                patchGroup,
                 part.steps(),
                 part.state().name(),
                 obstacle == null ? null : obstacle.code().name(),
                 obstacle == null ? null : obstacle.reason(),
-                obstacle == null ? null : obstacle.message());
+                obstacle == null ? null : obstacle.message(),
+                patchGroup);
     }
 }

@@ -83,7 +83,6 @@ public final class MonthAssessor {
                 log.name(),
                 log.cluster(),
                 log.ring(),
-                log.patchGroup(),
                 log.product(),
                 timeline.state(),
                 timeline.kb(),
@@ -101,7 +100,8 @@ public final class MonthAssessor {
                         .mapToObj(index -> index + 1)
                         .toList(),
                 log.joined(),
-                log.left());
+                log.left(),
+                log.patchGroup());
     }
 
     /// Of the machines that have been added.

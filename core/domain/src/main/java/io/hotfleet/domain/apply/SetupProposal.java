@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 /// @param diagnostics the warnings about the tables and the rings; empty without a fleet file
 /// @param paces what each would mean; empty unless the request has a pace, and in a large fleet
 /// @param questions about the columns that may change when, whether or with what a server restarts
-/// @param sharesRings whether some patch groups share a ring unless `rings` is given
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SetupProposal(
         List<TableColumn> columns,
@@ -44,8 +43,7 @@ public record SetupProposal(
         List<Message> notes,
         List<Diagnostic> diagnostics,
         List<PaceOption> paces,
-        List<ColumnQuestion> questions,
-        boolean sharesRings) {
+        List<ColumnQuestion> questions) {
     public SetupProposal {
         questions = Objects.requireNonNullElse(questions, List.of());
         omissions = Objects.requireNonNullElse(omissions, List.of());

@@ -9,7 +9,7 @@ public enum ColumnText implements MessageCode {
             "Should the maintenance window be read from {0}? It would be, for example, {1}.",
             "Soll das Wartungsfenster aus {0} gelesen werden? Es wäre zum Beispiel {1}."),
     ASK_UNREADABLE_WINDOW(
-            "Do the cells under {0} limit when servers restart? They cannot be read as the window: {1}.",
+            "Do the cells under {0} limit when servers restart? They cannot be read as a maintenance window: {1}.",
             "Schränken die Zellen unter {0} ein, wann Server neu starten? Sie lassen sich nicht als Wartungsfenster lesen: {1}."),
     ASK_ORDER(
             "Is the column {0} the order of restarts ({1})? It would apply among servers with the same ring and window, and a failed server would delay those after it.",

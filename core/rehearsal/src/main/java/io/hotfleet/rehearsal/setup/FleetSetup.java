@@ -202,11 +202,7 @@ public record FleetSetup(
                 hasFleetFile && tables != null ? tables.name() : null,
                 tables == null ? 0 : tables.machines().size(),
                 scheduled == null ? 0 : scheduled.withoutWindow().size(),
-                scheduled == null
-                        ? List.of()
-                        : scheduled.order().stream()
-                                .map(name -> new PatchGroup(name, scheduled.size(name)))
-                                .toList(),
+                scheduled == null ? List.of() : groups(scheduled, written),
                 result == null ? List.of() : windows(result),
                 controllers,
                 written == null ? null : written.text(),
@@ -214,8 +210,14 @@ public record FleetSetup(
                 notes,
                 written == null ? List.of() : warnings(written, context),
                 options,
-                reading.questions(),
-                scheduled != null && scheduled.sharesRings());
+                reading.questions());
+    }
+
+    private static List<PatchGroup> groups(ScheduledRings scheduled, @Nullable Written written) {
+        List<String> order = written == null ? scheduled.order() : scheduled.order(written.draft());
+        return order.stream()
+                .map(name -> new PatchGroup(name, scheduled.size(name)))
+                .toList();
     }
 
     /// Where the set-up departs from the user's groups, what a ring for each would cost.

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// ring of pilots, their soak, and one ring of all others, in which only the windows decide. No server may get a later
 /// window than it has there, in any of twelve months.
 ///
-/// 1. The pilots, and then the other groups, are ordered by when their main windows open.
+/// 1. The pilots, and then the other groups, are ordered by when their main windows open. Numbered groups keep their
+///    order, unless the windows contradict it in most months.
 /// 2. A group that would still miss its window shares a ring with the group before it.
 /// 3. Servers with another window than their group's join the nearest ring in which they delay nobody.
 /// 4. Each ring gets the most batches, and then the longest soak, for which the windows leave room.
@@ -119,7 +120,8 @@ final class RingLayout {
     /// The layouts to try, the best first. The last is the flat one.
     ///
     /// @param groups their order decides between equal windows
-    List<List<Stage>> derived(List<Group> groups) {
+    /// @param numbered whether that is the order of their numbers
+    List<List<Stage>> derived(List<Group> groups, boolean numbered) {
         List<Slot> pilots = new ArrayList<>(mainSlots(groups, true));
         List<Slot> production = new ArrayList<>(mainSlots(groups, false));
         List<Slot> exceptions =
@@ -146,11 +148,7 @@ final class RingLayout {
             return List.of(flat);
         }
         List<Stage> stages = mergedUntilOnTime(Stream.of(true, false)
-                .flatMap(pilot -> mainSlots(groups, pilot).stream()
-                        .sorted(Comparator.comparingLong(slot -> measure.stream()
-                                .mapToLong(month ->
-                                        Objects.requireNonNull(month.get(slot)).first())
-                                .sum()))
+                .flatMap(pilot -> sorted(mainSlots(groups, pilot), numbered && !pilot)
                         .map(slot -> new Stage(List.of(slot), pilot, 0, Batches.ONE)))
                 .toList());
         for (Group group : groups) {
@@ -159,6 +157,23 @@ final class RingLayout {
             }
         }
         return List.of(slowed(stages), withPilotSoak(stages), flat);
+    }
+
+    private Stream<Slot> sorted(List<Slot> slots, boolean numbered) {
+        boolean contradicted = IntStream.range(1, slots.size())
+                .anyMatch(i -> measure.stream()
+                                .filter(month -> opening(month, slots.get(i)) < opening(month, slots.get(i - 1)))
+                                .count()
+                        > MONTHS / 2);
+        return numbered && !contradicted
+                ? slots.stream()
+                : slots.stream().sorted(Comparator.comparingLong(slot -> measure.stream()
+                        .mapToLong(month -> opening(month, slot))
+                        .sum()));
+    }
+
+    private static long opening(IdentityHashMap<Slot, Run> month, Slot slot) {
+        return Objects.requireNonNull(month.get(slot)).first();
     }
 
     /// The layouts for groups whose order and members are given.

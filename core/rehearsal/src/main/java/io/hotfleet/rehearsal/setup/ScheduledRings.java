@@ -115,13 +115,26 @@ final class ScheduledRings {
     /// Whether the user has chosen other rings than the windows give.
     boolean isReordered() {
         return !answers.rings().isEmpty()
-                && (sharesRings() || !order().equals(orderOf(derived().getFirst())));
+                && (sharesRings(derived().getFirst())
+                        || !order().equals(orderOf(derived().getFirst())));
     }
 
-    boolean sharesRings() {
-        return hasGroups()
-                && derived().getFirst().stream()
-                        .anyMatch(stage -> groupsOf(stage).size() > 1);
+    private boolean sharesRings(List<Stage> stages) {
+        return stages.stream().anyMatch(stage -> groupsOf(stage).size() > 1);
+    }
+
+    /// The same as [#order()] for the draft that was chosen, which need not be the first.
+    List<String> order(Draft draft) {
+        if (members.isEmpty() || !answers.rings().isEmpty()) {
+            return order();
+        }
+        List<String> rings =
+                draft.policy().rings().stream().map(Policy.Ring::name).toList();
+        return derived().stream()
+                .filter(stages -> stages.stream().map(this::name).toList().equals(rings))
+                .findFirst()
+                .map(this::orderOf)
+                .orElseGet(this::order);
     }
 
     /// The groups as the user would expect their rings; empty if the draft has these, or the user has chosen others.
@@ -149,7 +162,11 @@ final class ScheduledRings {
         }
         return isReordered()
                 ? inOrder(order())
-                : derived().stream().map(this::ofPatchGroups).distinct().toList();
+                : derived().stream()
+                        .filter(stages -> answers.rings().isEmpty() || !sharesRings(stages))
+                        .map(this::ofPatchGroups)
+                        .distinct()
+                        .toList();
     }
 
     /// Pilots get a weeknight at the prompt pace, so sharing the earliest window must not make a whole role pilots.
@@ -177,7 +194,7 @@ final class ScheduledRings {
     }
 
     private List<List<Stage>> derived() {
-        return layout.derived(groups(List.copyOf(members.keySet()), false));
+        return layout.derived(groups(List.copyOf(members.keySet()), false), PatchGroups.areNumbered(members.keySet()));
     }
 
     /// @param fixed whether the order is the user's, so that only the first groups can be pilots

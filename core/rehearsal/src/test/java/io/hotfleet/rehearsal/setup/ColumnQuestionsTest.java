@@ -76,7 +76,8 @@ class ColumnQuestionsTest {
         DayOfMonth,Opens,Closes | 15,20:00,23:00
         """)
     void scheduleThatCannotBeReadIsRefusedWithoutAProposal(String headings, String rows) {
-        assertThat(outcome(table(headings, rows))).contains("looks like part", "cannot be read as the window");
+        assertThat(outcome(table(headings, rows)))
+                .contains("looks like part", "cannot be read as a maintenance window");
         assertThat(questions(table(headings, rows)))
                 .flatMap(ColumnQuestion::proposed)
                 .isEmpty();
@@ -323,6 +324,23 @@ class ColumnQuestionsTest {
                         .rings())
                 .map(Policy.Ring::name)
                 .containsExactly(numbered);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3rd Sat, 3rd Sun, 0-Test 1-A 2-B", "Sun, Sat, 0-Test 2-B 1-A"})
+    void numbersGiveWayOnlyToWindowsThatUsuallyContradictThem(String first, String second, String order) {
+        String table = table(
+                "Patch group,Window",
+                "0 Test,Wed 20:00-23:00~1 A,%s 20:00-04:00~2 B,%s 01:00-05:00".formatted(first, second));
+        FleetSetup survey = new FleetSetup("f", null, List.of(), List.of(), null, null, false);
+
+        for (FleetSetup setup : List.of(survey, Setups.in("UTC"))) {
+            assertThat(Setups.propose(setup, table).groups())
+                    .map(SetupProposal.PatchGroup::name)
+                    .containsExactly(order.split(" ", -1));
+        }
+        assertThat(Setups.propose(Setups.in("UTC"), table).notes())
+                .anyMatch(note -> note.toString().contains("0-Test,1-A,2-B"));
     }
 
     @Test

@@ -55,7 +55,7 @@ public record MonthlyReport(
             String name,
             @Nullable String cluster,
             @Nullable String ring,
-            @Nullable String patchGroup,
+
             String product,
             MonthlyState state,
             @Nullable String kb,
@@ -67,7 +67,8 @@ public record MonthlyReport(
             @Nullable Integer cvesClosed,
             List<Integer> exceptions,
             @Nullable Instant joined,
-            @Nullable Instant left) {}
+            @Nullable Instant left,
+            @Nullable String patchGroup) {}
 
     /// @param patchedAt since when it has had the month's update without interruption; null if it lacks it or that is
     /// unknown

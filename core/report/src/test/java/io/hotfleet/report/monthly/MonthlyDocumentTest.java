@@ -45,7 +45,6 @@ class MonthlyDocumentTest {
                             "app-1",
                             null,
                             "pilot",
-                            null,
                             PRODUCT,
                             MonthlyState.PATCHED,
                             "KB5131077",
@@ -57,12 +56,12 @@ class MonthlyDocumentTest {
                             null,
                             List.of(),
                             null,
+                            null,
                             null),
                     new MonthlyMachine(
                             "sql-1",
                             "sql",
                             "rest",
-                            null,
                             PRODUCT,
                             MonthlyState.MISSING,
                             "KB5122871",
@@ -78,6 +77,7 @@ class MonthlyDocumentTest {
                                     true),
                             0,
                             List.of(1),
+                            null,
                             null,
                             null)),
             List.of(new MonthlyRecord(
@@ -147,7 +147,7 @@ class MonthlyDocumentTest {
     void csvRepeatsTheApprovalAndTheExceptionsInEachRow() {
         assertThat(text(Format.CSV, Language.DE).lines())
                 .hasSize(3)
-                .allMatch(line -> line.split(",", -1).length == 31)
+                .allMatch(line -> line.split(",", -1).length == 32)
                 .last()
                 .asString()
                 .contains("change-board,'=CHG1001,,Hold: close (sql) by dba from %s until %s: <script>year-end"
