@@ -1,6 +1,7 @@
 package io.hotfleet.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.machine.RequestStep;
@@ -47,6 +48,7 @@ public record RequestView(
     public record RequestedMachine(
             String machine,
             @Nullable String ring,
+
             List<RequestStep> steps,
             @Schema(implementation = RequestState.class) String state,
 
@@ -56,7 +58,15 @@ public record RequestView(
             @Nullable String reason,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            Message message) {
+            Message message,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String patchGroup) {
+
+        public @Nullable String ringLabel() {
+            return TableFindings.label(patchGroup, ring);
+        }
+
         public @Nullable Message why() {
             return Message.besideOptional(reason, message);
         }

@@ -100,7 +100,8 @@ public final class MonthAssessor {
                         .mapToObj(index -> index + 1)
                         .toList(),
                 log.joined(),
-                log.left());
+                log.left(),
+                log.patchGroup());
     }
 
     /// Of the machines that have been added.

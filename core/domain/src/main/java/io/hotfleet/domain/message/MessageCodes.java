@@ -24,6 +24,7 @@ final class MessageCodes {
             ScenarioText.values(),
             StressText.values(),
             SetupText.values(),
+            ColumnText.values(),
             TrackText.values(),
             WaitText.values(),
             WindowsError.values());

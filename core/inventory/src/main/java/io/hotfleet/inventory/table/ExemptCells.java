@@ -5,9 +5,12 @@ import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.fact.ValueSpellings;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
@@ -16,6 +19,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ExemptCells {
     private static final int SHOWN_CHARS_MAX = 200;
+    private static final int BEGINNING_CHARS = 3;
     private static final Pattern ALLOWING_HEADING =
             Pattern.compile("(auto(matic|matisch(e[rs]?)?)?)?(patch(ing|en)?|reboot|restart|neustart)"
                     + "(allowed|enabled|erlaubt|method|type|policy|behaviou?r)?"
@@ -42,14 +46,33 @@ final class ExemptCells {
                 .toList();
     }
 
+    @SuppressWarnings("JdkObsolete") // Only hitEnd says whether a longer text could match.
     private static Predicate<String> exempts(String heading) {
-        Predicate<String> anywhere = cell -> VERDICT.matcher(cell).lookingAt();
+        Matcher verdict = VERDICT.matcher("");
+        // The beginning of most cells rules a verdict out, which then need not be tried again.
+        Map<String, Boolean> possible = new HashMap<>();
+        Predicate<String> anywhere = cell -> cell.length() > BEGINNING_CHARS
+                && possible.computeIfAbsent(
+                        cell.substring(0, BEGINNING_CHARS),
+                        beginning -> verdict.reset(beginning).lookingAt() || verdict.hitEnd())
+                && verdict.reset(cell).lookingAt();
         if (ALLOWING_HEADING.matcher(heading).matches()) {
             return cell -> Boolean.FALSE.equals(ValueSpellings.flag(cell)) || new PatchGroup(cell, 0).seemsExempt();
         }
         return EXCLUDING_HEADING.matcher(heading).matches()
                 ? anywhere.or(cell -> Boolean.TRUE.equals(ValueSpellings.flag(cell)))
                 : anywhere;
+    }
+
+    boolean exempts(int index, String cell) {
+        return rules.stream()
+                .anyMatch(rule -> rule.index() == index && rule.exempts().test(cell));
+    }
+
+    /// A cell as `--keep` and `--leave-out` name it.
+    static String shown(String heading, String cell) {
+        String shown = PlainText.of(heading + ": " + cell).replaceAll("\\p{Cc}", " ");
+        return shown.substring(0, Math.min(shown.length(), SHOWN_CHARS_MAX));
     }
 
     /// The first such cell of the row after its heading, as in `Status: Decommissioned`, or
@@ -61,9 +84,7 @@ final class ExemptCells {
         for (Rule rule : rules) {
             String cell = line.cell(rule.index());
             if (!cell.isEmpty() && rule.exempts().test(cell)) {
-                String shown =
-                        PlainText.of(header.get(rule.index()) + ": " + cell).replaceAll("\\p{Cc}", " ");
-                return Optional.of(shown.substring(0, Math.min(shown.length(), SHOWN_CHARS_MAX)));
+                return Optional.of(shown(header.get(rule.index()), cell));
             }
         }
         return Optional.empty();

@@ -18,12 +18,14 @@ import io.hotfleet.inventory.fact.PrintedUpdates;
 import io.hotfleet.inventory.fact.SystemName;
 import io.hotfleet.inventory.fact.ValueSpellings;
 import io.hotfleet.inventory.merge.InventoryFile;
+import io.hotfleet.windows.WindowsBuild;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -63,10 +65,12 @@ final class FactCells {
     private final Layout layout;
     private final InventoryFile inventory;
     private final UpdateStates updateStates;
+    private final Optional<UpdateResults> results;
     private final int[] indexes;
     private final Map<List<String>, Result> remembered = new HashMap<>();
 
-    FactCells(Layout layout, InventoryFile inventory) {
+    FactCells(Layout layout, Optional<UpdateResults> results, InventoryFile inventory) {
+        this.results = results;
         this.layout = layout;
         this.inventory = inventory;
         List<Column> others = List.of(Column.Other.NAME, Column.Other.CLUSTER, Column.Other.WINDOW);
@@ -74,7 +78,10 @@ final class FactCells {
         IntStream ofFacts = layout.indexes().entrySet().stream()
                 .filter(entry -> !others.contains(entry.getKey()))
                 .mapToInt(Map.Entry::getValue);
-        this.indexes = IntStream.concat(ofFacts, updateStates.indexes()).toArray();
+        this.indexes = IntStream.concat(
+                        IntStream.concat(ofFacts, updateStates.indexes()),
+                        results.stream().flatMapToInt(UpdateResults::indexes))
+                .toArray();
     }
 
     Result read(Line line) {
@@ -118,6 +125,8 @@ final class FactCells {
             hotpatchStatus();
             updates();
             dropKbUnlessInstalled();
+            results.ifPresent(
+                    columns -> facts.put(Fact.KB, columns.installed(line).orElse(FactSheet.UNKNOWN)));
             boolean buildAsked = build();
             // Without a KB the newest release is assumed, which is wrong if the table was meant to say which it is.
             if (layout.index(column(Fact.KB)) >= 0 || (buildAsked && !facts.containsKey(Fact.BUILD))) {
@@ -262,6 +271,11 @@ final class FactCells {
                     && Sample.buildPrecision(text(Fact.OS_BUILD)) >= Sample.buildPrecision(text(Fact.BUILD));
             Column column = column(inOsBuild ? Fact.OS_BUILD : Fact.BUILD);
             String text = text(column);
+            Optional<String> inName = buildInName(text);
+            if (inName.isPresent()) {
+                facts.put(Fact.BUILD, inName.get());
+                return true;
+            }
             if (isOpen(text)
                     || isSystemName(text)
                     || MARKETING_VERSION.matcher(text).matches()) {
@@ -289,6 +303,22 @@ final class FactCells {
                 reject(column, e);
             }
             return true;
+        }
+
+        /// The build in the name of the system, unless other columns say as much, or something else.
+        private Optional<String> buildInName(String stated) {
+            boolean named = isSystemName(stated);
+            boolean silent = named
+                    || isOpen(stated)
+                    || MARKETING_VERSION.matcher(stated).matches()
+                    || stated.matches("1607|1809");
+            return SystemCells.buildIn(named ? stated : "")
+                    .or(() -> SystemCells.buildIn(text(Fact.PRODUCT)))
+                    .filter(build -> silent
+                            || (isOpen(text(Column.Other.REVISION))
+                                    && build.startsWith(stated.replace("10.0.", "") + ".")))
+                    .filter(build -> !(facts.get(Fact.PRODUCT) instanceof String product)
+                            || WindowsBuild.fits(product, WindowsBuild.number(build)));
         }
 
         private @Nullable String product(Map<Fact, Object> known) {

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -58,7 +59,9 @@ public final class PlainRows {
         }
         if (!windowPartsSeen && layout.windowHeadings().hasWindow()) {
             windowPartsSeen = true;
-            UnreadWindowParts.requireNone(new Line(0, headings), List.of(line), List.of(), choices, inventory);
+            ColumnReview review = new ColumnReview(layout, line.number(), List.of(), choices, inventory);
+            review.row(line.cell(layout.index(Column.Other.NAME)), line, null);
+            review.finish(UnreadWindowParts.ofExport(layout, List.of(), choices, inventory), (index, cell) -> true);
         }
         String name = NameCell.of(line.cell(layout.index(Column.Other.NAME)));
         if (name.isEmpty() || name.equalsIgnoreCase("localhost")) {
@@ -128,7 +131,7 @@ public final class PlainRows {
         layout.indexes().keySet().stream()
                 .filter(column -> column != Column.Other.RING)
                 .forEach(column -> choices.take(layout.header(), column));
-        FactCells.Result result = new FactCells(layout, inventory).read(line);
+        FactCells.Result result = new FactCells(layout, Optional.empty(), inventory).read(line);
         inventory.imported(name, false, result.facts(), place);
         if (result.exclusion() != null) {
             inventory.leaveOut(name, result.exclusion());
