@@ -12,6 +12,7 @@ import io.hotfleet.inventory.document.Location;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.NullMarked;
 
@@ -92,7 +93,9 @@ final class EventMerge {
         warnings.add(
                 Diagnostic.of(DiagnosticCode.SCENARIO_IGNORED).at(section.get().place()));
         if (!unrehearsed.isEmpty()) {
-            warnings.add(Diagnostic.of(DiagnosticCode.SCENARIO_EVENTS_IGNORED, unrehearsed.size())
+            warnings.add(Diagnostic.of(
+                            DiagnosticCode.SCENARIO_EVENTS_IGNORED,
+                            Set.copyOf(unrehearsed).size())
                     .at(unrehearsed.getFirst()));
         }
         return Optional.of(section.get().with(List.copyOf(events)));

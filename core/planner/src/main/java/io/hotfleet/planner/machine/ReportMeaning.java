@@ -30,9 +30,10 @@ public record ReportMeaning(
     public static final String CLUSTER_NOT_READY = "the cluster is not ready: ";
 
     /// The Windows agents of all releases send these without a code.
-private static final Pattern CLUSTER_FAULT = Pattern.compile("node \\S+ is (Down|Joining)|the witness .+ is not online|virtual disk .+ is being repaired");
+    private static final Pattern CLUSTER_FAULT = Pattern.compile(
+            "node \\S+ is (Down|Joining)|the witness .+ is not online|virtual disk .+ is being repaired");
 
-private static final ReportMeaning NONE = new ReportMeaning(null, null);
+    private static final ReportMeaning NONE = new ReportMeaning(null, null);
     private static final Pattern WITH_BUILD = Pattern.compile("(.*); build (" + BUILD_SYNTAX + ")");
 
     /// The names are stored.

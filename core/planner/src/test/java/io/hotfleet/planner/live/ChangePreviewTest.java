@@ -200,7 +200,7 @@ class ChangePreviewTest extends FleetStory {
     }
 
     @Test
-    void onlySimulatedNodesAreExpectedToGetAnEarlierHotpatchBack() {
+    void neitherRealNorSimulatedNodesGetASupersededHotpatchBack() {
         releaseMarch();
         create();
         servers("s", 1);
@@ -216,7 +216,8 @@ class ChangePreviewTest extends FleetStory {
                 new FleetDefinition(
                         null, null, null, null, real.policy(), null, real.releases(), realPace, heartbeatSeconds, null),
                 fleet.model().plan().published());
-        assertThat(preview(undo).moves()).anyMatch(move -> move.kbs().contains(HOTPATCH));
+        assertThat(preview(undo).moves()).isNotEmpty().noneMatch(move -> move.kbs()
+                .contains(HOTPATCH));
     }
 
     @Test

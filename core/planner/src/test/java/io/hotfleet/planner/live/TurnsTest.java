@@ -14,6 +14,8 @@ import io.hotfleet.planner.restart.FleetHold;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// When a machine gets its command and its slot.
 class TurnsTest extends FleetStory {
@@ -78,8 +80,14 @@ class TurnsTest extends FleetStory {
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"the cluster is not ready: sql-3 is down", "node SQL-3 is Down", "the witness Cloud Witness is not online", "virtual disk csv-1 is being repaired"})
-void aNodeKeepsItsTurnIfItsWholeClusterWaits(String reason) {
+    @ValueSource(
+            strings = {
+                "the cluster is not ready: sql-3 is down",
+                "node SQL-3 is Down",
+                "the witness Cloud Witness is not online",
+                "virtual disk csv-1 is being repaired"
+            })
+    void aNodeKeepsItsTurnIfItsWholeClusterWaits(String reason) {
         inJanuary();
         create();
         cluster("sql", 3);

@@ -259,6 +259,7 @@ public abstract class LiveStateContract {
                         "position",
                         "pendingReports",
                         "hasPendingFailure",
+                        "firstDue",
                         // Not copied: a plan assumes that signals without a verdict are healthy, and open requests are
                         // marks.
                         "backlog",

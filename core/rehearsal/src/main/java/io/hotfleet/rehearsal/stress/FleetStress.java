@@ -13,6 +13,7 @@ import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.StressText;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.report.stress.StressReport;
 import java.time.Month;
 import java.time.YearMonth;
@@ -42,7 +43,7 @@ public final class FleetStress {
                     .thenComparing(grid -> !grid.failsWithoutPatching())
                     .thenComparing(FailureGrid::survives)
                     .thenComparing(FailureGrid::isPair)
-                    .thenComparing(grid -> -grid.minutesAtRisk().orElse(0L)));
+                    .thenComparingLong(grid -> -grid.minutesAtRisk().orElse(0L)));
 
     private FleetStress() {}
 
@@ -53,8 +54,14 @@ public final class FleetStress {
     }
 
     /// @param month empty for the catalogue's latest baseline month, without freezes
-    /// @throws InvalidInput if the catalogue lacks that month
+    /// @throws FleetInvalid if the catalogue lacks that month, or a file could not be read, because it may state
+    ///     clusters or their hosts
     public static StressReport run(Fleet files, Optional<YearMonth> month, VendorData vendor, Progress progress) {
+        for (Diagnostic diagnostic : files.diagnostics()) {
+            if (diagnostic.code() == DiagnosticCode.FILE_SKIPPED) {
+                throw new FleetInvalid(String.valueOf(diagnostic.arguments().get("reason")));
+            }
+        }
         Catalogue catalogue = vendor.catalogue();
         StressMonths months = StressMonths.of(
                 files.machines().stream()

@@ -23,6 +23,7 @@ final class SubjectTrials {
     final Optional<Cure<List<FaultyTrial>>> faultyCure;
 
     private final StressMonths months;
+    private final Optional<YearMonth> hotpatchMonth;
     private final VendorData vendor;
     private final Map<List<Object>, PatchNight> nights = new HashMap<>();
     private final Map<YearMonth, Long> minutesAtRisk = new HashMap<>();
@@ -33,6 +34,7 @@ final class SubjectTrials {
 
     SubjectTrials(TestBed bed, StressMonths months, VendorData vendor) {
         this.months = months;
+        this.hotpatchMonth = months.hotpatch(bed, vendor.catalogue());
         this.vendor = vendor;
         this.grid = new FailureGrid(night(bed, months.tested()));
         this.faulty = grid.night.obstacle.isPresent() ? List.of() : faultyUpdates(bed);
@@ -40,7 +42,7 @@ final class SubjectTrials {
         this.faultyCure = faulty.isEmpty() ? Optional.empty() : faultyCure(bed);
         grid.minutesAtRisk().ifPresent(minutes -> {
             minutesAtRisk.put(months.tested(), minutes);
-            for (YearMonth month : List.of(months.baseline(), hotpatchMonth(bed).orElse(months.baseline()))) {
+            for (YearMonth month : List.of(months.baseline(), hotpatchMonth.orElse(months.baseline()))) {
                 minutesAtRisk.computeIfAbsent(month, absent -> new FailureGrid(night(bed, month))
                         .minutesAtRisk()
                         .orElse(0L));
@@ -53,8 +55,7 @@ final class SubjectTrials {
     long minutesInYear(long restartMonths) {
         return restartMonths * minutesAtRisk.getOrDefault(months.baseline(), 0L)
                 + (Month.values().length - restartMonths)
-                        * minutesAtRisk.getOrDefault(
-                                hotpatchMonth(grid.night.bed).orElse(months.baseline()), 0L);
+                        * minutesAtRisk.getOrDefault(hotpatchMonth.orElse(months.baseline()), 0L);
     }
 
     private Optional<Cure<FailureGrid>> cure(TestBed bed) {
@@ -88,7 +89,7 @@ final class SubjectTrials {
             TestBed changed = soak.apply(first.apply(bed)).bed();
             if (fewest == 0
                     || changed.equals(bed)
-                    || Stream.concat(Stream.of(months.baseline()), hotpatchMonth(bed).stream())
+                    || Stream.concat(Stream.of(months.baseline()), hotpatchMonth.stream())
                             .anyMatch(month -> isWorse(night(changed, month), night(bed, month)))) {
                 continue;
             }
@@ -106,17 +107,9 @@ final class SubjectTrials {
 
     private List<FaultyTrial> faultyUpdates(TestBed bed) {
         List<FaultyTrial> failing = new ArrayList<>();
-        hotpatchMonth(bed).ifPresent(month -> failing.addAll(FaultyTrial.failing(night(bed, month), true)));
+        hotpatchMonth.ifPresent(month -> failing.addAll(FaultyTrial.failing(night(bed, month), true)));
         failing.addAll(FaultyTrial.failing(night(bed, months.baseline()), false));
         return failing;
-    }
-
-    private Optional<YearMonth> hotpatchMonth(TestBed bed) {
-        return months.hotpatch()
-                .filter(month -> bed.servers().stream().anyMatch(TestBed.Server::hotpatches)
-                        && bed.servers().stream().noneMatch(server -> vendor.catalogue()
-                                .regular(server.product(), month)
-                                .isEmpty()));
     }
 
     private PatchNight night(TestBed bed, YearMonth month) {

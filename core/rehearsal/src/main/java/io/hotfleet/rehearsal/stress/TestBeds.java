@@ -178,11 +178,12 @@ final class TestBeds {
 
     private Assumptions usual(boolean isSoft) {
         Assumptions stated = fleet.assumptions();
+        Span restart = fixed(isSoft ? stated.softRestart() : stated.restart());
         return new Assumptions(
                 fixed(stated.hotpatchInstall()),
                 fixed(stated.cumulativeInstall()),
-                fixed(isSoft ? stated.softRestart() : stated.restart()),
-                null,
+                restart,
+                restart,
                 stated.storageResync(),
                 fixed(stated.drainPerRole()),
                 Map.of(),

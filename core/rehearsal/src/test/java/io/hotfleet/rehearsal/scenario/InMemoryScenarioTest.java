@@ -27,7 +27,8 @@ class InMemoryScenarioTest {
                 """);
 
         assertThat(verdict.figures()).containsEntry("quorumLosses", 1L).containsEntry("serviceDownMinutes", 8L);
-        assertThat(failures(verdict)).contains("db-1", "db-2", "db-3", "KB5131077", "vote");
+        assertThat(failures(verdict))
+                .contains("db-1", "db-2", "db-3", "stop error of the faulty update", "1 of 3 votes");
     }
 
     @Test

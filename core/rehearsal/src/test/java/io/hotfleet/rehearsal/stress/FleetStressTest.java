@@ -1,11 +1,13 @@
 package io.hotfleet.rehearsal.stress;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hotfleet.assessment.SimulatedStart;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Sources;
+import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.rehearsal.scenario.InMemoryScenario;
 import io.hotfleet.report.scenario.ClusterTimeline.Period;
@@ -140,6 +142,25 @@ class FleetStressTest {
         assertThat(report.subjects().getFirst().minutesAtRisk()).isEqualTo(2 * 8);
         assertThat(report.year().minutesWithHotpatching()).isEqualTo(4 * 16);
         assertThat(report.year().minutesWithoutHotpatching()).isEqualTo(12 * 16);
+    }
+
+    @Test
+    void anUnrelatedOlderServerChangesNoResult() {
+        String pair = "neverTogether: [{name: dcs, machines: [dc-1, dc-2]}]\nservers: [dc-1, dc-2%s]";
+
+        assertThat(run(pair.formatted(", {name: old, product: windows-server-2022}"))
+                        .year())
+                .isEqualTo(run(pair.formatted("")).year());
+    }
+
+    @Test
+    void oneBadFileAmongGoodOnesIsRefusedWithItsLine() {
+        Fleet files = FleetReader.read(List.of(
+                Sources.text("a.yaml", "servers: [a]"),
+                Sources.text("b.yaml", "\nclusters: [{name: c, nodes: 3, witnes: disk}]")));
+
+        assertThatThrownBy(() -> FleetStress.run(files, Optional.empty(), VENDOR, (percent, subject) -> {}))
+                .hasMessageStartingWith("b.yaml:2");
     }
 
     @Test

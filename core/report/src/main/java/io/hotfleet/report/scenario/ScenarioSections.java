@@ -18,8 +18,8 @@ import java.util.List;
 
 /// A verdict in words and tables that fit on one screen, in the language that is being rendered.
 public record ScenarioSections(ScenarioVerdict result) {
-    private static final int FAILURES_SHOWN_MAX = 8;
-    private static final int NOTES_SHOWN_MAX = 4;
+    private static final int FAILURES_SHOWN_MAX = 20;
+    private static final int NOTES_SHOWN_MAX = 10;
 
     public String title() {
         return text(ScenarioText.SCENARIO_TITLE.of(result.fleet(), day(result.from()), day(result.to())));

@@ -48,7 +48,7 @@ final class Agents implements Conditions {
         this.world = world;
         // A restart is a silence here, which the engine has to notice by itself.
         Assumptions assumed =
-                new Assumptions(fixed(HOTPATCH_MINUTES), fixed(CUMULATIVE_MINUTES), fixed(0), fixed(0), null);
+                new Assumptions(fixed(HOTPATCH_MINUTES), fixed(CUMULATIVE_MINUTES), fixed(0), fixed(0), Map.of());
         this.site = new SimulatedSite(world.time, WorkDurations.usual(assumed), SimulatedSite.Reporting.RESULTS, this);
     }
 
