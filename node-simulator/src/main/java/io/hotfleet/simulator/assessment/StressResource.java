@@ -116,7 +116,7 @@ class StressResource {
         }
         try {
             Instant deadline = clock.instant().plus(LONGEST);
-            StressReport report = FleetStress.run(files, month, data, (percent, _) -> {
+            StressReport report = Uploads.reading(() -> FleetStress.run(files, month, data, (percent, _) -> {
                 if (clock.instant().isAfter(deadline)) {
                     throw new ProblemException(
                             ProblemType.TOO_LARGE,
@@ -125,7 +125,7 @@ class StressResource {
                 }
                 // Virtual threads are not time-sliced.
                 LockSupport.parkNanos(1);
-            });
+            }));
             return Documents.response(new StressSections(report).document(language), request);
         } finally {
             turn.release();

@@ -192,9 +192,9 @@ class CheckResourceTest {
                 .body("subjects[0].survives", equalTo(false))
                 .body("subjects[0].remedy", containsString("move the witness"));
         given().multiPart("files", "fleet.yaml", FLEET)
-                .multiPart("month", "October")
+                .multiPart("month", "2031-10")
                 .post("/api/v1/stress-tests")
                 .then()
-                .statusCode(400);
+                .body(containsString("the catalogue has no update"));
     }
 }

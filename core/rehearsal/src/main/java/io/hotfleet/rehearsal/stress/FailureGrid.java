@@ -159,12 +159,8 @@ final class FailureGrid {
                 StressText.STRESS_ALONE.of(new Moment(then.from(), then.to(), then.phases(), false).words(naming)));
     }
 
-    /// Whether a remedy has removed failed cases, has failed none that passed, and has left no further machine
-    /// unpatched.
+    /// Whether a remedy has removed failed cases, and has failed none that passed.
     boolean improvesOn(FailureGrid before) {
-        if (night.obstacle.isPresent() || isStoppedByPatching() || night.unpatched() > before.night.unpatched()) {
-            return false;
-        }
         Set<List<Object>> now = failedKinds();
         Set<List<Object>> earlier = before.failedKinds();
         boolean addsAny = before.moments.stream()

@@ -61,7 +61,13 @@ final class SubjectTrials {
     private Optional<Cure<FailureGrid>> cure(TestBed bed) {
         Optional<Cure<FailureGrid>> best = Optional.empty();
         for (Set<Remedy.Change> changes : Remedy.combinations(bed).toList()) {
-            FailureGrid left = new FailureGrid(night(Remedy.of(bed, changes).bed(), months.tested()));
+            PatchNight changed = night(Remedy.of(bed, changes).bed(), months.tested());
+            if (changed.obstacle.isPresent()
+                    || !changed.ownLosses.isEmpty()
+                    || changed.unpatched() > grid.night.unpatched()) {
+                continue;
+            }
+            FailureGrid left = new FailureGrid(changed);
             boolean isEnough = grid.isAcceptable() ? left.survives() : left.isAcceptable();
             if (left.improvesOn(grid)
                     && (isEnough

@@ -66,7 +66,7 @@ class EveryFaultTest {
             digest-mismatch,   KB5131077, 0, '',              true
             hung-thread,       KB5131077, 0, '',              false
             process-exits,     KB5131077, 0, '',              false
-            power-loss,        KB5131077, 1, '',              true
+            power-loss,        KB5131077, 1, '',              false
             vbs-lost,          KB5131080, 2, VBS_NOT_RUNNING, false
             arc-disconnected,  KB5131080, 1, ARC,             false
             disk-full,         KB5126646, 0, '',              false
