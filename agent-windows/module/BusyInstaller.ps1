@@ -22,7 +22,8 @@ function Wait-Windows([pscustomobject] $State, [pscustomobject] $Work) {
 # a wait. busyMs is when the last run found Windows busy, and waitedMs adds up the waits of all steps.
 function Resolve-BusyInstaller([pscustomobject] $Work) {
     $mayBeInstalling = $Work.inInstaller -or $Work.others.tried -contains $true
-    $isBusy = ($Work.restart -or $mayBeInstalling) -and -not (Test-HealthOverride) -and (Test-WindowsWorking)
+    $isOverridden = (Test-HealthOverride) -and -not (Read-Document 'override').forPostScript
+    $isBusy = ($Work.restart -or $mayBeInstalling) -and -not $isOverridden -and (Test-WindowsWorking)
     if ($Work.busyMs) { Set-StateValue $Work waitedMs ([long] $Work.waitedMs + (Get-NowMs) - $Work.busyMs) }
     Set-StateValue $Work busyMs $(if ($isBusy) { Get-NowMs })
     if (-not $isBusy) { return }

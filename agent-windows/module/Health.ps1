@@ -11,7 +11,7 @@ $StillInstalling = 'Windows is still installing updates'
 
 # For a time and not for one run, because the task's runs may be the ones that get the command.
 function Set-HealthOverride {
-    Write-Document 'override' @{ atMs = Get-NowMs }
+    Write-Document 'override' @{ atMs = Get-NowMs; forPostScript = [bool] (Read-Document 'post-script').problem }
     Write-AgentLog WARN "An administrator overrides failed health checks until $(Format-Time ((Get-NowMs) + $OverrideMs))"
 }
 

@@ -91,6 +91,14 @@ class PrePostScriptsTest {
     }
 
     @Test
+    void overridingAFailedPostScriptAllowsNoRestartDuringAnotherInstallation() throws IOException {
+        assertThat(shown(NODE + """
+                $Fake.exitCodes.post = 2; Run 1 3; Set-HealthOverride; Run; $Fake.installerBusy = $true
+                $work = [pscustomobject] @{ restart = $true; step = 'download'; outcome = $null; reason = $null }
+                $null = Resolve-BusyInstaller $work; $work.code""")).containsExactly("INSTALLER_BUSY");
+    }
+
+    @Test
     void aRecordThatCannotBeDeletedDoesNotRepeatThePostScript() throws IOException {
         assertThat(shown(NODE + """
                 function Remove-File($Path) { if ($isLocked -and $Path -like '*post-script*') { throw 'Locked.' }; [IO.File]::Delete($Path) }
