@@ -4,6 +4,7 @@ import io.hotfleet.apply.ApplyRequest;
 import io.hotfleet.assessment.Assessments;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.rehearsal.RehearsalParameters;
 import io.hotfleet.rehearsal.stress.FleetStress;
@@ -116,7 +117,7 @@ class StressResource {
         }
         try {
             Instant deadline = clock.instant().plus(LONGEST);
-            StressReport report = Uploads.reading(() -> FleetStress.run(files, month, data, (percent, _) -> {
+            StressReport report = FleetStress.run(files, month, data, (percent, _) -> {
                 if (clock.instant().isAfter(deadline)) {
                     throw new ProblemException(
                             ProblemType.TOO_LARGE,
@@ -125,8 +126,10 @@ class StressResource {
                 }
                 // Virtual threads are not time-sliced.
                 LockSupport.parkNanos(1);
-            }));
+            });
             return Documents.response(new StressSections(report).document(language), request);
+        } catch (FleetInvalid e) {
+            throw new ProblemException(ProblemType.FLEET_INVALID, String.valueOf(e.getMessage()));
         } finally {
             turn.release();
         }

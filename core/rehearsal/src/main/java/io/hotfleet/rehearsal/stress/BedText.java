@@ -80,7 +80,15 @@ record BedText(TestBed bed, UnaryOperator<String> naming) {
         text.section("events", events);
         text.section(
                 "scenario",
-                fields("from", from, "to", to.equals(from) ? null : to, "faulty", faulty.isEmpty() ? null : faulty));
+                fields(
+                        "from",
+                        from,
+                        "to",
+                        to.equals(from) ? null : to,
+                        "faulty",
+                        faulty.isEmpty() ? null : faulty,
+                        "expect",
+                        bed.kind() == TestBed.Kind.GROUP ? fields("groupsDown", 0) : null));
         return text.toString();
     }
 

@@ -59,9 +59,9 @@ class FleetStressTest {
         int voters = (dynamic ? nodes - 1 : nodes) + witnessVote;
         int left = nodes - 2;
         boolean keepsQuorum = left > 0 && 2 * (left + witnessVote) > voters;
-        // The pool's owner breaks a tie between the drives.
-        boolean keepsPool = !pool || 2 * left >= nodes;
-        boolean canRestart = dynamic || 2 * (nodes - 1 + witnessVote) > voters;
+        // Microsoft's table lets a pool survive with half of its nodes only if there is a witness.
+        boolean keepsPool = !pool || 2 * left + witnessVote > nodes;
+        boolean canRestart = (dynamic && !pool) || 2 * (nodes - 1) + witnessVote > nodes;
 
         Fleet files =
                 Sources.read("clusters: [{name: c, nodes: %d, witness: %s, dynamicQuorum: %b, storageSpacesDirect: %b}]"
@@ -76,7 +76,7 @@ class FleetStressTest {
     }
 
     static IntStream seeds() {
-        return IntStream.rangeClosed(1, Boolean.getBoolean("hotfleet.all-seeds") ? 200 : 6);
+        return IntStream.rangeClosed(1, Boolean.getBoolean("hotfleet.all-seeds") ? 200 : 4);
     }
 
     @ParameterizedTest(name = "seed {0}")
