@@ -35,7 +35,8 @@ public record ColumnQuestion(
         PARTNERS,
         HYPERVISOR,
         INSTANCE,
-        SYSTEM
+        SYSTEM,
+        ZONE
     }
 
     @Schema(name = "ProposedAnswer")
@@ -69,6 +70,7 @@ public record ColumnQuestion(
                     case HYPERVISOR -> ColumnText.ASK_HYPERVISOR;
                     case INSTANCE -> ColumnText.ASK_INSTANCE;
                     case SYSTEM -> ColumnText.ASK_SYSTEM;
+                    case ZONE -> ColumnText.ASK_ZONE;
                 };
         return text.of(
                 Message.joined(

@@ -32,6 +32,9 @@ public enum ColumnText implements MessageCode {
     ASK_SYSTEM(
             "Does the column {0} show what the servers run now? It has {1}.",
             "Zeigt die Spalte {0}, was derzeit auf den Servern läuft? Sie enthält {1}."),
+    ASK_ZONE(
+            "Is the column {0} the time zone of the maintenance windows? It has {1}.",
+            "Ist die Spalte {0} die Zeitzone der Wartungsfenster? Sie enthält {1}."),
     QUOTED_HEADING("\"{0}\"", "„{0}“"),
     PROPOSING_YES("{0} Yes (proposed): {1} No: {2}", "{0} Ja (vorgeschlagen): {1} Nein: {2}"),
     PROPOSING_NO("{0} Yes: {1} No (proposed): {2}", "{0} Ja: {1} Nein (vorgeschlagen): {2}"),

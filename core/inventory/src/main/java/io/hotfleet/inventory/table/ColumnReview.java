@@ -53,6 +53,7 @@ public final class ColumnReview {
             HeadingWords.beginning("annotation descr beschr note comment remark bemerk kommentar tags");
     private static final Pattern OF_RESTARTS =
             HeadingWords.beginning("reboot neustart patch.?(order|seq) restart.?(order|seq|gr)");
+    private static final Pattern OF_ZONES = HeadingWords.beginning("tz$ .*time.?zone .*zeitzone");
     private static final int REMARKS_MAX = 30;
     private static final int HEADING_CHARS_MAX = 1_000;
 
@@ -242,6 +243,9 @@ public final class ColumnReview {
             return state.filter(unused -> StateCells.showsLifeCycle(column))
                     .or(() -> OrderCells.question(column).filter(unused -> column.isHeaded(OF_RESTARTS)));
         }
+        if (isZoneOfWindows(column)) {
+            return Optional.of(column.question(Topic.ZONE, column.examples(cell -> true), Other.ZONE.label(), true));
+        }
         if (hasLabels(column) && !StateCells.showsLifeCycle(column)) {
             return Optional.empty();
         }
@@ -249,6 +253,18 @@ public final class ColumnReview {
         return SystemCells.question(column, layout)
                 .or(() -> state)
                 .or(() -> noOrder ? Optional.empty() : OrderCells.question(column));
+    }
+
+    private boolean isZoneOfWindows(ColumnCells column) {
+        boolean namesZones = column.most(UnreadWindowParts.ZONE.asPredicate().or(cell -> column.isHeaded(OF_ZONES)));
+        return namesZones
+                && layout.index(Other.ZONE) < 0
+                && !choices.isOff(Other.ZONE)
+                && !column.isHeaded(HeadingWords.OF_OTHER_WORK)
+                && !column.any(cell -> Character.isDigit(cell.charAt(0)))
+                && slots.keySet().stream()
+                        .map(Slot::window)
+                        .anyMatch(window -> window != null && window.name() == null && window.zone() == null);
     }
 
     /// Columns that name clusters come first, and then a column is asked about only if it keeps further servers apart.

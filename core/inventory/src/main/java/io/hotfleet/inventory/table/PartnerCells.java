@@ -35,7 +35,10 @@ final class PartnerCells {
     private static final List<Pattern> NAMED = List.of(
             Pattern.compile("(?i)\\b" + KIND + "(?: (?:node|member|name|of|in|von|[0-9ab])\\b){0,3}[ :=(\"'-]{1,4}"
                     + NAME + "\\b"),
-            Pattern.compile("(?i)(?<![\\w-])(?!s2d|hyper-v)" + NAME + " " + KIND + "\\b"));
+            Pattern.compile("(?i)(?<![\\w-])(?!s2d|hyper-v)" + NAME + " " + KIND + "\\b"),
+            Pattern.compile("(?i)\\b(?<failover>node|knoten)(?: [0-9ab])? (?:of|in|von) " + NAME + "\\b"),
+            Pattern.compile(
+                    "(?i)^" + NAME + " (?:a[ck]tive?r?|passive?r?|primary|secondary) (?<failover>node|knoten)\\b"));
     private static final Pattern UNNAMED = Pattern.compile(
             "(?i)^(?<name>[^,;.]{0,60}?\\b(?:cluster(?:ed|knoten)?|wsfc|fci|always ?on|availability group|sql a?ag|dag|nlb|farm|pair|load.?balanced)[0-9]*)\\b");
     private static final Pattern NOT_A_MEMBER = Pattern.compile(

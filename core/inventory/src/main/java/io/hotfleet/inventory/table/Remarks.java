@@ -11,12 +11,12 @@ import java.util.stream.Stream;
 final class Remarks {
     private static final Set<String> RELATING = words(
             "cluster clustered clusters clusterknoten failovercluster wsfc mscs fci failover alwayson availability ag aag dag nlb farm ha"
-                    + " pair paired paar partner partners peer twin buddy replica replicates mirror mirrored standby secondary redundant"
+                    + " node knoten pair paired paar partner partners peer twin buddy replica replicates mirror mirrored standby secondary redundant"
                     + " balanced balancing balancer loadbalanced together simultaneously zusammen gleichzeitig zeitgleich");
     private static final Set<String> RESTRICTING = words(
             "reboot reboots rebooted restart restarted neustart neustarten patchen never nie only nur before after vor nach"
                     + " first zuerst zuletzt until during während except avoid manual manually manuell call ask notify anrufen absprache"
-                    + " approval freeze blackout downtime drain depends weekend weekends wochenende monatsende"
+                    + " decom decommissioned retired stillgelegt approval freeze blackout downtime drain depends weekend weekends wochenende monatsende"
                     + " monday tuesday wednesday thursday friday saturday sunday samstag sonntag");
     private static final Set<String> ANY = Stream.of(RELATING, RESTRICTING, words("not no nicht kein keine"))
             .flatMap(Set::stream)
@@ -29,7 +29,8 @@ final class Remarks {
     private static final Pattern RESTRICTING_HEADING =
             Pattern.compile("blackout|freeze|sperrzeit|depend|abhängig|restrict|constraint|einschränk"
                     + "|(boot|start|patch(ing)?|maintenance) ?(after|before|nach|vor|order|seq|gr)|(next|planned|scheduled) (patch|maint|reboot|start|date)"
-                    + "|^(patch(ing)?|maintenance|wartungs) ?(date|termin)|waits? for|prerequi|^after$");
+                    + "|^(patch(ing)?|maintenance|wartungs) ?(date|termin)|waits? for|prerequi|^after$"
+                    + "|au(ß|ss)er betrieb|out of service|decom|^retired");
 
     private static final Pattern TIMESTAMP = Pattern.compile("\\p{L}+, [\\p{L}0-9., ]{1,20} 20[0-9]{2}\\b[0-9:, APM]*");
 

@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tables whose columns Hotfleet has no heading for. `~` separates rows, and Patch Tuesday is 12 January 2027.
 class ColumnQuestionsTest {
@@ -141,6 +142,27 @@ class ColumnQuestionsTest {
                         headings + ",Window",
                         (rows + "~").replace("~", "," + SATURDAY + "~").replaceFirst("~$", ""))))
                 .isEmpty();
+    }
+
+    @Test
+    void aZoneBesideWindowsWithoutOneIsAskedAbout() {
+        assertThat(starts(answered(table("Window,Site TZ", "Sat 10:00-14:00,Eastern~Sat 10:00-14:00,Pacific"))))
+                .isEqualTo("16T15:00 16T18:00");
+        assertThat(questions(table("Site TZ", "Eastern~Pacific"))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Knoten von HVCL1~Knoten von HVCL1", "Node 1 of cluster CL01~CL01 passive node"})
+    void aRemarkNamesAClusterWithoutThatWord(String rows) {
+        assertOneAtATime(plan(answered(table("Remarks", rows))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Comments, decom 11/2026", "Außer Betrieb seit, 30.06.2026"})
+    void aSignOfRetirementIsQuoted(String heading, String cell) {
+        assertThat(Diagnostic.messages(
+                        read(table(heading, "~" + cell), Policy.DEFAULT).diagnostics()))
+                .anyMatch(text -> text.contains(cell + "\" (srv-2)"));
     }
 
     @Test
