@@ -184,13 +184,13 @@ class CheckResourceTest {
     }
 
     @Test
-    void stressTestsUploadedFiles() {
+    void aStressTestNeedsTheUpdatesOfItsMonthAndOfTheOneBefore() {
         given().multiPart("files", new File("../examples/stress/two-sites.yaml"))
                 .post("/api/v1/stress-tests")
                 .then()
                 .statusCode(200)
-                .body("subjects[0].survives", equalTo(false))
-                .body("subjects[0].remedy", containsString("move the witness"));
+                .body("subjects[0].name", equalTo("sql"))
+                .body("subjects[0].notTested.code", equalTo("STRESS_NO_UPDATE"));
         given().multiPart("files", "fleet.yaml", FLEET)
                 .multiPart("month", "2031-10")
                 .post("/api/v1/stress-tests")

@@ -112,6 +112,7 @@ public final class FleetStress {
             return Optional.of(StressText.STRESS_ONE_NODE.of());
         }
         return Stream.of(months.tested(), months.baseline())
+                .flatMap(month -> Stream.of(month, month.minusMonths(1)))
                 .flatMap(month -> bed.servers().stream()
                         .filter(server ->
                                 catalogue.regular(server.product(), month).isEmpty())
