@@ -43,6 +43,7 @@ is_short_run() { # arguments of the command; true if it only calls the services,
   case ${1:-} in
     apply | fleet | machine | rollout | hold | release) return 0 ;;
     check | explain | compliance | lint | actuals | plan) reads_less_than 1048576 "${@:2}" ;;
+    simulate | stress) reads_less_than 16384 "${@:2}" ;;
     *) return 1 ;;
   esac
 }

@@ -53,6 +53,10 @@ final class CacheTraining {
                 clusteredFleet()
                         + "servers: [{name: \"s-[0001-2000]\", window: {day: sunday, start: \"01:00\", hours: 5}}]\npolicy: {failureGate: auto, otherUpdates: with-restart, clusterSoak: 30m, rings: [{name: test, machines: [s-0001], soak: 1d}, {name: pilot, share: 5%, perRole: 1, soak: 1d}, {name: broad, share: 100%, batch: 25%, batchSoak: 2h}]}\n");
         String fleet = examples.resolve("contoso.yaml").toString();
+        String scenario = Files.writeString(
+                        output.resolve("scenario.yaml"),
+                        "clusters: [{name: c, nodes: 4, witness: cloud}]\nscenario: {from: 2025-10}\n")
+                .toString();
         String json = "--json=" + output.resolve("report.json");
         String csv = "--csv=" + output.resolve("report.csv");
         String html = "--html=" + output.resolve("report.html");
@@ -64,6 +68,8 @@ final class CacheTraining {
                 List.of("check", fleet, json, csv),
                 List.of("explain", "legacy-01", fleet),
                 List.of("compliance", fleet),
+                List.of("simulate", scenario, "--in-memory"),
+                List.of("stress", scenario),
                 List.of("plan", rings.toString(), "--month=2025-01", json),
                 List.of("rehearse", fleet, json, csv, html),
                 List.of("rehearse", clusters.toString(), json));

@@ -4,8 +4,8 @@ import io.hotfleet.domain.InvalidInput;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.NullMarked;
 
-/// Keeps concurrent rehearsals within the heap. A rehearsal holds its inventory from start to end, and about as much
-/// again for each strategy that is running. So the inventories together, and the running strategies together, may each
+/// Keeps concurrent rehearsals within the heap. A rehearsal holds its inventory from start to end, and several times as
+/// much for each strategy that is running. So the inventories together, and the running strategies together, may each
 /// have as many machines as the largest fleet that the heap allows.
 @NullMarked
 final class RehearsalHeap {
@@ -21,7 +21,7 @@ final class RehearsalHeap {
 
     /// The size of an inventory is unknown until it has been read, and reading needs room too.
     boolean hasRoomToRead() {
-        return free.availablePermits() >= machinesMax / 2;
+        return free.availablePermits() >= machinesMax - machinesMax / 4;
     }
 
     /// Refuses a rehearsal whose inventory and one run would not fit even alone.

@@ -102,7 +102,7 @@ class RehearsalResourceTest {
     @Test
     void aRehearsalThatNeedsTheHeapRunsAlone() {
         fleets.holdRuns(gate);
-        int machines = SizeLimit.ofThisHeap().machines() / 2 + 2;
+        int machines = SizeLimit.ofThisHeap().machines() / 4 + 2;
         String large = begin("fleet: large\nservers: [{name: 'm[1-%d]'}]".formatted(machines), "2025-01");
 
         post(FLEET, "2025-01").then().statusCode(503).body("detail", containsString("too little memory"));

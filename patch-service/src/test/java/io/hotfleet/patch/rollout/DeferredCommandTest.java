@@ -104,17 +104,14 @@ class DeferredCommandTest extends LiveTest {
     @Test
     void anOverdueCommandIsNoticedWhenTheClockSlowsDown() {
         Api.put(fleet.path("/clock"), Map.of("factor", 3600)).ok();
-        Api.post(fleet.path("/reports"), List.of(Map.of("machine", "sql-c-1", "seq", 1, "outcome", "OFFLINE")))
-                .ok();
-        settle(Duration.ZERO);
         settle(Duration.ofSeconds(5));
         assertThat(Api.get(fleet.path("/rollouts/" + JANUARY)).path("state").asText())
-                .isNotEqualTo("STOPPED");
+                .isEqualTo("RUNNING");
 
         Api.put(fleet.path("/clock"), Map.of("factor", 1)).ok();
         settle(Duration.ZERO);
 
         assertThat(Api.get(fleet.path("/rollouts/" + JANUARY)).path("state").asText())
-                .isEqualTo("STOPPED");
+                .isEqualTo("HELD");
     }
 }

@@ -43,9 +43,7 @@ final class SubjectTrials {
         grid.minutesAtRisk().ifPresent(minutes -> {
             minutesAtRisk.put(months.tested(), minutes);
             for (YearMonth month : List.of(months.baseline(), hotpatchMonth.orElse(months.baseline()))) {
-                minutesAtRisk.computeIfAbsent(month, absent -> new FailureGrid(night(bed, month))
-                        .minutesAtRisk()
-                        .orElse(0L));
+                minutesAtRisk.computeIfAbsent(month, absent -> minutesAtRisk(night(bed, month)));
             }
         });
         nights.clear();
@@ -105,6 +103,13 @@ final class SubjectTrials {
             }
         }
         return best;
+    }
+
+    private static long minutesAtRisk(PatchNight night) {
+        boolean keepsMargin = night.moments().stream()
+                .flatMap(moment -> moment.phases().values().stream())
+                .noneMatch(Moment.Phase::reducesMargin);
+        return keepsMargin ? 0 : new FailureGrid(night).minutesAtRisk().orElse(0L);
     }
 
     private static boolean isWorse(PatchNight after, PatchNight before) {

@@ -31,6 +31,7 @@ class AuditedTest {
                         "CheckResource.checkFiles",
                         "CheckResource.checkJson",
                         "ComplianceResource.comply",
+                        "StressResource.run",
                         "DeclarationResource.preview",
                         "EligibilityResource.decide",
                         "EntitlementResource.sign",
