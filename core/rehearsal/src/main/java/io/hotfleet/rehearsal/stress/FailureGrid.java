@@ -215,6 +215,10 @@ final class FailureGrid {
     }
 
     private Effect run(SingleFailure failure, Moment moment) {
+        // A drain begins in the minute of the last node's return, and a node that fails then would never have rejoined.
+        if (!moment.reducesMargin() && stopsWhenQuiet(failure)) {
+            return Effect.STOPS_AT_ONCE;
+        }
         Instant at = Minutes.instant(moment.minute());
         List<Loss> losses = night.losses(night.with(failure, moment.minute()));
         if (losses.stream()

@@ -33,6 +33,10 @@ record Moment(long from, long to, SortedMap<String, Phase> phases, boolean isOns
         }
     }
 
+    boolean reducesMargin() {
+        return phases.values().stream().anyMatch(Phase::reducesMargin);
+    }
+
     boolean isQuiet() {
         return phases.isEmpty();
     }

@@ -106,9 +106,7 @@ final class SubjectTrials {
     }
 
     private static long minutesAtRisk(PatchNight night) {
-        boolean keepsMargin = night.moments().stream()
-                .flatMap(moment -> moment.phases().values().stream())
-                .noneMatch(Moment.Phase::reducesMargin);
+        boolean keepsMargin = night.moments().stream().noneMatch(Moment::reducesMargin);
         return keepsMargin ? 0 : new FailureGrid(night).minutesAtRisk().orElse(0L);
     }
 

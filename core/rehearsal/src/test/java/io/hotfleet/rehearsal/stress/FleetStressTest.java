@@ -164,6 +164,20 @@ class FleetStressTest {
     }
 
     @Test
+    void theSiteWithTheWitnessIsSparedOnlyWhileOneOfItsNodesHasHandedOverItsVote() throws IOException {
+        Fleet files = Sources.read(Files.readString(Path.of("../../examples/stress/two-sites.yaml")));
+        TestBed bed = new TestBeds(SimulatedStart.of(files, VENDOR.catalogue(), MONTH), false)
+                .all()
+                .getFirst();
+        FailureGrid grid = new FailureGrid(new PatchNight(bed, MONTH, VENDOR));
+
+        assertThat(grid.moments)
+                .filteredOn(moment -> !grid.stops(new SingleFailure(SingleFailure.Kind.DOMAIN, "site-a"), moment))
+                .map(moment -> moment.phases().toString())
+                .containsExactly("{sql-1=RESTARTS}", "{sql-2=RESTARTS}");
+    }
+
+    @Test
     void aSharedHostStopsItsGuestsWithoutAFailure() throws IOException {
         Subject subject = only(Files.readString(Path.of("../../examples/stress/shared-host.yaml"))
                 .replaceAll("defaults:.*", ""));
