@@ -97,8 +97,14 @@ public final class ScenarioJudge {
             for (Incident incident : incidents) {
                 sum += incident.weight();
                 if (sum > limit) {
-                    Message text = ScenarioText.SCENARIO_EXCEEDED.of(figure.key(), value, limit, incident.message());
-                    failures.add(Finding.of(figure.key(), incident.at(), incident.machines(), text));
+                    UnaryOperator<Message> sentence =
+                            what -> ScenarioText.SCENARIO_EXCEEDED.of(figure.key(), value, limit, what);
+                    failures.add(Finding.of(
+                                    figure.key(),
+                                    incident.at(),
+                                    incident.machines(),
+                                    sentence.apply(withoutCauses(incident.message())))
+                            .explained(sentence.apply(incident.message())));
                     named.add(incident.message());
                     break;
                 }
@@ -118,6 +124,12 @@ public final class ScenarioJudge {
                         .flatMap(notes -> notes)
                         .toList(),
                 terms.clusters().stream().map(outages::timeline).toList());
+    }
+
+    /// Programs read the arguments of a failure's message, so the causes must not move them.
+    private static Message withoutCauses(Message text) {
+        boolean hasCause = text.is(ScenarioText.SCENARIO_CAUSE) || text.is(ScenarioText.SCENARIO_CAUSE_FOR);
+        return hasCause ? withoutCauses((Message) text.arguments().getFirst()) : text;
     }
 
     /// `harmed` has no default limit, because even the best policy lets a faulty update reach its pilots.

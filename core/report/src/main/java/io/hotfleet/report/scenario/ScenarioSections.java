@@ -15,6 +15,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /// A verdict in words and tables that fit on one screen, in the language that is being rendered.
 public record ScenarioSections(ScenarioVerdict result) {
@@ -103,7 +104,8 @@ public record ScenarioSections(ScenarioVerdict result) {
     private Section findings(String id, ScenarioText title, List<ScenarioVerdict.Finding> findings, int shownMax) {
         List<String> items = new ArrayList<>(findings.stream()
                 .limit(shownMax)
-                .map(finding -> text(Message.beside(finding.text(), finding.message())))
+                .map(finding -> text(Message.beside(
+                        finding.text(), Objects.requireNonNullElse(finding.explanation(), finding.message()))))
                 .toList());
         if (findings.size() > shownMax) {
             items.add(text(ScenarioText.SCENARIO_MORE.of(findings.size() - shownMax)));

@@ -72,11 +72,20 @@ public record ScenarioVerdict(
             @Schema(description = "The finding in English.") String text,
 
             @Schema(description = "The same as a code with arguments.")
-            Message message) {
+            Message message,
+
+            @Schema(description = "The message together with its causes, as in the text; absent if it has none.")
+            @Nullable
+            Message explanation) {
+        public Finding explained(Message withCauses) {
+            return withCauses.equals(message)
+                    ? this
+                    : new Finding(figure, at, machines, withCauses.toString(), message, withCauses);
+        }
 
         public static Finding of(
                 @Nullable String figure, @Nullable Instant at, List<String> machines, Message message) {
-            return new Finding(figure, at, machines, message.toString(), message);
+            return new Finding(figure, at, machines, message.toString(), message, null);
         }
     }
 }
