@@ -120,8 +120,9 @@ class ApplyTest {
         assertThat(fleet.get(PATCH, "/machines/no-vbs").path("vbs").asText()).isEqualTo("configured");
     }
 
+    /// Windows Update no longer offers November's hotpatch once December's is out.
     @Test
-    void anUndoRestoresTheHotpatchThatTheFilesNamed() throws IOException {
+    void anUndoLeavesTheBaselineIfTheEarlierHotpatchIsSuperseded() throws IOException {
         LiveFleet fleet = new LiveFleet(STACK, "restored");
         String text = "fleet: NAME\ndefaults: {kb: KB5131077}\nservers: [a, b]\npolicy: {outOfBand: none}\n";
         succeed("apply", "--simulate", "--any-time", "--from=2026-12", file("restored", text));
@@ -131,8 +132,9 @@ class ApplyTest {
         succeed("rollout", "undo", "restored", "2026-12" + PRODUCT, "--yes");
 
         eventually(() -> assertThat(fleet.get(PATCH, "/machines").findValuesAsText("kb"))
-                .containsExactly("KB5131077", "KB5131077"));
-        assertThat(fleet.get(PATCH, "/status").path("restarts").asInt()).isEqualTo(2);
+                .containsExactly("KB5126646", "KB5126646"));
+        eventually(() ->
+                assertThat(fleet.get(PATCH, "/status").path("restarts").asInt()).isEqualTo(2));
     }
 
     /// The times come from the simulated nodes, not from the scheduler that is under test.
