@@ -220,8 +220,8 @@ class UpdateAgent {
     }
 
     /// Does what the agents of a scenario have done before the present minute's events. The scheduler issued the new
-    /// commands at the end of the last step, so they begin then, as they do in memory. Returns those that were refused
-    /// and need no further answer.
+    /// commands at the end of the last step, so they begin then, as they do in memory. Returns those that were
+    /// refused and need no further answer.
     private Set<UpdateCommand> catchUp(
             Present present, Shard share, List<UpdateCommand> all, Attention attention, Reply reply) {
         Present before = new Present(present.fleet(), present.nowSeconds() - Minutes.seconds(1));
