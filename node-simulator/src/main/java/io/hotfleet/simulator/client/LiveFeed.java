@@ -44,7 +44,8 @@ public interface LiveFeed {
     Halted halted(@PathParam("fleet") FleetId fleet);
 
     /// @param commands the ids of those that a block, hold or freeze stops before their next step
-    /// @param superseded by id, what the node is offered instead; patch-service 0.5.0 sends neither this nor the next
+    /// @param superseded by id, what the node is offered instead; patch-service 0.5.0 sends neither this nor the
+    ///     next
     /// @param peersDown by id, a machine that the node needs in order to restart
     record Halted(Set<Long> commands, Map<Long, List<String>> superseded, Map<Long, String> peersDown) {
         public static final Halted NONE = new Halted(Set.of(), null, null);

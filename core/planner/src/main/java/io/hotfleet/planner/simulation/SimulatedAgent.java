@@ -68,7 +68,8 @@ public final class SimulatedAgent {
     }
 
     /// Ends the work with an immediate result: a success if its restart is under way, and otherwise a failure. A
-    /// rehearsal does this when an outage begins, because it has no operator to give up on a command that stays open.
+    /// rehearsal does this when an outage begins, because it has no operator to give up on a command that stays
+    /// open.
     public void endAtOnce() {
         AgentJob ended = job;
         if (ended == null) {
