@@ -25,6 +25,12 @@ function Get-LocalNode {
     $node
 }
 
+# A paused node keeps its vote. One that cannot query its cluster cannot show that it has one.
+function Test-OutsideCluster {
+    if (-not (Test-Clustered)) { return $false }
+    try { (Get-LocalNode).State -notin 'Up', 'Paused' } catch { $true }
+}
+
 function Test-DynamicQuorum {
     (Get-Cluster -ErrorAction Stop).DynamicQuorum -eq 1
 }

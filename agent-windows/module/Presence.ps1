@@ -59,9 +59,18 @@ function Send-PresentState([pscustomobject] $State, [string] $Restore) {
     }
 }
 
+# The Cluster service needs a while after a restart, so only a settled node counts as having left its cluster.
+function Watch-ClusterMembership([pscustomobject] $State) {
+    $isOutside = ($State.isOutside -or (Test-Settled $State)) -and (Test-OutsideCluster)
+    if ($isOutside -eq [bool] $State.isOutside) { return }
+    Set-StateValue $State isOutside $isOutside
+    Set-StateValue $State mustProbe $true
+}
+
 # Call it between commands and after Send-Outbox: the statement also shows that no command is under way.
 function Sync-PresentState([pscustomobject] $State, [string] $Restore) {
     if ($Restore -eq $State.restore) { $Restore = '' }
+    Invoke-Optional 'Checking the Cluster service' { Watch-ClusterMembership $State }
     $hasNews = (Get-VbsState) -ne $State.vbs -or $State.stated -ne $Capabilities
     if (-not ($hasNews -or $State.mustProbe -or (Test-PresentStateDue $State $Restore))) { return }
     Send-Probe $State

@@ -60,6 +60,13 @@ final class ApplyCommand implements Callable<Integer> {
     private boolean prune;
 
     @Option(
+            names = "--keep-edit",
+            paramLabel = "CONFLICT",
+            description =
+                    "keep a change made in the console or the API that the files would revert, such as ring:APP01; --dry-run lists them")
+    private List<String> keepEdits = List.of();
+
+    @Option(
             names = "--hotpatching",
             paramLabel = "yes|no",
             description = "whether hotpatching is enabled in Azure for the servers of the tables")
@@ -129,6 +136,7 @@ final class ApplyCommand implements Callable<Integer> {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>(
                 Map.of("dryRun", dryRun, "prune", prune, "anyTime", anyTime, "simulate", simulate, "faulty", faulty));
         fields.put("fleet", name);
+        fields.put("keepEdits", keepEdits);
         fields.put("seed", seed);
         fields.put("from", from);
         fields.put("model", model);

@@ -127,10 +127,11 @@ final class ExpediteCommand extends RolloutCommand.Steer {
                 send(fleet.patch(), JsonApi.with(fleet.path("/fixes/" + fix + "/" + action()), "reason", reason));
         FixDecision decision = Responses.read(response, FixDecision.class);
         fleet.warnIfPaused();
-        return print(response, () -> {
+        print(response, () -> {
             DryRun.lines(decision.notes());
             decision.rollouts()
-                    .forEach(id -> Terminal.line("Rollout %s is %sexpedited".formatted(id, cancel ? "not " : "")));
+                    .forEach(id ->
+                            Terminal.line("Rollout %s is %sexpedited for %s".formatted(id, cancel ? "not " : "", fix)));
             if (!cancel && !decision.rollouts().isEmpty()) {
                 Terminal.line(restarting());
                 warnOfShortSoak();
@@ -141,6 +142,10 @@ final class ExpediteCommand extends RolloutCommand.Steer {
                             : "Machines without %s: %,d. 'hotfleet plan --fleet %s' shows their times."
                                     .formatted(fix, decision.machines(), fleet.name()));
         });
+        if (cancel && decision.rollouts().isEmpty() && !decision.notes().isEmpty()) {
+            throw Failure.of("nothing was expedited for %s, and the expedites above stay in force".formatted(fix));
+        }
+        return 0;
     }
 
     private void warnOfShortSoak() {
@@ -211,13 +216,16 @@ final class ExpediteCommand extends RolloutCommand.Steer {
         RolloutView.Expedited expedited = rollout.expedited();
         return expedited == null
                 ? ""
-                : "soaks of at most %s; restarts %s%s"
+                : "soaks of at most %s; restarts %s%s%s"
                         .formatted(
                                 Durations.spelled((int) expedited.soakMinutes() * 60),
                                 expedited.restartsUntil() == null
                                         ? "only in maintenance windows"
                                         : "at any time until " + Terminal.time(expedited.restartsUntil()),
-                                FreezeText.passed(rollout));
+                                FreezeText.passed(rollout),
+                                expedited.onlyFor() == null
+                                        ? ""
+                                        : "; for the machines that need " + String.join(" or ", expedited.onlyFor()));
     }
 
     private int soakMinutes() {

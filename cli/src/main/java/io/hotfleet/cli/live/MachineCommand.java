@@ -39,7 +39,8 @@ import picocli.CommandLine.Parameters;
             MachineAction.Update.class,
             MachineAction.Restart.class,
             MachineRepair.Accept.class,
-            MachineRepair.Reset.class
+            MachineRepair.Reset.class,
+            RecordCommand.class
         })
 public final class MachineCommand {
 

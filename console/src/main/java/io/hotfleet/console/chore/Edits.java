@@ -31,6 +31,13 @@ interface Edits {
             @Nullable Window window,
             @Nullable String skipReason) {}
 
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record ClaimEdit(
+            List<String> machines,
+            String claims,
+            @Nullable String witness,
+            @Nullable Window window) {}
+
     record Witness(String witness, String witnessHost) {}
 
     @RegisterForReflection
@@ -51,6 +58,10 @@ interface Edits {
     @POST
     @Path("fleets/{fleet}/machine-edits")
     void edit(@PathParam("fleet") String fleet, MachineEdit edit);
+
+    @POST
+    @Path("fleets/{fleet}/machine-edits")
+    void decide(@PathParam("fleet") String fleet, ClaimEdit edit);
 
     @PUT
     @Path("fleets/{fleet}/witnesses/{cluster}")

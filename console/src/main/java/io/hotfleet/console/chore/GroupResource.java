@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 class GroupResource {
     private static final Edits.Group EMPTY = new Edits.Group("", "general", List.of());
 
+    static final List<String> WITNESSES = List.of("none", "disk", "file-share", "cloud");
+
     private final Edits edits;
     private final Rollouts rollouts;
     private final Inventory inventory;
@@ -171,7 +173,7 @@ class GroupResource {
                 rollouts.clusters(fleet, after),
                 form,
                 MachineGroup.Kind.words(),
-                List.of("none", "disk", "file-share", "cloud"),
+                WITNESSES,
                 error);
     }
 }

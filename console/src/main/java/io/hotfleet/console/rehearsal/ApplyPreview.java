@@ -18,7 +18,13 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record ApplyPreview(ApplyResult result) {
     /// @param key changes with the words, so that a confirmation covers only what was shown
-    public record Risk(String key, Message words) {}
+    public record Risk(String key, Message words) {
+
+        /// Whether it goes away if the user keeps the change that it would revert.
+        public boolean avoidable() {
+            return words.arguments().contains(ChangeText.NOTE_EDIT_REVERTED.of());
+        }
+    }
 
     /// @param code such as `MACHINE_ADD`
     public record Difference(

@@ -39,7 +39,7 @@ class GoLiveResource {
 
     /// @param fleet the name of the live fleet
     /// @param prune whether machines that are not in the files are removed
-    record Options(String fleet, boolean simulate, boolean prune) {}
+    record Options(String fleet, boolean simulate, boolean prune, List<String> keepEdits) {}
 
     /// @param shown null if it was refused, and `error` then has the reason
     record GoLive(
@@ -53,10 +53,11 @@ class GoLiveResource {
             @PathParam("id") String id,
             @RestQuery @Nullable String fleet,
             @RestQuery boolean simulate,
-            @RestQuery boolean prune) {
+            @RestQuery boolean prune,
+            @RestQuery List<String> keepEdits) {
         RehearsalView rehearsal = rehearsals.one(id);
-        Options options =
-                new Options(Objects.requireNonNullElse(Address.orNull(fleet), rehearsal.fleet()), simulate, prune);
+        Options options = new Options(
+                Objects.requireNonNullElse(Address.orNull(fleet), rehearsal.fleet()), simulate, prune, keepEdits);
         return Refusal.orForm(
                 () -> {
                     ApplyPreview shown = dryRun(id, options);
@@ -74,11 +75,12 @@ class GoLiveResource {
             @RestForm boolean simulate,
             @RestForm boolean prune,
             @RestForm boolean anyTime,
-            @RestForm List<String> accepted) {
-        Options options = new Options(Address.required("/fleet", fleet), simulate, prune);
+            @RestForm List<String> accepted,
+            @RestForm List<String> keepEdits) {
+        Options options = new Options(Address.required("/fleet", fleet), simulate, prune, keepEdits);
         return Refusal.orForm(
                 () -> !dryRun(id, options).isConfirmedBy(accepted)
-                        ? preview(id, fleet, simulate, prune)
+                        ? preview(id, fleet, simulate, prune, keepEdits)
                         : Address.seeOther(
                                 "/fleets/{fleet}",
                                 newFleets
@@ -93,8 +95,9 @@ class GoLiveResource {
     }
 
     private static ClientMultipartForm request(String rehearsal, Options options) {
-        return ClientMultipartForm.create()
-                .attribute("rehearsal", rehearsal, null)
+        ClientMultipartForm parts = ClientMultipartForm.create();
+        options.keepEdits().forEach(id -> parts.attribute("keepEdits", id, null));
+        return parts.attribute("rehearsal", rehearsal, null)
                 .attribute("fleet", options.fleet(), null)
                 .attribute("simulate", String.valueOf(options.simulate()), null)
                 .attribute("prune", String.valueOf(options.prune()), null);

@@ -97,6 +97,10 @@ public final class SetupForm {
     @RestForm
     public List<String> accepted = List.of();
 
+    /// The conflicts in which the change made in the console stays.
+    @RestForm
+    public List<String> keepEdits = List.of();
+
     ClientMultipartForm survey() {
         return uploads(ClientMultipartForm.create(), sent()).attribute("fleet", Objects.toString(fleet, ""), null);
     }
@@ -122,6 +126,7 @@ public final class SetupForm {
                 .attribute("prune", String.valueOf(prune), null)
                 .attribute("anyTime", String.valueOf(anyTime), null)
                 .attribute("dryRun", String.valueOf(dryRun), null);
+        keepEdits.forEach(id -> parts.attribute("keepEdits", id, null));
         if (proposal.fleetFile() != null) {
             parts.binaryFileUpload(
                     "files", "setup.yaml", Buffer.buffer(proposal.fleetFile()), MediaType.APPLICATION_OCTET_STREAM);

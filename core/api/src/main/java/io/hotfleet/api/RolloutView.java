@@ -98,7 +98,13 @@ public record RolloutView(
     }
 
     /// @param restartsUntil null unless restarts may begin outside the maintenance windows now
-    public record Expedited(long soakMinutes, @Nullable Instant restartsUntil) {}
+    /// @param onlyFor absent if the rollout itself was expedited; otherwise the CVEs and months for which it was
+    public record Expedited(
+            long soakMinutes,
+            @Nullable Instant restartsUntil,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+            List<String> onlyFor) {}
 
     public boolean in(RolloutState.Name... states) {
         return Stream.of(states).anyMatch(one -> one.name().equals(state));

@@ -72,6 +72,12 @@ public record WindowsBuild(int build, boolean server, String name, String produc
                 || SERVER_2025.equals(product) && build > 26_100;
     }
 
+    /// Whether the first product is an earlier version of Windows; false if either is unknown.
+    public static boolean precedes(String product, String later) {
+        return LIST.stream().filter(one -> one.serves(product)).anyMatch(one -> LIST.stream()
+                .anyMatch(other -> other.serves(later) && one.build < other.build));
+    }
+
     private boolean serves(String told) {
         return told.equals(product) || SERVER_2022.equals(product) && AZURE_EDITION_2022.equals(told);
     }

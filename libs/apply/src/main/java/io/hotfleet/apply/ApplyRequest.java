@@ -6,6 +6,7 @@ import io.hotfleet.inventory.Source;
 import io.hotfleet.rest.ProblemException;
 import java.time.YearMonth;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// What a caller asks of `apply`, validated.
@@ -20,7 +21,19 @@ public record ApplyRequest(
         boolean prune,
         boolean anyTime,
         @Nullable Long seed,
-        @Nullable Simulation simulation) {
+        @Nullable Simulation simulation,
+        List<String> keepEdits) {
+
+    public ApplyRequest(
+            List<Source> files,
+            @Nullable String fleet,
+            boolean dryRun,
+            boolean prune,
+            boolean anyTime,
+            @Nullable Long seed,
+            @Nullable Simulation simulation) {
+        this(files, fleet, dryRun, prune, anyTime, seed, simulation, List.of());
+    }
 
     /// @param from null to derive it from the installed updates
     /// @param model null for that of the existing fleet, or the default
@@ -44,11 +57,12 @@ public record ApplyRequest(
                 flag("prune", form.prune),
                 flag("anyTime", form.anyTime),
                 seed == null ? defaultSeed : seed(seed),
-                simulation);
+                simulation,
+                Objects.requireNonNullElse(form.keepEdits, List.of()));
     }
 
     public ApplyRequest asDryRun() {
-        return new ApplyRequest(files, fleet, true, prune, anyTime, seed, simulation);
+        return new ApplyRequest(files, fleet, true, prune, anyTime, seed, simulation, keepEdits);
     }
 
     private static Long seed(String text) {

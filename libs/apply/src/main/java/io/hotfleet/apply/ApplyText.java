@@ -214,6 +214,9 @@ public final class ApplyText {
                 && Stream.of(from, to).anyMatch(value -> value.startsWith("[") || value.startsWith("{"))) {
             return "~ policy: " + words(ChangeWords.of(change, review).orElseThrow());
         }
+        if (change.action() == Change.Action.KEEP && "cluster".equals(change.field())) {
+            return "= %s: still in the cluster, although the files omit that; --prune takes them out".formatted(which);
+        }
         return switch (change.action()) {
             case ADD -> "+ " + which;
             case REMOVE -> "- " + which;

@@ -29,7 +29,8 @@ public record Declaration(
         @Nullable Assumptions assumptions,
         @Nullable Simulation simulation,
         Members members,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean partial) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean partial,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> keepEdits) {
     /// @param at what the clock shows when the fleet is created
     /// @param until the end of a scenario; null for a fleet whose clock runs by itself
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -45,7 +46,17 @@ public record Declaration(
     public Declaration inStepsUntil(Instant end) {
         Simulation free = Objects.requireNonNull(simulation);
         return new Declaration(
-                seed, policy, assumptions, new Simulation(free.at(), free.releases(), end), members, partial);
+                seed,
+                policy,
+                assumptions,
+                new Simulation(free.at(), free.releases(), end),
+                members,
+                partial,
+                keepEdits);
+    }
+
+    Declaration keeping(List<String> edits) {
+        return new Declaration(seed, policy, assumptions, simulation, members, partial, edits);
     }
 
     public record Members(List<StatedCluster> clusters, List<Machines> machines, List<Group> groups) {}

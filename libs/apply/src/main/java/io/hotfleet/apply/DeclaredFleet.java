@@ -250,7 +250,8 @@ public record DeclaredFleet(
                                 .map(group -> group.getKey().of(group.getValue()))
                                 .toList(),
                         fleet.groups().stream().map(Declaration.Group::of).toList()),
-                partial);
+                partial,
+                List.of());
     }
 
     private record Settings(

@@ -39,4 +39,8 @@ public class FilesForm {
     @RestForm
     @Schema(implementation = boolean.class)
     public @Nullable String simulate;
+
+    /// The conflicts in which a change made in the console or the API stays, each such as `ring:APP01`.
+    @RestForm
+    public @Nullable List<String> keepEdits;
 }

@@ -7,6 +7,7 @@ import io.hotfleet.assessment.InstallerWarnings;
 import io.hotfleet.domain.apply.ApplyResult;
 import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.apply.DeclarationResult;
+import io.hotfleet.domain.apply.Review;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.diagnostic.Diagnostic;
@@ -109,8 +110,9 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
         DeclaredFleet declared = simulation == null
                 ? DeclaredFleet.real(files, catalogue, now)
                 : simulated(files, catalogue, live, simulation);
-        Declaration declaration =
-                declared.declaration(seed, simulation == null ? List.of() : simulation.releases(), live == null);
+        Declaration declaration = declared.declaration(
+                        seed, simulation == null ? List.of() : simulation.releases(), live == null)
+                .keeping(request.keepEdits());
         Optional<Runnable> attach = nodes.plan(declared, seed, live == null);
         DeclarationResult result;
         if (request.dryRun()) {
@@ -254,6 +256,15 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
             warnings.add(
                     "It is unknown whether hotpatching is enabled in Azure for %s, so hotpatch months would bring no update. Apply the table with --hotpatching yes or no, or answer under Settings, Set-up."
                             .formatted(ApplyText.names(unanswered, unanswered.size())));
+        }
+        List<String> conflicts = result.review().conflicts().stream()
+                .filter(one -> !one.kept())
+                .map(Review.Conflict::id)
+                .toList();
+        if (!conflicts.isEmpty()) {
+            warnings.add(
+                    "The files revert changes made in the console or the API. To keep one, name it with --keep-edit (`keepEdits`): %s."
+                            .formatted(String.join(", ", conflicts)));
         }
         List<String> untested = result.untestedClusters();
         if (!untested.isEmpty()) {

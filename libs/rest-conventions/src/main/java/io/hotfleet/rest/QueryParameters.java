@@ -2,6 +2,7 @@ package io.hotfleet.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hotfleet.domain.Spelling;
 import io.hotfleet.rest.Problem.Fault;
 import io.quarkus.smallrye.openapi.runtime.OpenApiConstants;
 import io.quarkus.smallrye.openapi.runtime.OpenApiDocumentService;
@@ -10,15 +11,21 @@ import jakarta.inject.Singleton;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.jboss.resteasy.reactive.server.SimpleResourceInfo;
+import org.jboss.resteasy.reactive.server.WithFormRead;
+import org.jboss.resteasy.reactive.server.core.ResteasyReactiveRequestContext;
+import org.jboss.resteasy.reactive.server.core.multipart.FormData;
+import org.jboss.resteasy.reactive.server.spi.ResteasyReactiveContainerRequestContext;
 
 /// Refuses query parameters that an operation does not have: without a misspelt filter it would answer, for everything.
 ///
@@ -28,6 +35,7 @@ public class QueryParameters {
     private final OpenApiDocumentService description;
     private final ObjectMapper json;
     private final Set<String> withBody = ConcurrentHashMap.newKeySet();
+    private final Map<String, Set<String>> formFields = new ConcurrentHashMap<>();
     private volatile Map<String, Set<String>> byOperation;
 
     QueryParameters(OpenApiDocumentService description, ObjectMapper json) {
@@ -47,6 +55,30 @@ public class QueryParameters {
                 .sorted()
                 .map(name -> Fault.at(name, "is not a parameter of this operation; " + words(accepted)))
                 .toList();
+        if (!unknown.isEmpty()) {
+            throw ProblemException.invalid(unknown);
+        }
+    }
+
+    /// A misspelt `dryRun` would otherwise be carried out.
+    @StrictForm
+    @WithFormRead
+    @ServerRequestFilter(priority = Integer.MAX_VALUE)
+    public void requireFields(SimpleResourceInfo operation, ResteasyReactiveContainerRequestContext request) {
+        byOperation();
+        Set<String> accepted = formFields.get(operation.getResourceClass().getSimpleName());
+        FormData form = ((ResteasyReactiveRequestContext) request.getServerRequestContext()).getFormData();
+        List<Fault> unknown = new ArrayList<>();
+        for (String name : form == null ? List.<String>of() : form) {
+            if (!accepted.contains(name)) {
+                unknown.add(Fault.at(
+                        "/" + name,
+                        "is not a field of this form; "
+                                + Spelling.nearest(name, accepted)
+                                        .map("did you mean '%s'?"::formatted)
+                                        .orElse(words(accepted))));
+            }
+        }
         if (!unknown.isEmpty()) {
             throw ProblemException.invalid(unknown);
         }
@@ -90,6 +122,12 @@ public class QueryParameters {
                     String id = operation.path("operationId").asText();
                     if (operation.has("requestBody")) {
                         withBody.add(id);
+                        // A resource has at most one form, which may be described under the id of its JSON twin.
+                        operation
+                                .at("/requestBody/content/multipart~1form-data/schema/properties")
+                                .fieldNames()
+                                .forEachRemaining(formFields.computeIfAbsent(
+                                        id.split("_")[0], _ -> new ConcurrentSkipListSet<>())::add);
                     }
                     Set<String> names = found.computeIfAbsent(id, _ -> new TreeSet<>());
                     addQuery(path.path("parameters"), names);

@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Merges declared facts into the machines of a live fleet without overwriting what was reported. It writes nothing.
@@ -66,6 +68,9 @@ final class DeclarationMerge {
         this.now = now;
         Map<MachineId, Machine> undeclared = new LinkedHashMap<>();
         live.forEach(machine -> undeclared.put(machine.id(), machine));
+        Set<String> stated = declared.stream()
+                .flatMap(item -> Stream.ofNullable(item.cluster()))
+                .collect(Collectors.toSet());
         for (Inventory.Told item : declared) {
             declaredFacts.put(item.machine(), item.facts());
             Machine machine = undeclared.remove(item.machine());
@@ -74,7 +79,7 @@ final class DeclarationMerge {
                 written.add(new Machine(item.machine(), item.cluster(), null, timeline));
                 changes.add(Subject.MACHINE, Action.ADD, item.machine().value());
             } else {
-                merge(machine, item, partial);
+                merge(machine, item, partial, prune && (!partial || stated.contains(machine.cluster())));
             }
         }
         for (Machine machine : undeclared.values()) {
@@ -96,7 +101,8 @@ final class DeclarationMerge {
         return new DeclarationResult(changed, changes.toList(), statuses);
     }
 
-    private void merge(Machine machine, Inventory.Told item, boolean partial) {
+    /// @param mayLeave whether the machine leaves its cluster if the declaration names none
+    private void merge(Machine machine, Inventory.Told item, boolean partial, boolean mayLeave) {
         String name = machine.id().value();
         Facts live = machine.timeline().at(now).facts();
         Facts before = previous.getOrDefault(machine.id(), NEVER_DECLARED);
@@ -106,8 +112,10 @@ final class DeclarationMerge {
         taken.keySet().removeIf(fact -> {
             boolean measured = machine.hardwareId() != null && !NOT_MEASURED.contains(fact) && !live.isUnknown(fact);
             boolean stays = measured || !live.value(fact).equals(before.value(fact));
-            // patch-service tracks the installed update, and a fact that the files leave open is no conflict
-            if (fact != Fact.KB && !(stays && item.facts().isUnknown(fact))) {
+            // patch-service lists the product and the update, and a fact that the files leave open is no conflict
+            if (fact != Fact.KB
+                    && fact != Fact.PRODUCT
+                    && !(stays && item.facts().isUnknown(fact))) {
                 changes.compare(
                         Subject.MACHINE,
                         stays ? Action.KEEP : Action.CHANGE,
@@ -118,7 +126,9 @@ final class DeclarationMerge {
             }
             return stays;
         });
-        String cluster = item.cluster() == null ? machine.cluster() : item.cluster();
+        // A connected machine sends its cluster's name only once, so a declaration must not erase it.
+        boolean isReported = machine.hardwareId() != null && machine.cluster() != null;
+        String cluster = isReported || (item.cluster() == null && !mayLeave) ? machine.cluster() : item.cluster();
         if (!taken.isEmpty() || !Objects.equals(cluster, machine.cluster())) {
             written.add(new Machine(
                     machine.id(),

@@ -1,5 +1,6 @@
 package io.hotfleet.licensing.machine;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.Span;
 import io.hotfleet.licensing.fleet.FleetStore;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestQuery;
@@ -43,7 +45,13 @@ class FactGroupResource {
     }
 
     /// Machines that have had the same facts since the same minute.
-    record FactGroup(Facts facts, Instant since, List<String> machines) {}
+    ///
+    /// @param clusters by machine, for those whose cluster is known
+    record FactGroup(
+            Facts facts,
+            Instant since,
+            List<String> machines,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> clusters) {}
 
     @GET
     @Operation(
@@ -61,11 +69,13 @@ class FactGroupResource {
                 Page.of(found, PAGE_MACHINES, machine -> machine.id().value());
         Map<Span, FactGroup> groups = new LinkedHashMap<>();
         for (Machine machine : page.items()) {
-            groups.computeIfAbsent(
-                            machine.timeline().at(present),
-                            span -> new FactGroup(span.facts(), span.since(), new ArrayList<>()))
-                    .machines()
-                    .add(machine.id().value());
+            FactGroup group = groups.computeIfAbsent(
+                    machine.timeline().at(present),
+                    span -> new FactGroup(span.facts(), span.since(), new ArrayList<>(), new TreeMap<>()));
+            group.machines().add(machine.id().value());
+            if (machine.cluster() != null) {
+                group.clusters().put(machine.id().value(), machine.cluster());
+            }
         }
         return new Page<>(List.copyOf(groups.values()), page.next());
     }

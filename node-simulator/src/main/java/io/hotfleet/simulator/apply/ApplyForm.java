@@ -71,6 +71,9 @@ public final class ApplyForm {
             enumeration = {"fold-in", "reapply"})
     public @Nullable String model;
 
+    @RestForm
+    public @Nullable List<String> keepEdits;
+
     /// @param rehearsals finds a stored rehearsal by its id
     ApplyRequest request(Function<String, RehearsalRequest> rehearsals) {
         String id = ApplyRequest.given(rehearsal);
@@ -108,6 +111,7 @@ public final class ApplyForm {
         form.fleet = fleet;
         form.dryRun = dryRun;
         form.prune = prune;
+        form.keepEdits = keepEdits;
         form.anyTime = anyTime;
         form.seed = seed;
         form.simulate = simulate;

@@ -8,6 +8,7 @@ import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
+import io.hotfleet.rest.StrictForm;
 import io.hotfleet.simulator.rehearsal.recovery.StoredRequests;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.BeanParam;
@@ -42,6 +43,7 @@ class ApplyResource {
 
     @POST
     @Audited("fleet")
+    @StrictForm
     @Consumes(MediaType.MULTIPART_FORM_DATA)
     @Produces({MediaType.APPLICATION_JSON, MediaType.TEXT_PLAIN})
     @RunOnVirtualThread

@@ -4,6 +4,7 @@ import io.hotfleet.inventory.Source;
 import io.hotfleet.report.Document;
 import io.hotfleet.report.rehearsal.ActualsReport;
 import io.hotfleet.rest.ProblemException;
+import io.hotfleet.rest.StrictForm;
 import io.hotfleet.simulator.upload.Documents;
 import io.hotfleet.simulator.upload.UploadAssessments;
 import io.hotfleet.simulator.upload.Uploads;
@@ -34,6 +35,7 @@ class ActualsResource {
     }
 
     @POST
+    @StrictForm
     @Consumes(MediaType.MULTIPART_FORM_DATA)
     @Produces({MediaType.APPLICATION_JSON, MediaType.TEXT_PLAIN, "text/csv"})
     @RunOnVirtualThread

@@ -7,6 +7,7 @@ import io.hotfleet.report.Document;
 import io.hotfleet.report.Format;
 import io.hotfleet.report.check.CheckReport;
 import io.hotfleet.report.wording.Language;
+import io.hotfleet.rest.StrictForm;
 import io.hotfleet.simulator.upload.Documents;
 import io.hotfleet.simulator.upload.UploadAssessments;
 import io.hotfleet.simulator.upload.Uploads;
@@ -51,6 +52,7 @@ class CheckResource {
     }
 
     @POST
+    @StrictForm
     @Consumes(MediaType.MULTIPART_FORM_DATA)
     @RunOnVirtualThread
     @Operation(

@@ -5,6 +5,7 @@ import io.hotfleet.inventory.Source;
 import io.hotfleet.report.Document;
 import io.hotfleet.report.Format;
 import io.hotfleet.report.check.ComplianceReport;
+import io.hotfleet.rest.StrictForm;
 import io.hotfleet.simulator.upload.Documents;
 import io.hotfleet.simulator.upload.UploadAssessments;
 import io.hotfleet.simulator.upload.Uploads;
@@ -39,6 +40,7 @@ class ComplianceResource {
     }
 
     @POST
+    @StrictForm
     @Consumes(MediaType.MULTIPART_FORM_DATA)
     @Produces({MediaType.APPLICATION_JSON, MediaType.TEXT_PLAIN, "text/csv", MediaType.TEXT_HTML, Format.XLSX_TYPE})
     @RunOnVirtualThread

@@ -4,6 +4,7 @@ import io.hotfleet.assessment.AskedInstant;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.report.Document;
 import io.hotfleet.report.check.Explanation;
+import io.hotfleet.rest.StrictForm;
 import io.hotfleet.simulator.upload.Documents;
 import io.hotfleet.simulator.upload.UploadAssessments;
 import io.hotfleet.simulator.upload.Uploads;
@@ -38,6 +39,7 @@ class ExplanationResource {
     }
 
     @POST
+    @StrictForm
     @Consumes(MediaType.MULTIPART_FORM_DATA)
     @Produces({MediaType.APPLICATION_JSON, MediaType.TEXT_PLAIN})
     @RunOnVirtualThread

@@ -13,6 +13,7 @@ import io.hotfleet.report.stress.StressSections;
 import io.hotfleet.report.wording.Language;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
+import io.hotfleet.rest.StrictForm;
 import io.hotfleet.simulator.upload.Documents;
 import io.hotfleet.simulator.upload.Uploads;
 import io.hotfleet.simulator.vendor.ServedVendorData;
@@ -90,6 +91,7 @@ class StressResource {
     }
 
     @POST
+    @StrictForm
     @Consumes(MediaType.MULTIPART_FORM_DATA)
     @Produces({MediaType.APPLICATION_JSON, MediaType.TEXT_PLAIN, MediaType.TEXT_HTML})
     @Operation(

@@ -2,6 +2,7 @@ package io.hotfleet.simulator.azure;
 
 import io.hotfleet.assessment.InventoryView;
 import io.hotfleet.inventory.Source;
+import io.hotfleet.rest.StrictForm;
 import io.hotfleet.simulator.upload.UploadAssessments;
 import io.hotfleet.simulator.upload.Uploads;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -25,6 +26,7 @@ class InventoryResource {
     }
 
     @POST
+    @StrictForm
     @Consumes(MediaType.MULTIPART_FORM_DATA)
     @Produces(MediaType.APPLICATION_JSON)
     @RunOnVirtualThread

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,9 @@ public class AttachedFleets {
             with inputs as (delete from live_input where fleet = $1 and node = any($2))
             delete from live_link where fleet = $1 and node = any($2)""";
 
+    private static final String REINSTALL = """
+            with inputs as (delete from live_input where fleet = $1 and node = any($2))
+            update live_link set away = false, transitions = 0, vbs = null where fleet = $1 and node = any($2)""";
     private static final String REPORT_AGAIN = "update live_link set told = '' where fleet = $1 and node = any($2)";
 
     private static final String FOLLOW =
@@ -140,7 +144,15 @@ public class AttachedFleets {
                 .forEach(group ->
                         NodeNames.of(group.names(), "nodes").listed().forEach(name -> existing.put(name, group)));
         Map<String, GroupForm> after = new HashMap<>(nodes);
+        // An upgrade of Windows begins a new log. The numbers of the node's reports go on.
+        String[] upgraded = nodes.entrySet().stream()
+                .filter(node -> !existing.getOrDefault(node.getKey(), node.getValue())
+                        .product()
+                        .equals(node.getValue().product()))
+                .map(Map.Entry::getKey)
+                .toArray(String[]::new);
         existing.forEach((name, node) -> after.put(name, withTableOf(node, fixes.getOrDefault(name, node))));
+        Stream.of(upgraded).forEach(name -> after.put(name, nodes.get(name)));
         String[] fixed = existing.keySet().stream()
                 .filter(name -> !Objects.equals(after.get(name), existing.get(name)))
                 .toArray(String[]::new);
@@ -157,6 +169,7 @@ public class AttachedFleets {
         return Optional.of(() -> {
             // An earlier node of the same name may have left a log.
             sql.query(FORGET, before.number, added);
+            sql.query(REINSTALL, before.number, upgraded);
             sql.query(REPORT_AGAIN, before.number, fixed);
             if (!store.redefine(before, row)) {
                 throw editedAtOnce(id);

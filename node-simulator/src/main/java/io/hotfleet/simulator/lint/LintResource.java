@@ -5,6 +5,7 @@ import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.lint.LintReport;
 import io.hotfleet.inventory.lint.Sarif;
 import io.hotfleet.inventory.lint.SettingsFile;
+import io.hotfleet.rest.StrictForm;
 import io.hotfleet.simulator.upload.Documents;
 import io.hotfleet.simulator.upload.UploadAssessments;
 import io.hotfleet.simulator.upload.Uploads;
@@ -39,6 +40,7 @@ class LintResource {
     }
 
     @POST
+    @StrictForm
     @Consumes(MediaType.MULTIPART_FORM_DATA)
     @Produces({MediaType.APPLICATION_JSON, Sarif.MEDIA_TYPE, MediaType.TEXT_PLAIN})
     @RunOnVirtualThread

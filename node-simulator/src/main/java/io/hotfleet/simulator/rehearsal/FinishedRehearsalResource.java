@@ -4,6 +4,7 @@ import io.hotfleet.inventory.Source;
 import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.report.rehearsal.RehearsalView;
 import io.hotfleet.rest.ProblemException;
+import io.hotfleet.rest.StrictForm;
 import io.hotfleet.simulator.upload.IdempotencyKey;
 import io.hotfleet.simulator.upload.Uploads;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -40,6 +41,7 @@ class FinishedRehearsalResource {
 
     @POST
     @Audited("rehearsal")
+    @StrictForm
     @Consumes(MediaType.MULTIPART_FORM_DATA)
     @RunOnVirtualThread
     @Operation(

@@ -7,6 +7,7 @@ import io.hotfleet.report.wording.Language;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.PageRequest;
 import io.hotfleet.rest.Parameters;
+import io.hotfleet.rest.StrictForm;
 import io.hotfleet.simulator.rehearsal.request.RehearsalForm;
 import io.hotfleet.simulator.rehearsal.request.RehearsalJson;
 import io.hotfleet.simulator.rehearsal.request.RehearsalRequest;
@@ -56,6 +57,7 @@ class RehearsalResource {
 
     @POST
     @Audited("rehearsal")
+    @StrictForm
     @Consumes(MediaType.MULTIPART_FORM_DATA)
     @RunOnVirtualThread
     @Operation(

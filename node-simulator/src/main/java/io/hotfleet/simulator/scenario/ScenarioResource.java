@@ -8,6 +8,7 @@ import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
+import io.hotfleet.rest.StrictForm;
 import io.hotfleet.simulator.upload.Documents;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -62,6 +63,7 @@ class ScenarioResource {
 
     @POST
     @Audited("fleet")
+    @StrictForm
     @Consumes(MediaType.MULTIPART_FORM_DATA)
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(

@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -186,6 +187,9 @@ final class ReportedMachines {
     private Set<String> take(Locking locking) {
         Map<Integer, Node> nodes = new StateTables(transaction, 0).byMachine(locking.rows());
         Fleet fleet = fleets.get(locking.fleet());
+        Map<Integer, String> changedProducts = new HashMap<>();
+        Transaction.await(locking.rows())
+                .forEach(row -> changedProducts.put(row.getInteger(0), row.getString("changed_product")));
         Set<String> without = new HashSet<>();
         for (NamedMachine one : locking.machines()) {
             Node node = nodes.get(one.number());
@@ -193,7 +197,14 @@ final class ReportedMachines {
                 names.forget(one.fleet(), one.number());
                 without.add(one.name());
             } else {
-                Member member = new Member(one.number(), one.name(), one.product(), Set.of(), 0, 0, null);
+                Member member = new Member(
+                        one.number(),
+                        one.name(),
+                        Objects.requireNonNullElse(changedProducts.get(one.number()), one.product()),
+                        Set.of(),
+                        0,
+                        0,
+                        null);
                 machines.put(new Name(locking.fleet(), one.name()), new Machine(member, node));
             }
         }

@@ -48,14 +48,11 @@ public record UnknownOfferTables(Transaction sql) {
         }
     }
 
-    public void note(
-            int fleet, long minute, Instant real, Catalogue catalogue, String product, List<SourceUpdate> offered) {
-        for (SourceUpdate update : offered) {
-            if (update.isUnknownRelease(catalogue, product)) {
-                sql.write(FORGET, fleet, Sql.time(real.minus(KEPT)));
-                sql.write(ADD, fleet, update.kb(), product, update.title(), (int) minute, Sql.time(real), (long)
-                        PER_FLEET_MAX);
-            }
+    public void note(int fleet, long minute, Instant real, String product, List<SourceUpdate> unknown) {
+        for (SourceUpdate update : unknown) {
+            sql.write(FORGET, fleet, Sql.time(real.minus(KEPT)));
+            sql.write(ADD, fleet, update.kb(), product, update.title(), (int) minute, Sql.time(real), (long)
+                    PER_FLEET_MAX);
         }
     }
 

@@ -48,7 +48,12 @@ public interface LicensingApi {
     record FactGroups(List<Group> items, String next) {
 
         @JsonIgnoreProperties(ignoreUnknown = true)
-        public record Group(Map<String, Object> facts, Instant since, List<String> machines) {}
+        public record Group(
+                Map<String, Object> facts, Instant since, List<String> machines, Map<String, String> clusters) {
+            public Group {
+                clusters = clusters == null ? Map.of() : clusters;
+            }
+        }
     }
 
     /// @param after null for the first page

@@ -9,6 +9,7 @@ import io.hotfleet.planner.topology.Roster;
 import io.hotfleet.postgres.Transaction;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -39,11 +40,13 @@ record ArrivalTables(Transaction sql, FleetRow fleet, boolean live) {
             "select from pg_class where oid = to_regclass($1) and reltuples < $2::int";
 
     /// @param clusters with their fingerprints
-    void addClusters(Map<RegisteredCluster, String> clusters) {
+    /// @param joining the registered machines that become their nodes
+    void addClusters(Map<RegisteredCluster, String> clusters, Set<String> joining) {
         if (live) {
             new ListedNodes(sql, fleet)
                     .requireNoMachineOf(clusters.keySet().stream()
                             .flatMap(cluster -> cluster.nodes().stream())
+                            .filter(node -> !joining.contains(node))
                             .toList());
         }
         clusters.forEach((cluster, fingerprint) -> sql.write(

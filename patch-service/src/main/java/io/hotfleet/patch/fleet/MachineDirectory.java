@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Number and product by name, of one live fleet's machines up to some number: neither ever changes, and no number is
-/// given twice. Some 30 bytes a machine. For many threads.
+/// Number and product by name, of one live fleet's machines up to some number: no number changes or is given twice.
+/// A later product is stored in the node's row. Some 30 bytes a machine. For many threads.
 final class MachineDirectory {
     private final int fleet;
     private final Names names = new Names();

@@ -22,6 +22,7 @@ import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.state.MemberStore;
 import io.hotfleet.planner.topology.FleetModel;
+import io.hotfleet.planner.topology.MachineClaim;
 import io.hotfleet.planner.topology.RegisteredCluster;
 import io.hotfleet.planner.topology.RegisteredMachine;
 import io.hotfleet.planner.topology.Roster;
@@ -39,6 +40,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// The definition and the members of one fleet in PostgreSQL. Whoever changes them holds the fleet's lock.
@@ -47,7 +50,8 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
     private static final String CLUSTERS =
             "select unit, name, witness, roles, window_text, nodes, witness_host from cluster where fleet = $1";
     private static final String MACHINES = """
-            select machine, unit, name, product, roles, window_text, update_source, unknown_since, reported_roles
+            select machine, unit, name, product, roles, window_text, update_source, unknown_since, reported_roles,
+                   claimed_cluster, claimed_product, claim_dismissed
             from machine where fleet = $1""";
     private static final String HAS_CLUSTER =
             "select from cluster where fleet = $1 and lower(name) = lower($2 collate \"C\")";
@@ -61,8 +65,10 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
     /// Its state stays, because the fleet's summary counts its losses of quorum.
     private static final String REMOVE_CLUSTER = "delete from cluster where fleet = $1 and name = $2";
 
-    private static final String MACHINE =
-            "update machine set roles = $3, update_source = $4, window_text = $5, reported_roles = $6 where fleet = $1 and machine = $2";
+    private static final String MACHINE = """
+            update machine set roles = $3, update_source = $4, window_text = $5, reported_roles = $6, unit = $7,
+                   product = $8, claimed_cluster = $9, claimed_product = $10, claim_dismissed = $11
+            where fleet = $1 and machine = $2""";
     private static final String START =
             "update machine set baseline = $3, on_track = $4, unknown_since = $5 where fleet = $1 and machine = $2";
     private static final String NODE =
@@ -96,10 +102,16 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
         membership.save(this, new HoldTables(sql, fleet()));
     }
 
-    /// @param roles by name, all that the machine's facts have now
-    public void report(Map<String, List<String>> roles) {
-        change(List.of(), membership -> machines(List.copyOf(roles.keySet()))
-                .forEach((name, machine) -> membership.report(machine, roles.getOrDefault(name, List.of()))));
+    /// @param facts by the machine's name
+    public void report(Map<String, Membership.Reported> facts) {
+        change(
+                facts.values().stream()
+                        .flatMap(one -> Stream.ofNullable(one.cluster()))
+                        .distinct()
+                        .toList(),
+                membership -> machines(List.copyOf(facts.keySet()))
+                        .forEach((name, machine) ->
+                                membership.report(machine, Objects.requireNonNull(facts.get(name)))));
     }
 
     @Override
@@ -185,14 +197,33 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
     @Override
     public void save(Roster.Edit edit) {
         if (!edit.newClusters.isEmpty()) {
-            arrivals().addClusters(edit.newClusters);
+            arrivals()
+                    .addClusters(
+                            edit.newClusters,
+                            edit.conversions.stream()
+                                    .map(one -> one.after().name())
+                                    .collect(Collectors.toSet()));
         }
         if (!edit.newMachines.isEmpty()) {
             arrivals().addMachines(edit.newMachines);
             fleets.requireSize(sql, row, edit.newMachines.size());
         }
         edit.changedMachines.forEach(one -> sql.write(
-                MACHINE, fleet(), one.number(), one.roles(), one.source(), one.window(), one.reportedRoles()));
+                MACHINE,
+                fleet(),
+                one.number(),
+                one.roles(),
+                one.source(),
+                one.window(),
+                one.reportedRoles(),
+                one.unit(),
+                one.product(),
+                one.claim().cluster(),
+                one.claim().product(),
+                one.claim().dismissed()));
+        if (!edit.conversions.isEmpty()) {
+            new ConversionTables(sql, row).save(edit.conversions);
+        }
         for (RegisteredCluster one : edit.changedClusters.values()) {
             String[] nodes = one.nodes().toArray(String[]::new);
             sql.write(
@@ -344,7 +375,15 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
                 one.getString(8),
                 one.getString(5),
                 one.getString(6),
-                one.getInteger(7) == null ? Minutes.NEVER : one.getInteger(7));
+                one.getInteger(7) == null ? Minutes.NEVER : one.getInteger(7),
+                claim(one));
+    }
+
+    static MachineClaim claim(Row machine) {
+        return new MachineClaim(
+                machine.getString("claimed_cluster"),
+                machine.getString("claimed_product"),
+                machine.getBoolean("claim_dismissed"));
     }
 
     private ArrivalTables arrivals() {

@@ -12,7 +12,8 @@ import java.util.List;
 /// takes more than one statement.
 final class TopologyTables {
     private static final String MACHINES = """
-            select machine, name, unit, product, roles, window_text, update_source, unknown_since, reported_roles
+            select machine, name, unit, product, roles, window_text, update_source, unknown_since, reported_roles,
+                   claimed_cluster, claimed_product, claim_dismissed
             from machine where fleet = $1 order by machine""";
     private static final String CLUSTERS =
             "select unit, name, nodes, roles, window_text, witness_host from cluster where fleet = $1 order by unit";
@@ -39,6 +40,7 @@ final class TopologyTables {
                     reading.machine(
                             row.getInteger(0), row.getString(1), row.getInteger(2), row.getString(3), row.getString(4));
                     reading.reportedRoles(row.getInteger(0), row.getString(8));
+                    reading.claim(row.getInteger(0), MemberTables.claim(row));
                     reading.window(row.getInteger(2), row.getString(5));
                     reading.source(row.getInteger(0), row.getString(6));
                     reading.unknownSince(row.getInteger(0), row.getInteger(7));

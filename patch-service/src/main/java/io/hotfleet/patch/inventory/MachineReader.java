@@ -235,9 +235,13 @@ final class MachineReader {
     private MachineRow line(Row row, Judgement judgement, List<OfferedUpdate> offered) {
         Inputs inputs = judgement.inputs();
         Facts known = judgement.facts();
+        String inEffect =
+                new Node.Memory(inputs.vbs(), 0, 0, 0).doubts(assessor.catalogue(), inputs.product(), inputs.kb())
+                        ? null
+                        : inputs.kb();
         ComplianceReport.State windows = compliance.computeIfAbsent(
-                Arrays.asList(inputs.product(), inputs.kb()),
-                _ -> LiveCompliance.of(inputs.product(), inputs.kb(), at, assessor.catalogue()));
+                Arrays.asList(inputs.product(), inEffect),
+                _ -> LiveCompliance.of(inputs.product(), inEffect, at, assessor.catalogue()));
         Instant lastSeen = lastSeen(row.getOffsetDateTime(9), row.getLong(10));
         int unit = topology.unitNumberOf(row.getInteger("machine"));
         return new MachineRow(

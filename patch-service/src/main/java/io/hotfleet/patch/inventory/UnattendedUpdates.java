@@ -5,10 +5,12 @@ import io.hotfleet.domain.fleet.UpdateHandling;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.offered.OfferTables;
 import io.hotfleet.patch.offered.OfferTables.StoredOffer;
+import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.state.LiveContext;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /// Finds the machines that lack a security update which Hotfleet will not install.
 public final class UnattendedUpdates {
@@ -27,6 +29,7 @@ public final class UnattendedUpdates {
         in.sql()
                 .rows(AGENTS, in.fleet(), offers.keySet().toArray(Integer[]::new))
                 .forEach(row -> agents.put(row.getInteger(0), AgentStatuses.parse(row.getString(1))));
+        Map<Integer, Node> nodes = in.members().nodes(offers.keySet());
         SecurityReader reader = new SecurityReader(in, context.plan());
         return offers.entrySet().stream()
                 .filter(own -> reader
@@ -36,7 +39,9 @@ public final class UnattendedUpdates {
                                         .filter(offer -> !offer.update()
                                                 .isUnknownRelease(
                                                         context.plan().catalogue(),
-                                                        context.topology().product(own.getKey())))
+                                                        context.topology().product(own.getKey()),
+                                                        Objects.requireNonNull(nodes.get(own.getKey()))
+                                                                .kb()))
                                         .toList(),
                                 context.topology().product(own.getKey()),
                                 agents.get(own.getKey()))

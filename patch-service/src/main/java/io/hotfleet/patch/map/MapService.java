@@ -107,7 +107,7 @@ record MapService(LiveFleets fleets, CensusTable censuses, Tonights tonights, Pr
                         restraints,
                         rollouts.stream()
                                 .map(rollout -> Arrays.asList(
-                                        rollout.state().name(), rollout.rings().expedite()))
+                                        rollout.state().name(), rollout.rings().expedites()))
                                 .toList(),
                         // Only a small fleet is planned again after each command and result.
                         tiled ? List.of(in.row().cursor(), sums) : List.of()));

@@ -10,6 +10,7 @@ import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.planner.store.NodeSql;
+import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.machine.RestartCause;
 import io.hotfleet.planner.restart.FleetHold;
@@ -53,12 +54,12 @@ final class MachineLogs {
     /// Simulated nodes report a search only if its result has changed.
     private static final String MACHINES = """
             select m.machine, m.name, m.product, n.kb, n.seq > 0 as confirmed, m.registered, null::int as departed,
-              coalesce(($4 or s.searched >= $2) and s.first_searched < $3, false) as searched
+              coalesce(($4 or s.searched >= $2) and s.first_searched < $3, false) as searched, n.vbs
             from machine m join node n using (fleet, machine) left join update_search s using (fleet, machine)
             where m.fleet = $1 and m.registered < $3
             union all
             select machine, name, product, kb, exists (select from history h where h.fleet = $1 and h.machine = d.machine),
-              registered, departed, coalesce(($4 or s.searched >= $2) and s.first_searched < $3, false)
+              registered, departed, coalesce(($4 or s.searched >= $2) and s.first_searched < $3, false), null
             from departed_machine d left join update_search s using (fleet, machine)
             where d.fleet = $1 and registered < $3 and departed >= $2
             order by 1""";
@@ -176,13 +177,15 @@ final class MachineLogs {
         String product = row.getString("product").intern();
         Unit unit = departed == null ? known.topology().unitOf(machine) : null;
         Policy policy = known.plan().definition().policy();
+        boolean isDoubted = new Node.Memory(row.getString("vbs"), 0, 0, 0)
+                .doubts(known.plan().catalogue(), product, text(row, "kb"));
         return new MachineLog(
                 row.getString("name"),
                 unit != null && unit.cluster() ? unit.name() : null,
                 unit == null ? null : policy.ringName(unit.ring()),
                 patchGroups.get(row.getString("name")),
                 product,
-                text(row, "kb"),
+                isDoubted ? null : text(row, "kb"),
                 row.getBoolean("confirmed"),
                 registered > from ? Minutes.instant(registered) : null,
                 departed != null && departed < to ? Minutes.instant(departed) : null,

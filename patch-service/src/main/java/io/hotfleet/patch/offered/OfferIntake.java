@@ -39,14 +39,19 @@ record OfferIntake(LiveFleets fleets) {
                 return new OffersReceipt(false, withheld(in, context));
             }
             tables.replace(member.number(), found.get(), in.minute());
+            String installed = Objects.requireNonNull(
+                            in.members().nodes(List.of(member.number())).get(member.number()))
+                    .kb();
             new UnknownOfferTables(in.sql())
                     .note(
                             in.fleet(),
                             in.minute(),
                             in.real(),
-                            context.plan().catalogue(),
                             member.product(),
-                            found.get());
+                            found.get().stream()
+                                    .filter(update -> update.isUnknownRelease(
+                                            context.plan().catalogue(), member.product(), installed))
+                                    .toList());
             boolean outdated = new OtherOffers(context)
                     .record(
                             member.number(),

@@ -25,6 +25,9 @@ final class ClearanceColumn {
         clearance.soaked().forEach((trait, since) -> Collections.addAll(texts, "SOAKED", trait, since.toString()));
         clearance.awaited().forEach((trait, what) -> Collections.addAll(texts, "AWAITED", trait, what.name()));
         clearance.ahead().forEach(machine -> Collections.addAll(texts, "AHEAD", machine.toString(), ""));
+        if (clearance.unproven()) {
+            Collections.addAll(texts, "UNPROVEN", "", "");
+        }
         Clearance.Suspicion suspicion = clearance.suspicion();
         if (suspicion != null) {
             suspicion.ids().forEach(id -> Collections.addAll(texts, "CAUSE", id, ""));
@@ -58,6 +61,7 @@ final class ClearanceColumn {
         Set<Integer> ahead = new HashSet<>();
         Set<String> causes = new HashSet<>();
         Clearance.Suspicion suspicion = null;
+        boolean unproven = false;
         for (int i = WIDTH; i < texts.length; i += WIDTH) {
             String subject = texts[i + 1];
             String value = texts[i + 2];
@@ -65,6 +69,7 @@ final class ClearanceColumn {
                 case "SOAKED" -> soaked.put(subject, Long.valueOf(value));
                 case "AWAITED" -> awaited.put(subject, Clearance.Awaited.valueOf(value));
                 case "AHEAD" -> ahead.add(Integer.valueOf(subject));
+                case "UNPROVEN" -> unproven = true;
                 case "CAUSE" -> causes.add(subject);
                 case "SUSPICION" ->
                     suspicion = new Clearance.Suspicion(
@@ -79,6 +84,7 @@ final class ClearanceColumn {
                 ahead,
                 suspicion,
                 Long.parseLong(texts[2]),
-                readWait(ringWait));
+                readWait(ringWait),
+                unproven);
     }
 }

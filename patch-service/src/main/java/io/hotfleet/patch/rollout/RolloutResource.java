@@ -350,7 +350,7 @@ class RolloutResource {
                         rollout,
                         ifMatch,
                         remark("expedite", List.of(options), reason),
-                        steering -> steering.expedite(soakMinutes, restartMinutes, passFreeze))
+                        steering -> steering.expedite(new Urgency(soakMinutes, restartMinutes, passFreeze)))
                 .answer();
     }
 

@@ -35,13 +35,14 @@ final class RolloutTables implements RolloutStore {
             rollout, product, month, appeared, state, reason, started, changed, version, accepted,
               kb, opened, soak_from, reopened, wait_code, wait_reason, wait_until, findings, batches, batch_soak_from,
             message, wait_message, expedited_soak, restarts_until, clearance, harm, ring_wait,
-            freezes_before, spared_from""";
+            freezes_before, spared_from,
+            grants, hotpatch_batches, hotpatch_soak_from""";
     private static final String ALL = "select " + COLUMNS + " from rollout where fleet = $1 order by rollout";
     private static final String PAGE = "select " + COLUMNS + """
             \sfrom rollout where fleet = $1 and ($2::text is null or rollout > $2) and ($3::text is null or state = $3)
               and ($4::text is null or product = $4) and ($5::text is null or month = $5) order by rollout limit $6""";
     private static final String WRITE = "insert into rollout (fleet, " + COLUMNS + """
-            ) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25, $26, $27, $28, $29, $30)
+            ) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25, $26, $27, $28, $29, $30, $31, $32, $33)
             on conflict (fleet, rollout) do update set state = excluded.state, reason = excluded.reason,
                 message = excluded.message, wait_message = excluded.wait_message,
               changed = excluded.changed, version = excluded.version, accepted = excluded.accepted,
@@ -50,7 +51,8 @@ final class RolloutTables implements RolloutStore {
                 findings = excluded.findings, batches = excluded.batches, batch_soak_from = excluded.batch_soak_from,
                 expedited_soak = excluded.expedited_soak, restarts_until = excluded.restarts_until,
                 clearance = excluded.clearance, harm = excluded.harm, ring_wait = excluded.ring_wait,
-                freezes_before = excluded.freezes_before, spared_from = excluded.spared_from""";
+                freezes_before = excluded.freezes_before, spared_from = excluded.spared_from, grants = excluded.grants,
+                hotpatch_batches = excluded.hotpatch_batches, hotpatch_soak_from = excluded.hotpatch_soak_from""";
     private static final String KEEP = """
             update rollout set rings = $3, health = $4, suspects = $5
             where fleet = $1 and rollout = $2 and (rings, health, suspects) is distinct from ($3, $4, $5)""";
@@ -101,7 +103,7 @@ final class RolloutTables implements RolloutStore {
     public void write(Rollout rollout) {
         RingState rings = rollout.rings();
         Waiting waiting = rollout.waiting();
-        Expedite expedite = rings.expedite();
+        Expedite expedite = rings.expedites();
         transaction.write(
                 WRITE,
                 fleet,
@@ -137,7 +139,12 @@ final class RolloutTables implements RolloutStore {
                 HarmColumn.write(rollout.harm()),
                 ClearanceColumn.write(rollout.clearance().ringWait()),
                 expedite == null || expedite.freezesBefore() == 0 ? null : (Integer) (int) expedite.freezesBefore(),
-                expedite == null || expedite.sparedFrom() == Expedite.NO_RING ? null : (Integer) expedite.sparedFrom());
+                expedite == null || expedite.sparedFrom() == Expedite.NO_RING ? null : (Integer) expedite.sparedFrom(),
+                ExpediteColumns.write(expedite),
+                rings.hotpatches().open(),
+                rings.hotpatches().soakFrom() == Minutes.NEVER
+                        ? null
+                        : (Integer) (int) rings.hotpatches().soakFrom());
     }
 
     @Override
@@ -200,7 +207,10 @@ final class RolloutTables implements RolloutStore {
                         .mapToInt(Integer::intValue)
                         .toArray(),
                 RingState.stored(row.getArrayOfIntegers(11), row.getInteger(12))
-                        .with(expedite(row))
+                        .with(ExpediteColumns.read(row))
+                        .withHotpatchBatches(
+                                row.getInteger("hotpatch_batches"),
+                                Objects.requireNonNullElse(row.getLong("hotpatch_soak_from"), Minutes.NEVER))
                         .withBatches(
                                 row.getInteger("batches"),
                                 Objects.requireNonNullElse(row.getLong("batch_soak_from"), Minutes.NEVER)),
@@ -214,16 +224,5 @@ final class RolloutTables implements RolloutStore {
                 FindingsColumn.read(row.getArrayOfStrings("findings")),
                 ClearanceColumn.read(row.getArrayOfStrings("clearance"), row.getArrayOfStrings("ring_wait")),
                 HarmColumn.read(row.getArrayOfStrings("harm")));
-    }
-
-    private static Expedite expedite(Row row) {
-        Integer soak = row.getInteger("expedited_soak");
-        return soak == null
-                ? null
-                : new Expedite(
-                        soak,
-                        Objects.requireNonNullElse(row.getLong("restarts_until"), 0L),
-                        Objects.requireNonNullElse(row.getLong("freezes_before"), 0L),
-                        Objects.requireNonNullElse(row.getInteger("spared_from"), Expedite.NO_RING));
     }
 }

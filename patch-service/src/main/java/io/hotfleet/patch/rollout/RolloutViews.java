@@ -47,7 +47,7 @@ public final class RolloutViews {
         Rollout rollout = counted.rollout();
         RolloutProgress progress = counted.progress();
         FleetPlan plan = counted.plan();
-        Expedite expedite = rollout.rings().expedite();
+        Expedite expedite = rollout.rings().expedites();
         RolloutProgress.Ring total = progress.total();
         boolean active = !rollout.state().ended()
                 && (!rollout.state().halted() || rollout.state().undoes());
@@ -91,7 +91,8 @@ public final class RolloutViews {
                         ? null
                         : new RolloutView.Expedited(
                                 expedite.soakMinutes(),
-                                expedite.restartsUntil() > minute ? Minutes.instant(expedite.restartsUntil()) : null),
+                                expedite.restartsUntil() > minute ? Minutes.instant(expedite.restartsUntil()) : null,
+                                expedite.fixes().size() == expedite.grants().size() ? expedite.fixes() : null),
                 FreezeStatus.of(rollout, plan, minute).orElse(null),
                 counted.suspects(),
                 audience.offered(counted.available()),

@@ -67,7 +67,8 @@ class ClockSkipTest {
                 Set.of(),
                 suspected ? new Clearance.Suspicion(why, Set.of(), 0) : null,
                 minute(review),
-                new Clearance.RingWait(2, false, why));
+                new Clearance.RingWait(2, false, why),
+                false);
 
         assertThat(NextChange.awaitedSoakEnds(clearance, 100)).isEqualTo(minute(end));
     }

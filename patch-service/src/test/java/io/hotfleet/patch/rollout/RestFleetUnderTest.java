@@ -27,6 +27,7 @@ import io.hotfleet.planner.machine.Reason;
 import io.hotfleet.planner.model.FleetUnderTest;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.registry.FleetDeclaration;
+import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.slot.SlotCandidate;
 import io.hotfleet.planner.slot.SlotGrants;
@@ -125,8 +126,8 @@ final class RestFleetUnderTest implements FleetUnderTest {
     }
 
     @Override
-    public void reportRoles(int machine, List<String> roles) {
-        fleets.run(new FleetId(driver.id()), in -> in.members().report(Map.of(name(machine), roles)));
+    public void reportFacts(int machine, Membership.Reported facts) {
+        fleets.run(new FleetId(driver.id()), in -> in.members().report(Map.of(name(machine), facts)));
     }
 
     @Override

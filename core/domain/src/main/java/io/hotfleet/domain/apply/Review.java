@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param settings the changes of the policy in words, by the field of their [Change]
 /// @param machines how many the fleet has afterwards, as is `clusters`
 /// @param effect absent if the fleet is new, or its policy and members stay as they are
+/// @param conflicts the changes made elsewhere that the declaration reverts, or was asked to keep
 @Schema(name = "ApplyReview")
 public record Review(
         List<Text> risks,
@@ -25,11 +26,18 @@ public record Review(
         int clusters,
 
         @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET) @Nullable
-        ChangePreview effect) {
+        ChangePreview effect,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<Conflict> conflicts) {
+
+    /// @param id such as `ring:APP01`, for the request's `keepEdits`
+    @Schema(name = "EditConflict")
+    public record Conflict(String id, Text subject, boolean kept) {}
     /// Stands for the review of an earlier version, which makes none.
-    public static final Review NONE = new Review(List.of(), List.of(), Map.of(), 0, 0, null);
+    public static final Review NONE = new Review(List.of(), List.of(), Map.of(), 0, 0, null, List.of());
 
     public Review with(@Nullable ChangePreview previewed) {
-        return new Review(risks, missing, settings, machines, clusters, previewed);
+        return new Review(risks, missing, settings, machines, clusters, previewed, conflicts);
     }
 }

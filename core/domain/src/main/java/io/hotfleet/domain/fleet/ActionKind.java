@@ -1,6 +1,7 @@
 package io.hotfleet.domain.fleet;
 
 import io.hotfleet.domain.message.ActionText;
+import io.hotfleet.domain.message.ClaimText;
 import io.hotfleet.domain.message.EmergencyText;
 import io.hotfleet.domain.message.MessageCode;
 import java.util.Map;
@@ -141,6 +142,18 @@ public enum ActionKind {
             "rollout acknowledge {fleet} {month}",
             "POST months/{month}/acknowledge",
             "fixes/{month}/acknowledge"),
+    RECORD_CLAIMS(
+            ClaimText.LABEL_RECORD_CLAIMS,
+            ClaimText.WHEN_RECORD_CLAIMS,
+            "machine record {fleet} {machines}",
+            "POST machine-edits",
+            "claims/record?machines={machines}"),
+    DISMISS_CLAIMS(
+            ClaimText.LABEL_DISMISS_CLAIMS,
+            ClaimText.WHEN_DISMISS_CLAIMS,
+            "machine record {fleet} {machines} --dismiss",
+            "POST machine-edits",
+            "claims/dismiss?machines={machines}"),
     RESUME_FLEET(
             ActionText.LABEL_RESUME_FLEET,
             ActionText.WHEN_RESUME_FLEET,

@@ -50,12 +50,13 @@ public record SourceUpdate(
     }
 
     /// Whether it looks like a security release of Windows that the catalogue lacks.
-    public boolean isUnknownRelease(Catalogue catalogue, String windows) {
+    public boolean isUnknownRelease(Catalogue catalogue, String windows, @Nullable String installed) {
         return classification == UpdateClassification.SECURITY
                 && kb != null
                 && !hidden
                 && mayBeRelease(catalogue)
-                && !isRelease(catalogue, windows);
+                && !isRelease(catalogue, windows)
+                && !OfferAge.predates(kb, installed, catalogue, windows);
     }
 
     /// Whether a policy can have Hotfleet install it. The updates of other products stop their own services.

@@ -29,6 +29,8 @@ public enum ChangeText implements MessageCode {
     VALUE_DISK("disk", "Datenträger"),
     FIELD_WINDOW("Maintenance window", "Wartungsfenster"),
     FIELD_RING("Ring", "Ring"),
+    FIELD_CLUSTER("Cluster", "Cluster"),
+    FIELD_PRODUCT("Product", "Produkt"),
     FIELD_ROLES("Roles", "Rollen"),
     FIELD_KB("Installed update", "Installiertes Update"),
     FIELD_WITNESS("Witness", "Zeuge"),
@@ -62,6 +64,10 @@ public enum ChangeText implements MessageCode {
             "These machines leave the fleet, and get no more updates: {0}",
             "Diese Server verlassen die Flotte und erhalten keine Updates mehr: {0}"),
     HOLD_LOSES("{0} no longer holds these machines: {1}", "{0} hält diese Server nicht mehr zurück: {1}"),
+    LOSES_PEERS(
+            "These machines are no longer kept apart from the other nodes of their cluster: {0}",
+            "Diese Server werden nicht mehr von den anderen Knoten ihres Clusters ferngehalten: {0}"),
+    RETIREMENT_OF("Retirement ({0})", "Ausmusterung ({0})"),
     RETIRED_RETURN(
             "These machines were retired, and come back: {0}",
             "Diese Server wurden ausgemustert und kommen zurück: {0}"),

@@ -29,6 +29,19 @@ public enum EmergencyText implements MessageCode {
     FIX_NOT_PLANNED(
             "{0} {0|machine stays|machines stay} without the fix until the end of this plan: {1}",
             "{0} {0|Server bleibt|Server bleiben} bis zum Ende dieses Plans ohne die Korrektur: {1}"),
+    FIX_NOT_IN_CATALOGUE(
+            "{0} {0|machine stays|machines stay} unprotected, because the catalogue lacks the update of {2} for {3}: {1}",
+            "{0} {0|Server bleibt|Server bleiben} ungeschützt, weil im Katalog das Update von {2} für {3} fehlt: {1}"),
+    FIX_PILOTS(
+            "{0} {0|machine has|machines have} the fix, but {0|is|are} expedited to try the update for the others: {1}",
+            "{0} {0|Server hat|Server haben} die Korrektur, {0|erprobt|erproben} das Update aber beschleunigt für die anderen: {1}"),
+    FIX_ORDER_WAIT(
+            "By the order of updates, {0} must wait for machines that already have the fix: {1}",
+            "Wegen der Reihenfolge der Updates kommen vor {0} Server an die Reihe, die die Korrektur schon haben: {1}"),
+    FIX_ROLLOUT_STAYS(
+            "{0} stays expedited for all its machines, until you cancel that rollout's expedite",
+            "{0} bleibt für alle Server beschleunigt, bis Sie die Beschleunigung dieses Rollouts beenden"),
+    FIX_OTHER_STAYS("{0} stays expedited for {1}", "{0} bleibt für {1} beschleunigt"),
     FIX_ROLLOUTS("This covers {0}", "Dies umfasst {0}"),
     FIX_NOT_EXPEDITED("{0} is not expedited: {1}", "{0} wird nicht beschleunigt: {1}"),
     FIX_HALTED(

@@ -12,6 +12,7 @@ final class MessageCodes {
             CommonText.values(),
             ConditionText.values(),
             EmergencyText.values(),
+            ClaimText.values(),
             HealthText.values(),
             HoldText.values(),
             InputText.values(),

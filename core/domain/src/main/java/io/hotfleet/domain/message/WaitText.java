@@ -23,8 +23,8 @@ public enum WaitText implements MessageCode {
             "it is unknown whether {0} has {1}; wait for its agent to report, import its installed update, or register it again with a known one",
             "ob {1} auf {0} installiert ist, ist unbekannt; warten Sie auf die Meldung des Agents, importieren Sie das installierte Update, oder registrieren Sie den Computer erneut mit einem bekannten"),
     OTHER_PRODUCT(
-            "the agent of {0} reports build {1}, which is not a build of {2}; remove the machine from the fleet, and add it again with the right product",
-            "der Agent von {0} meldet Build {1}, der nicht zu {2} gehört; entfernen Sie den Computer aus der Flotte, und fügen Sie ihn mit dem richtigen Produkt erneut hinzu"),
+            "the agent of {0} reports build {1}, which is not a build of {2}; record its present product",
+            "der Agent von {0} meldet Build {1}, der nicht zu {2} gehört; tragen Sie sein jetziges Produkt ein"),
     KNOWN_AFTER_REMOVAL(
             "its next update is planned once it has reported its build after the removal",
             "das nächste Update wird geplant, sobald der Computer nach dem Entfernen seinen Build gemeldet hat"),
@@ -142,6 +142,8 @@ public enum WaitText implements MessageCode {
             "er ist ein Knoten von {0}, dessen Zeuge auf diesem Computer liegt"),
     HOSTS_WITNESS("it hosts the witness of {0}", "auf ihm liegt der Zeuge von {0}"),
     SAME_GROUP("both are in group {0}", "beide gehören zur Gruppe {0}"),
+    SAME_CLAIM("both report that they are nodes of cluster {0}", "beide melden sich als Knoten des Clusters {0}"),
+    IS_OUTSIDE_CLUSTER("has left its cluster", "hat seinen Cluster verlassen"),
     BOTH_CONTROLLERS("both are domain controllers", "beide sind Domänencontroller"),
     COMES_FIRST("it comes first in the order", "er kommt in der Reihenfolge zuerst"),
     COMES_LATER(

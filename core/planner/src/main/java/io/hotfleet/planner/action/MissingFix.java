@@ -1,5 +1,6 @@
 package io.hotfleet.planner.action;
 
+import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.Vulnerabilities;
 import io.hotfleet.domain.message.EmergencyText;
@@ -12,9 +13,9 @@ import io.hotfleet.planner.policy.SecurityFixes;
 import io.hotfleet.planner.progress.UnitReader;
 import io.hotfleet.planner.ring.RolloutGates;
 import io.hotfleet.planner.rollout.ActionRefused;
+import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.selection.Selection;
 import io.hotfleet.planner.state.LiveContext;
-import io.hotfleet.planner.state.WorkingSet;
 import io.hotfleet.planner.unit.SelectedUpdate;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import java.time.YearMonth;
@@ -27,8 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /// The machines that lack the fix for a CVE or the updates of a month, and the rollouts that bring it to them.
@@ -43,6 +44,8 @@ public final class MissingFix {
     private final UnitReader reader;
     private final Map<String, Long> machines = new HashMap<>();
     private final SortedSet<String> rollouts = new TreeSet<>();
+    private final Map<String, Long> neededByProduct = new HashMap<>();
+    private final List<Message> gaps = new ArrayList<>();
     private final Set<Message> notes = new LinkedHashSet<>();
 
     /// @param required what every machine of the product needs, whether or not it is offered
@@ -71,25 +74,93 @@ public final class MissingFix {
                     "The catalogue lists no Windows update for %s and the products of fleet '%s'. Import Microsoft's releases and security documents."
                             .formatted(fix, in.name()));
         }
-        int last = in.topology().lastUnit();
-        for (int from = 1; from <= last; from += WorkingSet.UNITS_MAX) {
-            for (UnitReader.Facts facts :
-                    missing.reader.read(IntStream.rangeClosed(from, Math.min(last, from + WorkingSet.UNITS_MAX - 1)))) {
-                UnitSnapshot unit = facts.snapshot();
-                unit.unit().members().forEach(member -> Optional.ofNullable(wanted.get(member.product()))
-                        .ifPresent(own -> missing.add(member, unit.node(member.number()), own, isCve)));
-            }
-        }
+        missing.reader.forEach(facts -> {
+            UnitSnapshot unit = facts.snapshot();
+            unit.unit().members().forEach(member -> Optional.ofNullable(wanted.get(member.product()))
+                    .ifPresent(own -> missing.add(member, unit.node(member.number()), own, isCve)));
+        });
+        missing.addUncatalogued(wanted);
         return missing;
     }
 
-    /// By name, the minute from which a release contains what the machine lacks.
+    /// By name, the minute from which a release contains what the machine lacks; NEVER if the catalogue has none.
     public Map<String, Long> machines() {
         return machines;
     }
 
     public SortedSet<String> rollouts() {
         return rollouts;
+    }
+
+    /// Whether a machine can have the fix and still lack the rollout's update.
+    boolean isReplacedBy(Rollout rollout) {
+        return rollout.appeared() > neededByProduct.getOrDefault(rollout.key().product(), 0L);
+    }
+
+    /// Names the machines whose update the catalogue lacks.
+    List<Message> gaps() {
+        return gaps;
+    }
+
+    /// Names the machines that wait, by the order, for others that have the fix and so keep their windows.
+    Optional<Message> orderWaits() {
+        SortedSet<String> waiting = new TreeSet<>();
+        SortedSet<String> firsts = new TreeSet<>();
+        Map<List<Integer>, List<String>> pending = new HashMap<>();
+        for (String name : machines.keySet()) {
+            for (List<Integer> units : in.topology()
+                    .dependencies()
+                    .firsts(in.topology().find(name).orElseThrow().number())) {
+                for (String first : pending.computeIfAbsent(units, this::pendingWithFix)) {
+                    waiting.add(name);
+                    firsts.add(first);
+                }
+            }
+        }
+        return waiting.isEmpty()
+                ? Optional.empty()
+                : Optional.of(EmergencyText.FIX_ORDER_WAIT.of(ChangeWords.names(waiting), ChangeWords.names(firsts)));
+    }
+
+    private List<String> pendingWithFix(List<Integer> units) {
+        List<String> names = new ArrayList<>();
+        for (UnitSnapshot unit : in.load(units).values()) {
+            for (Member member : unit.unit().members()) {
+                Offer newest = in.plan().monthAt(member.product(), in.minute());
+                if (newest != null
+                        && !machines.containsKey(member.name())
+                        && reader.towards(newest, unit.node(member.number()), member)
+                                .isPresent()) {
+                    names.add(member.name());
+                }
+            }
+        }
+        return names;
+    }
+
+    /// A product whose catalogue ends before the fix's month may be affected too.
+    private void addUncatalogued(Map<String, Wanted> wanted) {
+        YearMonth month = wanted.values().stream()
+                .flatMap(one -> one.releases().stream())
+                .map(Release::month)
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+        new TreeMap<>(wanted).forEach((product, own) -> {
+            if (own.releases().isEmpty()
+                    && in.plan()
+                            .catalogue()
+                            .newestMonth(product)
+                            .filter(newest -> !newest.isBefore(month))
+                            .isEmpty()) {
+                List<String> names = in.topology()
+                        .machinesLike(member -> member.product().equals(product))
+                        .map(Member::name)
+                        .sorted()
+                        .toList();
+                names.forEach(name -> machines.put(name, Minutes.NEVER));
+                gaps.add(EmergencyText.FIX_NOT_IN_CATALOGUE.of(names.size(), ChangeWords.names(names), month, product));
+            }
+        });
     }
 
     /// The releases with the fix that this fleet does not install.
@@ -137,6 +208,7 @@ public final class MissingFix {
         }
         if (hasFrom < needs) {
             machines.put(member.name(), needs);
+            neededByProduct.merge(member.product(), needs, Math::max);
             Offer newest = in.plan().monthAt(member.product(), in.minute());
             if (newest != null && newest.appears() > needs) {
                 addSteps(newest, member, node);

@@ -41,11 +41,12 @@ public final class NewFreezes {
 
     private static void limit(LiveContext in, long start) {
         for (Rollout rollout : in.state().rollouts().all().get()) {
-            Expedite expedite = rollout.rings().expedite();
+            Expedite expedite = rollout.rings().expedites();
             if (expedite != null && expedite.freezesBefore() > start) {
                 in.state()
                         .rollouts()
-                        .write(rollout.with(rollout.rings().with(expedite.passingBefore(start)))
+                        .write(rollout.with(
+                                        rollout.rings().with(expedite.withEach(grant -> grant.passingBefore(start))))
                                 .touched());
             }
         }

@@ -5,6 +5,7 @@ import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.ring.Expedite;
+import io.hotfleet.planner.ring.ExpediteGrant;
 import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.rollout.Findings;
 import io.hotfleet.planner.rollout.Remark;
@@ -13,6 +14,7 @@ import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
 import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.state.LiveContext;
+import io.hotfleet.planner.state.LiveView;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.List;
 import java.util.Objects;
@@ -108,36 +110,22 @@ public record Steering(LiveContext in, Rollout before, Remark remark) {
         return touchedIf(MachineDecisions.of(in, before).offer(members(names)));
     }
 
-    public Rollout expedite(int soakMinutes, int restartMinutes) {
-        return expedite(soakMinutes, restartMinutes, false);
-    }
-
-    /// Replaces an earlier expedite. It neither resumes nor approves the rollout.
-    ///
-    /// @param restartMinutes for how long restarts may begin outside the windows; 0 if they may not
-    /// @param passFreeze whether its hotpatch passes freezes, and its restarts too for `restartMinutes`
-    public Rollout expedite(int soakMinutes, int restartMinutes, boolean passFreeze) {
+    /// Replaces an earlier expedite of the rollout itself. It neither resumes nor approves the rollout.
+    public Rollout expedite(Urgency urgency) {
         if (before.state().ended() || before.state().undoes()) {
             throw new ActionRefused(
                     ActionRefused.Why.ROLLOUT_ENDED,
                     "The rollout is %s, so it cannot be expedited."
                             .formatted(before.state().name()));
         }
-        if (restartMinutes > 0 && in.policy().installer() == Policy.Installer.EXTERNAL) {
-            throw new ActionRefused(
-                    ActionRefused.Why.REQUEST_REFUSED,
-                    "Another tool installs this fleet's updates, and gets slots only in the maintenance windows. Change the windows instead.");
-        }
-        int spared = Expedite.firstSparedRing(before.rings().expedite());
-        return saveRings(before.rings()
-                .with(new Expedite(
-                        soakMinutes,
-                        restartMinutes == 0 ? 0 : in.minute() + restartMinutes,
-                        passFreeze ? freezesBefore() : 0,
-                        passFreeze && restartMinutes == 0 ? spared : Expedite.NO_RING)));
+        return expedite(urgency.grant(in, null));
     }
 
-    private long freezesBefore() {
+    Rollout expedite(ExpediteGrant grant) {
+        return saveExpedite(Expedite.granting(before.rings().expedites(), grant, in.minute()));
+    }
+
+    static long freezesBefore(LiveView in) {
         if (in.policy().installer() == Policy.Installer.EXTERNAL) {
             throw new ActionRefused(
                     ActionRefused.Why.REQUEST_REFUSED,
@@ -146,12 +134,14 @@ public record Steering(LiveContext in, Rollout before, Remark remark) {
         return in.minute() + Expedite.FREEZE_MINUTES;
     }
 
+    /// Also ends those for CVEs and months.
     /// Rings that have opened stay open, unless they have passed restarts that a freeze kept back.
     public Rollout cancelExpedite() {
-        return saveRings(before.rings().with(null));
+        return saveExpedite(null);
     }
 
-    private Rollout saveRings(RingState now) {
+    Rollout saveExpedite(@Nullable Expedite expedite) {
+        RingState now = before.rings().with(expedite);
         return now.equals(before.rings()) ? before : save(before.with(now).touched());
     }
 
@@ -250,7 +240,7 @@ public record Steering(LiveContext in, Rollout before, Remark remark) {
         if (!passFreeze) {
             return kb == null ? undo() : undo(kb);
         }
-        long freezesBefore = freezesBefore();
+        long freezesBefore = freezesBefore(in);
         String removed = kb == null ? removable() : kb;
         boolean underWay = in.plan().removes(before.key().product(), removed);
         Rollout removing = undo(kb, false);

@@ -82,7 +82,7 @@ public sealed interface FleetChange {
     record Expedite(RolloutId rollout, Urgency urgency) implements FleetChange {
         @Override
         public List<Message> applyTo(InMemoryLiveFleet copy) {
-            copy.steer(rollout, REMARK).expedite(urgency.soakMinutes(), urgency.restartMinutes(), urgency.passFreeze());
+            copy.steer(rollout, REMARK).expedite(urgency);
             return Stream.concat(urgency.freeze(copy.context()).stream(), risksOf(urgency))
                     .toList();
         }

@@ -25,6 +25,8 @@ import org.jspecify.annotations.NullMarked;
 /// to different units: the host of a cluster's witness and each node of that cluster, and the machines of a group. The
 /// relation is symmetric but not transitive: two clusters whose witnesses share a host are not related to each other.
 ///
+/// Stand-alone machines that report the same cluster are related like those of a group.
+///
 /// The two sides of an order are related too, but a machine in `first` does not need those in `then` to be up.
 ///
 /// Domain controllers that no group covers are related to all other controllers, which they need only as a whole.
@@ -56,6 +58,7 @@ public final class Dependencies {
     private enum Side {
         WITNESS,
         GROUP,
+        CLAIM,
         CONTROLLERS,
         FIRST,
         THEN;
@@ -263,6 +266,11 @@ public final class Dependencies {
                 Tie toUncovered = Tie.of(WaitText.BOTH_CONTROLLERS.of(), uncovered, Side.CONTROLLERS);
                 all.forEach(one -> add(one, covered.contains(one.machine()) ? toUncovered : toAll));
             }
+        }
+
+        public void claimedCluster(String name, List<Place> nodes) {
+            Tie tie = Tie.of(WaitText.SAME_CLAIM.of(name), nodes, Side.CLAIM);
+            nodes.forEach(node -> add(node, tie));
         }
 
         public void order(List<Place> first, List<Place> then) {

@@ -103,6 +103,12 @@ public record Health(FleetPlan plan, RingGate gates, Restraints restraints) {
                                 mark));
                     }
                 }
+                case OUTSIDE_CLUSTER -> {
+                    if (kb != null && mark.soon() && isWatched(mark, rollout, ring)) {
+                        found.add(new Evidence(
+                                Evidence.Weight.WEAK, kb, WaitText.IS_OUTSIDE_CLUSTER.of(), ignored, !accepted, mark));
+                    }
+                }
                 case DOWN, SILENT -> {
                     if (mark.kind() == Mark.Kind.SILENT && marks.has(Mark.Kind.OUTAGE)) {
                         continue;

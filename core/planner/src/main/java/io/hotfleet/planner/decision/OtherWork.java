@@ -132,12 +132,14 @@ final class OtherWork {
     /// expect them on the machines that take its hotpatch.
     @Nullable
     Expedite expedite(UnitSnapshot unit, Member member) {
-        Map<String, Expedite> expedited = others.gates().expedited();
-        return expedited.isEmpty()
+        return others.gates().expedited().isEmpty()
                 ? null
-                : expedited.get(others.carrier(unit.node(member.number()), member)
-                        .orElseThrow()
-                        .rollout());
+                : others.gates()
+                        .expedite(
+                                others.carrier(unit.node(member.number()), member)
+                                        .orElseThrow()
+                                        .rollout(),
+                                member.number());
     }
 
     /// Why a requested update is not due, although the machine is owed it.

@@ -97,8 +97,7 @@ public record WaitReasons(UnitDecider decider) {
 
     /// Why another installer must not yet give a machine of a group the update; empty if it may.
     public Optional<Obstacle> groupSoak(Member member, SelectedUpdate update, long minute) {
-        Expedite expedite =
-                decider.selector.ringGate().expedited().get(update.offer().rollout());
+        Expedite expedite = decider.selector.ringGate().expedite(update.offer().rollout(), member.number());
         long end = new GroupSoak(decider.selector.plan(), decider.rules, update.row(), expedite).end(member, minute);
         return end > minute
                 ? because(WaitCode.CLUSTER_SOAK, WaitText.CLUSTER_SOAK_UNTIL.of(member.name(), Minutes.instant(end)))

@@ -5,6 +5,7 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.ring.Expedite;
+import io.hotfleet.planner.ring.ExpediteGrant;
 import io.hotfleet.planner.ring.RingGate;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.Work;
@@ -62,14 +63,17 @@ record WindowExemptions(
     Expedite expedite(Work work) {
         return work.selected() == null || gates.expedited().isEmpty()
                 ? null
-                : gates.expedited().get(work.selected().offer().rollout());
+                : gates.expedite(
+                        work.selected().offer().rollout(), work.member().number());
     }
 
     /// The first minute after this one in which an exemption ends; or NEVER.
     long nextEnd(long minute) {
         long next = Minutes.NEVER;
         for (Expedite expedite : gates.expedited().values()) {
-            next = expedite.restartsUntil() > minute ? Math.min(next, expedite.restartsUntil()) : next;
+            for (ExpediteGrant grant : expedite.grants()) {
+                next = grant.restartsUntil() > minute ? Math.min(next, grant.restartsUntil()) : next;
+            }
         }
         return next;
     }

@@ -27,7 +27,6 @@ import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.unit.Work;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -94,7 +93,8 @@ final class WorkSelector {
         Offer.Dated has = plan.row(member.product(), node.kb());
         int ring = unit.unit().ring();
         boolean requested =
-                minute < node.marks().freeUntil(new RequestStep(Action.INSTALL, update.kb(), update.restart()));
+                minute < node.marks().freeUntil(new RequestStep(Action.INSTALL, update.kb(), update.restart()))
+                        || gates.releases(update.offer().rollout(), member.number());
         Obstacle obstacle = clearance.obstacle(ring, member, update.kb(), has == null ? 0 : has.appears(), requested);
         return obstacle != null || requested
                 ? obstacle
@@ -155,17 +155,17 @@ final class WorkSelector {
     /// An expedited release does not queue behind an earlier one that it contains, and that may wait for its window.
     private @Nullable Work expeditedFirst(UnitSnapshot unit, Node node, Member member, long minute) {
         Work usual = installation(selector, unit, node, member, minute);
-        Map<String, Expedite> expedited = selector.ringGate().expedited();
-        if (expedited.isEmpty() || usual == null || usual.selected() == null) {
+        if (selector.ringGate().expedited().isEmpty() || usual == null || usual.selected() == null) {
             return usual;
         }
         int index = usual.selected().offer().index();
         // One that passes a freeze goes first, because the others may have to wait for its end.
         for (boolean passing : new boolean[] {true, false}) {
             Work urgent = installation(
-                    selector.among(offer -> offer.index() >= index
-                            && expedited.containsKey(offer.rollout())
-                            && (!passing || expedited.get(offer.rollout()).freezesBefore() > 0)),
+                    selector.among(offer -> {
+                        Expedite expedite = selector.ringGate().expedite(offer.rollout(), member.number());
+                        return offer.index() >= index && expedite != null && (!passing || expedite.freezesBefore() > 0);
+                    }),
                     unit,
                     node,
                     member,

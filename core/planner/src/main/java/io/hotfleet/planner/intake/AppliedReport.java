@@ -54,13 +54,14 @@ public record AppliedReport(NodeReport report, @Nullable Command answered, Node 
     }
 
     /// Progress matters to a unit only if it is a roll-back, a failed health check or an outage, or changes whether
-    /// VBS runs or what the agent can do.
+    /// VBS or the Cluster service runs, or what the agent can do.
     public boolean concernsUnit() {
         return report.outcome() != NodeReport.Outcome.PROGRESS
                 || report.isUnhealthy()
                 || report.concernsAvailability()
                 || report.concernsWitness()
                 || (report.command() != 0 && report.is(ReportCode.ROLLED_BACK))
+                || before.isOutsideCluster() != after.isOutsideCluster()
                 || before.uninstalls() != after.uninstalls()
                 || before.memory().deniesVbs() != after.memory().deniesVbs();
     }

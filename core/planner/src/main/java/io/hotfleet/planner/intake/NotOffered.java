@@ -1,6 +1,7 @@
 package io.hotfleet.planner.intake;
 
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.fleet.OfferAge;
 import io.hotfleet.planner.machine.ComponentPatches;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Marks;
@@ -65,7 +66,9 @@ public final class NotOffered {
                         marks = marks.with(Mark.Kind.SUPERSEDED, other.release().kb(), report.at());
                     }
                 }
-            } else if (row == null && report.offered() != null) {
+            } else if (row == null
+                    && report.offered() != null
+                    && !OfferAge.predates(kb, installed, plan.catalogue(), product)) {
                 // The text of earlier agents also lists updates that are not those of Windows.
                 marks = marks.with(Mark.Kind.UNKNOWN_OFFER, kb, report.at());
             }

@@ -8,6 +8,7 @@ import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.OpenRequest;
 import io.hotfleet.planner.machine.OtherLedger;
 import io.hotfleet.planner.machine.OtherResult;
+import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.machine.RestartCause;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.policy.Offer;
@@ -54,10 +55,7 @@ public record ReportMarks(Supplier<FleetPlan> plan, ReportIntake.Sender sender, 
                 applied.before().online()
                         ? marks.with(absence(report, marks), applied.after().kb(), report.at())
                         : marks;
-            case PROGRESS ->
-                report.command() == 0 || marks.has(Mark.Kind.STARTED, report.kb())
-                        ? marks
-                        : marks.with(Mark.Kind.STARTED, report.kb(), report.at());
+            case PROGRESS -> report.command() == 0 ? membership(applied, marks) : started(report, marks);
             case DEFERRED ->
                 NotOffered.marked(
                         marks.with(Mark.Kind.DEFERRED, report.kb(), report.at())
@@ -74,6 +72,20 @@ public record ReportMarks(Supplier<FleetPlan> plan, ReportIntake.Sender sender, 
                 yield StatedUpdate.Statement.of(report).isPresent() ? returned(applied, now) : now;
             }
         };
+    }
+
+    private static Marks started(NodeReport report, Marks marks) {
+        return marks.has(Mark.Kind.STARTED, report.kb())
+                ? marks
+                : marks.with(Mark.Kind.STARTED, report.kb(), report.at());
+    }
+
+    private static Marks membership(AppliedReport applied, Marks marks) {
+        NodeReport report = applied.report();
+        if (ReportMeaning.OUTSIDE_CLUSTER.equals(report.state()) && !marks.has(Mark.Kind.OUTSIDE_CLUSTER)) {
+            return marks.with(Mark.Kind.OUTSIDE_CLUSTER, applied.after().kb(), report.at());
+        }
+        return ReportMeaning.REPORTING.equals(report.state()) ? marks.without(Mark.Kind.OUTSIDE_CLUSTER) : marks;
     }
 
     /// An OFFLINE report that names a failure is sent for a simulated machine that has fallen silent. One that is

@@ -105,6 +105,17 @@ public record StatedUpdate(Supplier<FleetPlan> plans, Member member) {
                         .with(node.marks().installed(release.kb(), 0)));
     }
 
+    /// The node of a machine that has been given this member's product. Unless it has stated one of that product's
+    /// updates, its update is unknown. The former KB is kept as a statement, so that a mistake can be reverted.
+    public Node afterUpgrade(Node before, long minute) {
+        Marks marks = before.marks().installed(null, 0);
+        if (marks.first(Mark.UnknownBuild.class) == null) {
+            marks = marks.with(new Mark.UnknownBuild(null, before.kb(), minute, false));
+        }
+        Node unknown = before.installed(null, new Track.Unknown()).with(marks);
+        return imported(unknown).orElse(unknown);
+    }
+
     /// The build decides where the catalogue knows it. Otherwise a release without a build number is believed.
     Optional<Release> identified(Statement stated, Node node) {
         List<Release> releases = plans.get().catalogue().releasesAndPreviews(member.product());

@@ -43,6 +43,8 @@ public sealed interface Mark
         DOWN,
         /// The machine has been silent for longer than it may be, even during a restart.
         SILENT,
+        /// The machine runs, but has reported that it is no active node of its cluster.
+        OUTSIDE_CLUSTER,
         /// The machine has reported progress, but no result yet.
         STARTED,
         /// The machine gave its last command back.

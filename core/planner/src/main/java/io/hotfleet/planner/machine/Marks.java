@@ -309,7 +309,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others) {
                             SUCCESSOR -> Importance.HISTORY;
 
                     case REMOVED, UNDONE, UNINSTALLED, RETURNED_WITHOUT, FOUND_GONE -> Importance.PROHIBITION;
-                    case DOWN, SILENT, STARTED, DEFERRED, ABANDONED, OVERDUE, OUTAGE, MISSED_WINDOW ->
+                    case DOWN, SILENT, OUTSIDE_CLUSTER, STARTED, DEFERRED, ABANDONED, OVERDUE, OUTAGE, MISSED_WINDOW ->
                         Importance.PRESENT_STATE;
                 };
             case Mark.Ruled ruled -> ruled.ruling() == Ruling.SKIPPED ? Importance.PROHIBITION : Importance.HISTORY;

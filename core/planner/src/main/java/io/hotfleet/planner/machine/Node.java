@@ -1,5 +1,7 @@
 package io.hotfleet.planner.machine;
 
+import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.track.Track;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +65,16 @@ public record Node(
         public boolean deniesVbs() {
             return "off".equals(vbs) || "configured".equals(vbs);
         }
+
+        /// Whether the update is a hotpatch, of which it is unknown whether it works without VBS.
+        public boolean doubts(Catalogue catalogue, String product, String kb) {
+            return deniesVbs()
+                    && kb != null
+                    && catalogue
+                            .find(product, kb)
+                            .filter(Release::patchesInMemory)
+                            .isPresent();
+        }
     }
 
     public static Node fresh(int machine, String kb, Track track) {
@@ -82,6 +94,11 @@ public record Node(
     /// Whether it has an update again that an undo has removed from it.
     public boolean hasUndoneUpdateAgain() {
         return marks.has(Mark.Kind.UNINSTALLED, kb);
+    }
+
+    /// Whether Windows runs, but without the machine's Cluster service.
+    public boolean isOutsideCluster() {
+        return marks.has(Mark.Kind.OUTSIDE_CLUSTER);
     }
 
     public boolean canUninstall() {

@@ -29,6 +29,13 @@ public record ReportMeaning(
     /// Starts the text for a command that any node of the cluster would have returned.
     public static final String CLUSTER_NOT_READY = "the cluster is not ready: ";
 
+    /// The text of a PROGRESS report with which an agent states what it is, from a machine that is in its cluster
+    /// or has none.
+    public static final String REPORTING = "reporting";
+
+    /// The same from a node whose Cluster service has stopped.
+    public static final String OUTSIDE_CLUSTER = "reporting; outside its cluster";
+
     /// The Windows agents of all releases send these without a code.
     private static final Pattern CLUSTER_FAULT = Pattern.compile(
             "node \\S+ is (Down|Joining)|the witness .+ is not online|virtual disk .+ is being repaired");

@@ -62,6 +62,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A live fleet without a database, in virtual time. It has the operations of patch-service and runs the same engine;
@@ -140,12 +141,16 @@ public final class InMemoryLiveFleet implements FleetTransaction {
 
     /// The roles that the machine's facts have now.
     public void reportRoles(int machine, List<String> roles) {
+        reportFacts(machine, new Membership.Reported(roles, null, null));
+    }
+
+    public void reportFacts(int machine, Membership.Reported facts) {
         change(
-                List.of(),
+                Stream.ofNullable(facts.cluster()).toList(),
                 membership -> membership.report(
                         Objects.requireNonNull(
                                 members.roster().machines.get(member(machine).name())),
-                        roles));
+                        facts));
     }
 
     /// Returns the machines' numbers, which count from 1. A node that its cluster does not list joins it.

@@ -86,11 +86,23 @@ final class MemoryMembers implements MemberStore {
     @Override
     public void save(Roster.Edit edit) {
         state.registry().save(edit);
+        edit.conversions.forEach(one -> state.units()
+                .save(one.node().apply(state.units().node(one.after().number()))));
         edit.clusters().forEach(cluster -> state.units().save(cluster.unit(), cluster.state()));
         for (Roster.Arrival arrival : edit.newMachines) {
             state.units().add(arrival);
             state.liveness().registered(arrival.machine().number());
         }
+        List<Roster.Conversion> moves =
+                edit.conversions.stream().filter(Roster.Conversion::changesUnit).toList();
+        moves.forEach(one -> {
+            state.units().join(one.after().unit(), one.before().unit(), extent().clock());
+            state.withdrawals().removeMachine(one.before().unit(), one.before().number());
+        });
+        moves.stream()
+                .map(one -> one.before().unit())
+                .filter(unit -> !state.registry().topology().hasUnit(unit))
+                .forEach(state.units()::remove);
     }
 
     @Override

@@ -84,10 +84,22 @@ final class MemoryUnits {
     void remove(int machine, Unit unit) {
         nodes.put(machine, null);
         if (unit.members().size() == 1) {
-            states.put(unit.number(), null);
-            obstacles.remove(unit.number());
-            due.set(unit.number(), Minutes.NEVER);
+            remove(unit.number());
         }
+    }
+
+    void remove(int unit) {
+        states.put(unit, null);
+        obstacles.remove(unit);
+        due.set(unit, Minutes.NEVER);
+    }
+
+    /// A machine comes from another unit, and brings the start of its soak along.
+    void join(int unit, int former, long minute) {
+        if (states.get(unit) == null) {
+            save(UnitState.fresh(unit, minute));
+        }
+        wake(unit, minute, state(former).restedFrom());
     }
 
     /// By unit, and modifiable.

@@ -414,9 +414,8 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
                         .during(facts.snapshot().unit().ring(), reader.minute(), reader.minute() + 1)
                         .stream()
                 : lacking.stream()
-                        .filter(rollout -> reader.gates()
-                                .expedited()
-                                .containsKey(rollout.key().id().value()))
+                        .filter(rollout ->
+                                reader.gates().expedite(rollout.key().id().value(), member.number()) != null)
                         .flatMap(rollout -> new UnitProgress(
                                         reader,
                                         facts,

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.problem;
 
+import io.hotfleet.domain.fleet.OfferAge;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.ProblemText;
 import io.hotfleet.planner.intake.NotOffered;
@@ -65,7 +66,9 @@ public record MissingOffers(LiveView in, LiveSelector ahead) {
                 .filter(next -> next.doubt() == null)
                 .map(next -> next.update().row())
                 .filter(due -> search.at() >= due.appears() + SOURCE_DELAY_MINUTES)
-                .filter(due -> search.kbs().stream().noneMatch(kb -> explains(kb, due, member)))
+                .filter(due -> search.kbs().stream()
+                        .noneMatch(kb -> explains(kb, due, member)
+                                && !OfferAge.predates(kb, node.kb(), in.plan().catalogue(), member.product())))
                 .map(due -> problem(due, search, member).on(member.name(), 0));
     }
 

@@ -120,7 +120,7 @@ public record Problem(
     /// @param rollouts those that the problem would have an operator expedite
     public Problem despiteExpedites(List<Rollout> rollouts, long minute) {
         List<Expedite> expedites = rollouts.stream()
-                .map(rollout -> rollout.rings().expedite())
+                .map(rollout -> rollout.rings().expedites())
                 .filter(Objects::nonNull)
                 .toList();
         boolean restarts = expedites.stream().anyMatch(expedite -> expedite.restartsUntil() > minute);

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.problem;
 
+import io.hotfleet.domain.message.ClaimText;
 import io.hotfleet.domain.message.EmergencyText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.MessageCode;
@@ -16,6 +17,7 @@ public enum ProblemKind {
     STOPPED(ProblemText.TITLE_STOPPED, "hold"),
     STOP_ERROR(ProblemText.TITLE_STOP_ERROR, "failure"),
     NOT_BACK(ProblemText.TITLE_NOT_BACK, "not-back"),
+    OUTSIDE_CLUSTER(ClaimText.TITLE_OUTSIDE_CLUSTER, "failure"),
     ROLE_OFFLINE(ProblemText.TITLE_ROLE_OFFLINE, "failure"),
     POST_SCRIPT(ProblemText.TITLE_POST_SCRIPT, "failure"),
     DRAINED(ProblemText.TITLE_DRAINED, "failure"),
@@ -27,12 +29,15 @@ public enum ProblemKind {
     SILENT(ProblemText.TITLE_SILENT, "not-back"),
     DEADLINE_PASSED(ProblemText.TITLE_DEADLINE_PASSED, "deadline"),
     EXPLOITED(EmergencyText.TITLE_EXPLOITED, "deadline"),
+    HOTPATCH_UNCONFIRMED(ClaimText.TITLE_HOTPATCH_UNCONFIRMED, "failure"),
     RESTORED(ProblemText.TITLE_RESTORED, "hold"),
     HELD(ProblemText.TITLE_HELD, "hold"),
     STALLED(ProblemText.TITLE_STALLED, "hold"),
     PAUSED(ProblemText.TITLE_PAUSED, "hold"),
     DEADLINE_NEAR(ProblemText.TITLE_DEADLINE_NEAR, "deadline"),
     APPROVAL(ProblemText.TITLE_APPROVAL, "approval"),
+    CLUSTER_CLAIMED(ClaimText.TITLE_CLUSTER_CLAIMED, "hold"),
+    PRODUCT_CLAIMED(ClaimText.TITLE_PRODUCT_CLAIMED, "hold"),
     POLICY(ProblemText.TITLE_POLICY, "hold"),
     MONTH_MISSING(ProblemText.TITLE_MONTH_MISSING, "hold"),
     UNKNOWN_RELEASE(ProblemText.TITLE_UNKNOWN_RELEASE, "hold"),
@@ -87,6 +92,8 @@ public enum ProblemKind {
             case CERTIFICATE, SETTINGS_REJECTED -> Duration.ofMinutes(10);
             // The import is retried every 15 minutes.
             case IMPORT_FAILED -> Duration.ofHours(1);
+            // An apply writes the two services one after the other.
+            case CLUSTER_CLAIMED, PRODUCT_CLAIMED -> Duration.ofMinutes(10);
             // A role may still be starting.
             case ROLE_OFFLINE -> Duration.ofMinutes(10);
             // The agent repeats a failed check after an hour.

@@ -157,6 +157,8 @@ public final class Problems {
                 List<Problem> found =
                         own.all(!neverSeen.contains(member.number()), () -> obstacle(ahead, facts, reader.minute()));
                 own.spared(rollouts).ifPresent(found::add);
+                ClaimProblems.of(reader.in(), member, facts.snapshot().node(member.number()))
+                        .forEach(problem -> add(member.number(), problem));
                 for (MachineConcern concern : concerns) {
                     if (concern.machine().equals(member.name())) {
                         own.unhealthy(concern).ifPresent(found::add);

@@ -1,6 +1,8 @@
 package io.hotfleet.planner.progress;
 
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.rollout.RingState;
 import io.hotfleet.planner.rollout.RolloutProgress.Ring;
 import io.hotfleet.planner.unit.UnitState;
@@ -25,6 +27,8 @@ public final class BatchCount {
     private static final class Batch {
         Ring sum = Ring.empty(0);
         int awaitedUnits;
+        /// The units that lack a hotpatch, if those have hours of their own.
+        final BitSet hotpatching = new BitSet();
     }
 
     /// @param before the unit's previous tally; null if it has none
@@ -50,6 +54,27 @@ public final class BatchCount {
         awaited.set(unit, delays);
     }
 
+    void putHotpatches(UnitProgress progress, Ring tally) {
+        if (haveOwnHours(progress.reader().plan())) {
+            int unit = progress.facts().snapshot().state().unit();
+            batch(tally.ring(), progress.reader().in().topology().batch(unit))
+                    .hotpatching
+                    .set(
+                            unit,
+                            tally.pending() > 0
+                                    && progress.members().stream()
+                                            .anyMatch(member -> progress.stage(member) == UnitProgress.Stage.PENDING
+                                                    && !progress.needsRestart(member)));
+        }
+    }
+
+    /// Whether hotpatches can be installed while the maintenance windows are closed.
+    public static boolean haveOwnHours(FleetPlan plan) {
+        Policy policy = plan.definition().policy();
+        return (plan.hotpatchWindow() != null || policy.hotpatchesAtAnyTime())
+                && policy.installer() != Policy.Installer.EXTERNAL;
+    }
+
     private static boolean lags(UnitProgress unit) {
         return (unit.facts().snapshot().hasMarks() || unit.rollout().rings().expedite() != null)
                 && unit.members().stream()
@@ -62,6 +87,7 @@ public final class BatchCount {
         batch.sum = batch.sum.plus(tally, -1);
         batch.awaitedUnits -= awaited.get(unit) ? 1 : 0;
         awaited.clear(unit);
+        batch.hotpatching.clear(unit);
     }
 
     /// Whether the ring has a unit that lacks the update, and that nothing of its own keeps from it.
@@ -96,6 +122,17 @@ public final class BatchCount {
             complete = closed(rings).openUnits() > 0 && (last.done() > 0 || last.pending() == 0);
         }
         return rings.withBatches(rings.batches(), complete ? Math.min(rings.batchSoakFrom(), minute) : Minutes.NEVER);
+    }
+
+    /// The same for [RingState#ofHotpatches], for which the units that need a restart do not count.
+    public RingState followingHotpatches(RingState rings, long minute) {
+        List<Batch> batches = batches(rings.open() - 1);
+        int open = rings.batches();
+        boolean complete = batches.stream().skip(open).anyMatch(batch -> !batch.hotpatching.isEmpty())
+                && batches.stream().limit(open).noneMatch(batch -> batch.hotpatching.intersects(awaited))
+                && (batches.get(open - 1).sum.done() > 0
+                        || batches.get(open - 1).hotpatching.isEmpty());
+        return rings.withBatches(open, complete ? Math.min(rings.batchSoakFrom(), minute) : Minutes.NEVER);
     }
 
     private Batch batch(int ring, int number) {

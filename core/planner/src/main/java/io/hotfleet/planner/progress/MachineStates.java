@@ -70,7 +70,7 @@ public final class MachineStates {
         if (!seen) {
             return MachineState.NO_AGENT;
         }
-        if (!node.online()) {
+        if (!node.online() || node.isOutsideCluster()) {
             return MachineState.OFFLINE;
         }
         // An update that was removed by hand counts as given up, but no attempt has failed.
@@ -150,6 +150,8 @@ public final class MachineStates {
         if (left) {
             return MachineState.NOT_UPDATED;
         }
-        return done && !notImported.contains(member.product()) ? MachineState.DONE : MachineState.WAITING;
+        boolean isUnknown = notImported.contains(member.product())
+                || node.memory().doubts(reader.plan().catalogue(), member.product(), node.kb());
+        return done && !isUnknown ? MachineState.DONE : MachineState.WAITING;
     }
 }

@@ -137,7 +137,7 @@ public record RolloutActions(Rollout rollout, RolloutProgress progress, FleetPla
         }
         if (!state.ended()) {
             found.add(action(ActionKind.ABORT).deciding(false));
-            if (rollout.rings().expedite() != null && !state.undoes()) {
+            if (rollout.rings().expedites() != null && !state.undoes()) {
                 found.add(action(ActionKind.CANCEL_EXPEDITE).deciding(false));
             }
         }

@@ -22,6 +22,7 @@ import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,7 @@ public final class RolloutCount {
     private final Map<Integer, List<String>> suspects = new HashMap<>();
 
     private final BatchCount batches = new BatchCount();
+    private final Map<Integer, ScopedMachine> scoped = new HashMap<>();
     private final Map<Integer, Message> illnessByRing = new HashMap<>();
 
     private @Nullable RolloutProgress progress;
@@ -128,6 +130,7 @@ public final class RolloutCount {
                             && now.pending() > 0);
         }
         noteAttempts(unit, now);
+        noteScoped(unit);
         noteSuspects(
                 state.unit(),
                 now.failed() > 0 || now.unhealthy() > now.accepted() ? UnitTally.suspects(unit) : List.of());
@@ -138,6 +141,7 @@ public final class RolloutCount {
             owing.set(state.unit(), unit.owesOthers());
             batches.put(unit, before, now);
         }
+        batches.putHotpatches(unit, now);
         if (now != before) {
             progress = null;
             if (before != null) {
@@ -156,9 +160,23 @@ public final class RolloutCount {
         illnessByRing.clear();
         return now.heldUnits() > 0
                         || unit.rollout().state().undoes()
-                        || unit.rollout().rings().expedite() != null
+                        || unit.rollout().rings().expedites() != null
                 ? null
                 : now;
+    }
+
+    private void noteScoped(UnitProgress unit) {
+        Expedite expedite = unit.rollout().rings().expedites();
+        if (expedite != null) {
+            unit.members().stream()
+                    .filter(member -> expedite.scopes().anyMatch(scope -> scope.includes(member.number())))
+                    .forEach(member -> scoped.put(member.number(), ScopedMachine.of(unit, member)));
+        }
+    }
+
+    /// The machines in the scopes of the rollout's expedites.
+    public Collection<ScopedMachine> scoped() {
+        return scoped.values();
     }
 
     private void noteAttempts(UnitProgress unit, Ring tally) {

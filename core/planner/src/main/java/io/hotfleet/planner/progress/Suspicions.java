@@ -54,6 +54,7 @@ public record Suspicions(LiveView in, Collection<Rollout> all) {
                 .anyMatch(later -> later.appeared() > source.appeared()
                         && later.appeared() <= until
                         && later.key().kb() == null
+                        && !later.clearance().unproven()
                         && later.key().product().equals(source.key().product())
                         && (later.state() instanceof RolloutState.Finished
                                 || later.past() instanceof Rollout.Past.Reopened));

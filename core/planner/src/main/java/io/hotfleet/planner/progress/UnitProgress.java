@@ -192,7 +192,7 @@ public record UnitProgress(
 
     /// The freezes that the machine's next step in this rollout may not pass.
     private FreezeCalendar freezes(Member member) {
-        Expedite expedite = reader.gates().expedited().get(rollout.key().id().value());
+        Expedite expedite = reader.gates().expedite(rollout.key().id().value(), member.number());
         long passed = expedite == null ? 0 : expedite.freezesPassed(needsRestart(member), reader.minute());
         String has = facts.snapshot().node(member.number()).kb();
         return reader.plan()

@@ -21,6 +21,7 @@ import io.hotfleet.planner.selection.OtherRules;
 import io.hotfleet.planner.selection.Selection;
 import io.hotfleet.planner.state.LiveView;
 import io.hotfleet.planner.state.StateReader;
+import io.hotfleet.planner.state.WorkingSet;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.Decision;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -84,6 +86,15 @@ public record UnitReader(LiveView in, RolloutGates gates) {
             facts.add(new Facts(unit, held.isEmpty() ? null : held.get(number), restraints, incidents));
         }
         return facts;
+    }
+
+    /// Reads the whole fleet, a part at a time.
+    public void forEach(Consumer<Facts> visitor) {
+        int last = in.topology().lastUnit();
+        for (int from = 1; from <= last; from += WorkingSet.UNITS_MAX) {
+            read(IntStream.rangeClosed(from, Math.min(last, from + WorkingSet.UNITS_MAX - 1)))
+                    .forEach(visitor);
+        }
     }
 
     UnitProgress progress(int unit, Rollout rollout) {

@@ -4,6 +4,7 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.planner.topology.Roster;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -20,7 +21,21 @@ import org.jspecify.annotations.Nullable;
 /// @param checksums by a field and the name of its owner, separated by a space
 public record AppliedValues(Map<String, Integer> checksums) {
     static final String POLICY = "policy";
-    static final String PRESENCE = "machine";
+    public static final String PRESENCE = "machine";
+    static final String RING = "ring";
+    static final String WINDOW = "window";
+    static final String WITNESS = "witness";
+    static final String MEMBERS = "machines";
+
+    /// What an id of a conflict looks like.
+    public static final String ID_SYNTAX = "(policy|machine|ring|window|witness|machines):\\P{C}{1,255}";
+
+    /// Earlier releases stored one checksum for the rings with all their assigned machines.
+    private static final String RINGS = POLICY + " " + PolicySetting.RINGS.key();
+
+    public static String id(String field, String owner) {
+        return field + ":" + owner;
+    }
 
     public static AppliedValues of(Policy policy, Roster roster) {
         Map<String, Integer> all = new HashMap<>();
@@ -33,15 +48,26 @@ public record AppliedValues(Map<String, Integer> checksums) {
             Object value = setting.inEffect(policy);
             put.accept(POLICY + " " + setting.key(), value == null ? null : text(value));
         }
+        put.accept(
+                RINGS,
+                text(policy.rings().stream()
+                        .map(ring -> ring.assigned() == null ? ring : ring.assigning(null))
+                        .toList()));
+        for (int ring = 0; ring < policy.rings().size(); ring++) {
+            for (String name :
+                    Objects.requireNonNullElse(policy.rings().get(ring).assigned(), List.<String>of())) {
+                put.accept(RING + " " + name, policy.ringName(ring));
+            }
+        }
         roster.machines.forEach((name, machine) -> {
             put.accept(PRESENCE + " " + name, "");
-            put.accept("window " + name, machine.window());
+            put.accept(WINDOW + " " + name, machine.window());
         });
         roster.clusters.forEach((name, cluster) -> {
-            put.accept("window " + name, cluster.windowText());
-            put.accept("witness " + name, cluster.witness() + cluster.witnessHost());
+            put.accept(WINDOW + " " + name, cluster.windowText());
+            put.accept(WITNESS + " " + name, cluster.witness() + cluster.witnessHost());
         });
-        roster.groups.forEach((name, group) -> put.accept("machines " + name, new TreeSet<>(group.machines())));
+        roster.groups.forEach((name, group) -> put.accept(MEMBERS + " " + name, new TreeSet<>(group.machines())));
         return new AppliedValues(all);
     }
 
@@ -53,9 +79,16 @@ public record AppliedValues(Map<String, Integer> checksums) {
     }
 
     /// Adds the settings that the release which stored these values lacked, at their defaults.
-    AppliedValues withNewerSettings() {
+    AppliedValues withNewerSettings(Policy live) {
         Map<String, Integer> all = new HashMap<>(of(Policy.DEFAULT, new Roster()).checksums);
         all.putAll(checksums);
+        if (Objects.equals(checksums.get(RINGS), text(live.rings()).hashCode())) {
+            of(live, new Roster()).checksums.forEach((key, sum) -> {
+                if (key.equals(RINGS) || key.startsWith(RING + " ")) {
+                    all.put(key, sum);
+                }
+            });
+        }
         return new AppliedValues(all);
     }
 

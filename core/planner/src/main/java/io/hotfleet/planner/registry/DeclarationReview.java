@@ -1,5 +1,6 @@
 package io.hotfleet.planner.registry;
 
+import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.apply.Review;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
@@ -25,6 +26,9 @@ import java.util.TreeMap;
 /// @param roster the fleet's members before the declaration
 /// @param applied what earlier declarations have written
 public record DeclarationReview(ResultingFleet fleet, Roster roster, List<FleetHold> holds, AppliedValues applied) {
+    /// Of each field. The risks cover all.
+    private static final int CONFLICTS_MAX = 100;
+
     /// @param stored empty for a fleet of an earlier version, of which only the declared policy is known
     public static DeclarationReview of(FleetTransaction in, ResultingFleet fleet, Optional<AppliedValues> stored) {
         Roster roster = in.members().roster();
@@ -33,7 +37,7 @@ public record DeclarationReview(ResultingFleet fleet, Roster roster, List<FleetH
                 fleet,
                 roster,
                 List.copyOf(in.holds().all()),
-                stored.map(AppliedValues::withNewerSettings)
+                stored.map(values -> values.withNewerSettings(live))
                         .orElseGet(() -> AppliedValues.of(
                                 in.members()
                                         .declared()
@@ -63,6 +67,7 @@ public record DeclarationReview(ResultingFleet fleet, Roster roster, List<FleetH
             }
         }
         List<Text> risks = new ArrayList<>();
+        List<Review.Conflict> conflicts = new ArrayList<>();
         if (!roster.machines.isEmpty()) {
             new LostProtections(
                             FleetSettings.of(fleet.before(), roster),
@@ -70,9 +75,19 @@ public record DeclarationReview(ResultingFleet fleet, Roster roster, List<FleetH
                             holds)
                     .all()
                     .forEach(lost -> risks.add(Text.of(lost)));
-            reverted()
-                    .forEach(edit ->
-                            risks.add(Text.of(CommonText.EXPLAINED.of(ChangeText.NOTE_EDIT_REVERTED.of(), edit))));
+            reverted().forEach((field, names) -> {
+                names.stream().limit(CONFLICTS_MAX).forEach(name -> conflicts.add(conflict(field, name, false)));
+                for (List<String> some : field.equals(AppliedValues.POLICY)
+                        ? names.stream().map(List::of).toList()
+                        : List.of(names)) {
+                    risks.add(Text.of(
+                            CommonText.EXPLAINED.of(ChangeText.NOTE_EDIT_REVERTED.of(), reversal(field, some))));
+                }
+            });
+            fleet.declared().keptEdits().stream()
+                    .sorted()
+                    .map(id -> id.split(":", 2))
+                    .forEach(id -> conflicts.add(conflict(id[0], id[1], true)));
         }
         Roster members = fleet.roster();
         return new Review(
@@ -87,10 +102,12 @@ public record DeclarationReview(ResultingFleet fleet, Roster roster, List<FleetH
                 (int) members.clusters.values().stream()
                         .filter(cluster -> !cluster.nodes().isEmpty())
                         .count(),
-                null);
+                null,
+                conflicts);
     }
 
-    private List<Message> reverted() {
+    /// By field, the owners of the values that were edited elsewhere, and that the declaration changes.
+    private Map<String, List<String>> reverted() {
         AppliedValues live = AppliedValues.of(before(), roster);
         Set<String> keys = live.differences(applied);
         keys.retainAll(live.differences(AppliedValues.of(after(), fleet.roster())));
@@ -103,18 +120,33 @@ public record DeclarationReview(ResultingFleet fleet, Roster roster, List<FleetH
                 owners.computeIfAbsent(field, absent -> new ArrayList<>()).add(name);
             }
         }
-        List<Message> reverted = new ArrayList<>();
-        owners.forEach((field, names) -> {
-            switch (field) {
-                case AppliedValues.POLICY ->
-                    PolicySetting.ALL.stream()
-                            .filter(setting -> names.contains(setting.key()))
-                            .forEach(setting -> reverted.add(ChangeWords.of(setting, before(), after())));
-                case AppliedValues.PRESENCE -> reverted.add(ChangeText.RETIRED_RETURN.of(ChangeWords.names(names)));
-                default -> reverted.add(CommonText.BRACKETED.of(ChangeText.field(field), ChangeWords.names(names)));
-            }
-        });
-        return reverted;
+        return owners;
+    }
+
+    private Message reversal(String field, List<String> names) {
+        return switch (field) {
+            case AppliedValues.POLICY -> ChangeWords.of(setting(names.getFirst()), before(), after());
+            case AppliedValues.PRESENCE -> ChangeText.RETIRED_RETURN.of(ChangeWords.names(names));
+            default -> CommonText.BRACKETED.of(ChangeText.field(field), ChangeWords.names(names));
+        };
+    }
+
+    private Review.Conflict conflict(String field, String owner, boolean kept) {
+        Message subject =
+                switch (field) {
+                    case AppliedValues.POLICY -> setting(owner).label();
+                    case AppliedValues.PRESENCE -> ChangeText.RETIREMENT_OF.of(owner);
+                    default -> reversal(field, List.of(owner));
+                };
+        return new Review.Conflict(AppliedValues.id(field, owner), Text.of(subject), kept);
+    }
+
+    private static PolicySetting<?> setting(String key) {
+        return PolicySetting.ALL.stream()
+                .filter(setting -> setting.key().equals(key))
+                .findAny()
+                .orElseThrow(
+                        () -> new InvalidInput("/keepEdits", "'%s' is not a setting of the policy".formatted(key)));
     }
 
     private Policy before() {

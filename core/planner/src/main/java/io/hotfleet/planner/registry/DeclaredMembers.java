@@ -1,5 +1,6 @@
 package io.hotfleet.planner.registry;
 
+import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.apply.Change.Action;
 import io.hotfleet.domain.apply.Change.Subject;
 import io.hotfleet.domain.apply.Changes;
@@ -8,15 +9,19 @@ import io.hotfleet.domain.fleet.ClusteredRole;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.track.Standing;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.rollout.ActionRefused;
+import io.hotfleet.planner.topology.FleetModel;
 import io.hotfleet.planner.topology.MachineSpec;
 import io.hotfleet.planner.topology.RegisteredCluster;
 import io.hotfleet.planner.topology.RegisteredMachine;
 import io.hotfleet.planner.topology.Registration;
 import io.hotfleet.planner.topology.Roster;
 import io.hotfleet.planner.topology.StatedCluster;
+import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.windows.MachineRole;
+import io.hotfleet.windows.WindowsBuild;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -36,8 +41,8 @@ import org.jspecify.annotations.Nullable;
 /// in a [Membership].
 ///
 /// The declaration owns windows, roles, witnesses and votes. The installed update belongs to the machine: the
-/// declaration corrects it only until the machine has reported. A machine's product and cluster cannot change, because
-/// its history and its vote depend on them.
+/// declaration corrects it only until the machine has reported. It never reverts an upgrade of Windows that the machine
+/// has confirmed, and takes a node out of its cluster only by naming another cluster or by pruning.
 final class DeclaredMembers {
     final Map<RegisteredMachine, Registration.Start> corrected = new LinkedHashMap<>();
     /// Registered or listed, but not declared.
@@ -51,6 +56,8 @@ final class DeclaredMembers {
 
     private final FleetDeclaration declared;
     private final Roster live;
+    private final Topology topology;
+    private final Set<String> statedClusters;
     private final Membership membership;
     private final Changes changes;
     private final NamedSchedules schedules;
@@ -58,7 +65,11 @@ final class DeclaredMembers {
     /// Whether a stored window stays although it equals its ring's, so that an export changes nothing.
     private final boolean keepsOwnWindows;
 
-    DeclaredMembers(FleetDeclaration declared, Policy before, Roster live, Membership membership, Changes changes) {
+    DeclaredMembers(FleetDeclaration declared, FleetModel fleet, Roster live, Membership membership, Changes changes) {
+        Policy before = fleet.plan().definition().policy();
+        this.topology = fleet.topology();
+        this.statedClusters =
+                declared.clusters().keySet().stream().map(StatedCluster::name).collect(Collectors.toSet());
         this.declared = declared;
         this.live = live;
         this.membership = membership;
@@ -81,11 +92,20 @@ final class DeclaredMembers {
         Map<String, RegisteredCluster> clusterOf = live.clusterOfNode();
         undeclared.addAll(live.machines.keySet());
         undeclared.addAll(clusterOf.keySet());
+        for (String name : undeclared) {
+            if (declared.keeps(AppliedValues.PRESENCE, name)) {
+                throw new InvalidInput(
+                        "/keepEdits", "%s is in the fleet, so it has no retirement to keep".formatted(name));
+            }
+        }
         undeclaredClusters.addAll(live.clusters.keySet());
         declared.clusters().forEach((cluster, fingerprint) -> {
             if (!undeclaredClusters.remove(cluster.name())) {
                 schedules.requireCurrent(cluster.name(), cluster.window());
-                membership.add(with(cluster, ringWindows.own(cluster, cluster.window())), fingerprint);
+                MaintenanceWindow window = cluster.window() == null && declared.isPartial()
+                        ? MachineConversions.sharedWindow(cluster.name(), cluster.nodes(), topology)
+                        : cluster.window();
+                membership.add(with(cluster, ringWindows.own(cluster, window)), fingerprint);
                 changes.add(Subject.CLUSTER, Action.ADD, cluster.name());
             }
         });
@@ -130,14 +150,18 @@ final class DeclaredMembers {
         List<ClusteredRole> roles =
                 stored.roles().stream().map(ClusteredRole::parse).toList();
         MaintenanceWindow window = schedules.current(stated.name(), wanted(stated.window(), stored.window()));
+        boolean keepsWitness = declared.keeps(AppliedValues.WITNESS, stated.name());
+        boolean keepsWindow = (keepsOwnWindows && Objects.equals(window, stored.window()))
+                || declared.keepsWindow(stated.name())
+                || stated.nodes().stream().anyMatch(declared::keepsWindow);
         return new StatedCluster(
                 stated.name(),
-                wanted(stated.witness(), stored.witness()),
+                keepsWitness ? stored.witness() : wanted(stated.witness(), stored.witness()),
                 wanted(stated.clusteredRoles(), roles),
-                keepsOwnWindows && Objects.equals(window, stored.window()) ? window : ringWindows.own(stated, window),
+                keepsWindow ? schedules.current(stated.name(), stored.window()) : ringWindows.own(stated, window),
                 stated.nodes(),
                 stated.withoutVote(),
-                keepsHost ? null : stated.witnessHost(),
+                keepsHost || keepsWitness ? null : stated.witnessHost(),
                 stated.storageSpacesDirect(),
                 stated.dynamicQuorum());
     }
@@ -147,7 +171,10 @@ final class DeclaredMembers {
             FleetDeclaration.Machine stated, @Nullable RegisteredCluster listing, Map<Integer, Node> nodes) {
         MachineSpec spec = stated.spec();
         String name = spec.name();
-        if (listing != null && spec.cluster() == null && declared.isPartial()) {
+        if (listing != null && spec.cluster() == null && !removesNodesOf(listing)) {
+            if (!declared.isPartial() || statedClusters.contains(listing.name())) {
+                changes.compare(Subject.MACHINE, Action.KEEP, name, "cluster", listing.name(), null);
+            }
             spec = asNodeOf(listing, spec);
             undeclaredClusters.remove(listing.name());
         }
@@ -155,11 +182,28 @@ final class DeclaredMembers {
             throw new ActionRefused(
                     ActionRefused.Why.MACHINE_REFUSED, "%s cannot be registered: %s".formatted(name, refusal.detail()));
         });
-        if (undeclared.remove(name)) {
-            requireSame(name, "cluster", listing == null ? null : listing.name(), spec.cluster());
+        boolean moves = undeclared.remove(name)
+                && changes.compare(
+                        Subject.MACHINE,
+                        Action.CHANGE,
+                        name,
+                        "cluster",
+                        listing == null ? null : listing.name(),
+                        spec.cluster());
+        if (moves && listing != null) {
+            membership.unlist(name, listing.name());
         }
         RegisteredMachine machine = live.machines.get(name);
-        RegisteredCluster cluster = live.clusters.get(spec.cluster());
+        if (moves && machine != null) {
+            // A node that leaves takes its cluster's window along, until the declaration states another.
+            machine = membership.move(
+                    listing == null ? machine : machine.movedTo(machine.unit(), listing.windowText()),
+                    Objects.requireNonNull(nodes.get(machine.number())),
+                    spec.cluster());
+        }
+        RegisteredCluster cluster = spec.cluster() == null || !(moves || live.clusters.containsKey(spec.cluster()))
+                ? null
+                : membership.cluster(spec.cluster());
         boolean hasWindow = cluster != null ? cluster.window() != null : machine != null && machine.window() != null;
         if (declared.isPartial() && spec.window() == null && hasWindow) {
             windowsKept.add(name);
@@ -177,7 +221,35 @@ final class DeclaredMembers {
                     stated.fingerprint());
             changes.add(Subject.MACHINE, Action.ADD, name);
         } else {
-            compareUpdate(stated, compareSettings(machine, spec), Objects.requireNonNull(nodes.get(machine.number())));
+            compareProduct(stated, compareSettings(machine, spec), Objects.requireNonNull(nodes.get(machine.number())));
+        }
+    }
+
+    /// A table that does not name the cluster may have no column for it.
+    private boolean removesNodesOf(RegisteredCluster cluster) {
+        return declared.prunes() && (!declared.isPartial() || statedClusters.contains(cluster.name()));
+    }
+
+    private void compareProduct(FleetDeclaration.Machine stated, RegisteredMachine machine, Node node) {
+        Standing.Told told = stated.spec().told();
+        if (told.product().equals(machine.product())) {
+            compareUpdate(stated, machine, node);
+            return;
+        }
+        boolean filesDecide = declared.simulated() || node.seq() == 0;
+        boolean reverts = !filesDecide
+                && node.kb() != null
+                && !told.product().equals(machine.claim().product())
+                && WindowsBuild.precedes(told.product(), machine.product());
+        changes.compare(
+                Subject.MACHINE,
+                reverts ? Action.KEEP : Action.CHANGE,
+                machine.name(),
+                "product",
+                machine.product(),
+                told.product());
+        if (!reverts) {
+            membership.upgrade(machine, told.product(), filesDecide ? membership.registration.startOf(told) : null);
         }
     }
 
@@ -199,7 +271,7 @@ final class DeclaredMembers {
         if (own != null && !own.equals(cluster.window())) {
             throw new ActionRefused(
                     ActionRefused.Why.MACHINE_DIFFERS,
-                    "%s is a node of cluster %s, and cannot have another window. To change the cluster's window, add the column `cluster`."
+                    "%s is a node of cluster %s, and cannot have another window. To change the cluster's window, name the cluster in the file; to take the node out of it, add --prune."
                             .formatted(spec.name(), cluster.name()));
         }
         return new MachineSpec(spec.name(), spec.told(), spec.roles(), cluster.name(), null, spec.source());
@@ -208,7 +280,6 @@ final class DeclaredMembers {
     /// Returns the machine as it is afterwards.
     private RegisteredMachine compareSettings(RegisteredMachine before, MachineSpec spec) {
         String name = spec.name();
-        requireSame(name, "product", before.product(), spec.told().product());
         List<String> roles = spec.roles().stream().map(MachineRole::named).toList();
         boolean followsRing = spec.window() != null
                 && ringWindows.own(name, spec.window()) == null
@@ -216,7 +287,9 @@ final class DeclaredMembers {
         String window = followsRing ? null : wanted(membership.text(spec.window()), before.window());
         RegisteredMachine after = before.with(
                 Registration.roles(declared.isPartial() ? MachineRole.updated(before.roleList(), roles) : roles),
-                spec.cluster() == null ? schedules.currentText(name, window) : before.window(),
+                spec.cluster() == null && !declared.keepsWindow(name)
+                        ? schedules.currentText(name, window)
+                        : before.window(),
                 wanted(spec.source() == null ? null : spec.source().text(), before.source()));
         changes.compare(Subject.MACHINE, Action.CHANGE, name, "roles", before.roles(), after.roles());
         changes.compare(Subject.MACHINE, Action.CHANGE, name, "updateSource", before.source(), after.source());
@@ -261,6 +334,9 @@ final class DeclaredMembers {
         left.putAll(live.groups);
         for (MachineGroup group : declared.groups()) {
             MachineGroup before = left.remove(group.name());
+            if (declared.keeps(AppliedValues.MEMBERS, group.name())) {
+                continue;
+            }
             if (before != null) {
                 Set<String> machines = new LinkedHashSet<>(group.machines());
                 before.machines().stream().filter(stays).forEach(machines::add);
@@ -270,6 +346,7 @@ final class DeclaredMembers {
                 changes.add(Subject.GROUP, Action.ADD, group.name());
             }
         }
+        left.keySet().removeIf(name -> declared.keeps(AppliedValues.MEMBERS, name));
         for (String name : declared.isPartial() ? Set.<String>of() : left.keySet()) {
             changes.add(Subject.GROUP, ifOmitted, name);
             if (declared.prunes()) {
@@ -300,19 +377,5 @@ final class DeclaredMembers {
 
     private <T> @Nullable T wanted(@Nullable T stated, @Nullable T stored) {
         return stated == null && declared.isPartial() ? stored : stated;
-    }
-
-    private static void requireSame(String machine, String field, @Nullable String live, @Nullable String declared) {
-        if (!Objects.equals(live, declared)) {
-            throw new ActionRefused(
-                    ActionRefused.Why.MACHINE_DIFFERS,
-                    ("The %s of %s is %s in the live fleet and %s in the files. To change it, apply the files without"
-                                    + " the machine and with --prune, then add it again.")
-                            .formatted(
-                                    field,
-                                    machine,
-                                    Objects.toString(live, "none"),
-                                    Objects.toString(declared, "none")));
-        }
     }
 }

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A live fleet as its files describe it.
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param statuses by machine, for the preview; a machine without one is unknown
 /// @param prunes whether the members that it omits are removed
 /// @param isPartial whether it comes from tables and exports alone, so that omitted settings and groups stay
+/// @param keptEdits the ids of the conflicts in which the live value stays
 public record FleetDeclaration(
         DeclaredPolicy policy,
         @Nullable Assumptions assumptions,
@@ -30,14 +33,37 @@ public record FleetDeclaration(
         Map<String, Status> statuses,
         boolean simulated,
         boolean prunes,
-        boolean isPartial) {
+        boolean isPartial,
+        Set<String> keptEdits) {
 
     /// @param kbAssumed whether the files name no update, or only a patch level
     public record Machine(MachineSpec spec, boolean kbAssumed, Supplier<String> fingerprint) {}
 
     /// @param previous see [MemberStore#declared]
     public Policy appliedTo(Policy live, Optional<DeclaredPolicy> previous) {
-        return policy.appliedTo(live, isPartial() ? DeclaredPolicy.NONE : previous.orElse(DeclaredPolicy.NONE));
+        Policy stated =
+                policy.appliedTo(live, isPartial() ? DeclaredPolicy.NONE : previous.orElse(DeclaredPolicy.NONE));
+        if (keptEdits.isEmpty()) {
+            return stated;
+        }
+        Policy merged = Policy.of(setting -> setting.setIn(keeps(AppliedValues.POLICY, setting.key()) ? live : stated));
+        for (int ring = 0; ring < live.rings().size(); ring++) {
+            List<String> kept = Stream.ofNullable(live.rings().get(ring).assigned())
+                    .flatMap(List::stream)
+                    .filter(name -> keeps(AppliedValues.RING, name))
+                    .toList();
+            merged = kept.isEmpty() ? merged : RingMove.of(merged, kept, List.of(), live.ringName(ring));
+        }
+        return merged;
+    }
+
+    boolean keeps(String field, String owner) {
+        return !keptEdits.isEmpty() && keptEdits.contains(AppliedValues.id(field, owner));
+    }
+
+    /// A table repeats the window of a machine's group, so that is no news if the machine stays in another ring.
+    boolean keepsWindow(String owner) {
+        return keeps(AppliedValues.WINDOW, owner) || keeps(AppliedValues.RING, owner);
     }
 
     Status status(String machine) {

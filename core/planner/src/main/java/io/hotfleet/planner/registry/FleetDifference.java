@@ -70,8 +70,7 @@ public final class FleetDifference {
         this.afterwards = fleet;
         this.membership =
                 new Membership(fleet.plan(), extent, fleet.roster().clusters.values());
-        this.members = new DeclaredMembers(
-                declared, fleet.before().plan().definition().policy(), fleet.roster(), membership, changes);
+        this.members = new DeclaredMembers(declared, fleet.before(), fleet.roster(), membership, changes);
         members.compare(fleet.nodes(), minute);
         DeclaredPolicy kept = declared.isPartial() ? previous.orElse(DeclaredPolicy.NONE) : DeclaredPolicy.NONE;
         DeclaredPolicy stated = declared.policy().withoutLiveOnly();
@@ -113,6 +112,7 @@ public final class FleetDifference {
         FleetDifference difference = new FleetDifference(
                 fleet, store.extent(), previous, in.minute(), in.holds().all(), changes);
         new MachineRemoval(in).requireIdle(difference.leaving());
+        new MachineConversions(in).requireIdle(difference.membership.edit.conversions);
         return difference;
     }
 
@@ -195,6 +195,8 @@ public final class FleetDifference {
 
     private void anticipate(Roster roster, Map<Integer, Node> nodes) {
         roster.apply(membership.edit);
+        membership.edit.conversions.forEach(one -> nodes.computeIfPresent(
+                one.after().number(), (number, node) -> one.node().apply(node)));
         membership.edit.newMachines.forEach(
                 arrival -> nodes.put(arrival.machine().number(), arrival.node()));
         members.corrected.forEach((machine, start) -> {

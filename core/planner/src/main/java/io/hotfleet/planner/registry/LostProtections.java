@@ -11,6 +11,7 @@ import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.topology.RegisteredCluster;
 import io.hotfleet.planner.topology.Roster;
+import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.unit.Unit;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +53,16 @@ public record LostProtections(FleetSettings before, FleetSettings after, List<Fl
                         .filter(name -> !next.machines.containsKey(name))
                         .toList());
         add.accept(
+                ChangeText.LOSES_PEERS,
+                Stream.concat(
+                                before.topology().clusteredMachines().boxed(),
+                                before.topology().claims().keySet().stream())
+                        .distinct()
+                        .filter(this::losesPeers)
+                        .map(machine -> before.topology().machine(machine).name())
+                        .sorted()
+                        .toList());
+        add.accept(
                 ChangeText.LOSES_QUORUM_SETTING,
                 roster.clusters.values().stream()
                         .filter(was -> Protections.weakens(was, next.clusters.getOrDefault(was.name(), was)))
@@ -82,6 +93,19 @@ public record LostProtections(FleetSettings before, FleetSettings after, List<Fl
         return lost;
     }
 
+    private boolean losesPeers(int machine) {
+        Topology now = after.topology();
+        if (now.unitNumberOf(machine) == 0) {
+            return false;
+        }
+        if (before.topology().isClustered(machine)) {
+            return now.unitNumberOf(machine) != before.topology().unitNumberOf(machine);
+        }
+        return !now.isClustered(machine)
+                && now.dependencies().links(machine).size()
+                        < before.topology().dependencies().links(machine).size();
+    }
+
     /// Only a ring or a role can stop covering a machine that stays.
     private List<Message> released() {
         Map<String, List<String>> released = new TreeMap<>();
@@ -107,8 +131,9 @@ public record LostProtections(FleetSettings before, FleetSettings after, List<Fl
                 .collect(Collectors.toSet());
         return after.topology()
                 .units()
-                .filter(unit -> was.contains(unit.number()) && !test.test(unit, after.policy()))
+                .filter(unit -> !test.test(unit, after.policy()))
                 .flatMap(unit -> unit.members().stream())
+                .filter(member -> was.contains(before.topology().unitNumberOf(member.number())))
                 .map(Member::name)
                 .sorted()
                 .toList();

@@ -5,10 +5,14 @@ import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.planner.action.Wakeups;
 import io.hotfleet.planner.cluster.Quorum;
+import io.hotfleet.planner.intake.StatedUpdate;
+import io.hotfleet.planner.machine.Member;
+import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.state.MemberStore;
 import io.hotfleet.planner.state.RestraintStore;
+import io.hotfleet.planner.topology.MachineClaim;
 import io.hotfleet.planner.topology.MachineSpec;
 import io.hotfleet.planner.topology.RegisteredCluster;
 import io.hotfleet.planner.topology.RegisteredMachine;
@@ -21,7 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Adds and changes the clusters, machines and groups of a fleet. Nothing is stored before [#save], so a preview takes
@@ -31,6 +37,7 @@ public final class Membership {
     final Registration registration;
 
     private final MemberStore.Extent extent;
+    private final FleetPlan plan;
     private final FleetDefinition definition;
     private final Map<String, RegisteredCluster> clusters = new HashMap<>();
     private final Map<String, Optional<String>> refusals = new HashMap<>();
@@ -40,6 +47,7 @@ public final class Membership {
     /// @param clusters the registered ones that the changes concern
     public Membership(FleetPlan plan, MemberStore.Extent extent, Collection<RegisteredCluster> clusters) {
         this.extent = extent;
+        this.plan = plan;
         this.definition = plan.definition();
         this.registration = new Registration(plan, extent.clock(), extent.units(), extent.machines());
         clusters.forEach(cluster -> this.clusters.put(cluster.name(), cluster));
@@ -101,7 +109,8 @@ public final class Membership {
                 "",
                 entry.window(),
                 spec.source() == null ? null : spec.source().text(),
-                entry.start().unknownSince());
+                entry.start().unknownSince(),
+                MachineClaim.NONE);
         edit.newMachines.add(new Roster.Arrival(machine, entry.start(), listed, fingerprint));
         return entry.machine();
     }
@@ -116,12 +125,64 @@ public final class Membership {
         edit.changedMachines.add(machine);
     }
 
-    /// @param roles all that the machine's facts have now
-    public void report(RegisteredMachine machine, List<String> roles) {
-        RegisteredMachine now = machine.reporting(roles);
+    /// What a machine's facts say now. Null is unknown.
+    public record Reported(
+            List<String> roles,
+            @Nullable String cluster,
+            @Nullable String product) {}
+
+    /// The changes must concern the reported cluster.
+    public void report(RegisteredMachine machine, Reported facts) {
+        RegisteredCluster named = clusters.get(facts.cluster());
+        boolean isListed = named != null && named.nodes().contains(machine.name());
+        boolean isOtherProduct = facts.product() != null
+                && !facts.product().equals(machine.product())
+                && refusals.computeIfAbsent(facts.product(), registration::refusal)
+                        .isEmpty();
+        RegisteredMachine now = machine.reporting(facts.roles())
+                .with(machine.claim()
+                        .replacedBy(isListed ? null : facts.cluster(), isOtherProduct ? facts.product() : null));
         if (!now.equals(machine)) {
             change(now);
         }
+    }
+
+    /// Takes a node, which need not be registered, from its cluster's list and votes.
+    void unlist(String node, String cluster) {
+        change(cluster(cluster).leftBy(node, extent.clock()));
+    }
+
+    /// Gives a machine the unit of a cluster, or one of its own, and returns it as it is afterwards.
+    ///
+    /// @param cluster null to make it a stand-alone machine with the window that it is given here
+    RegisteredMachine move(RegisteredMachine machine, Node node, @Nullable String cluster) {
+        RegisteredCluster target = clusters.get(cluster);
+        if (target != null) {
+            target = target.nodes().contains(machine.name()) ? target : target.joinedBy(machine.name(), extent.clock());
+            change(node.online() ? target : target.missing(machine, extent.clock()));
+        }
+        RegisteredMachine moved = target != null && definition.policy().coordinated()
+                ? machine.movedTo(target.unit(), null)
+                : machine.movedTo(registration.cluster(), machine.window());
+        return convert(new Roster.Conversion(machine, moved, UnaryOperator.identity()));
+    }
+
+    /// Gives a machine another product, and returns it as it is afterwards.
+    ///
+    /// @param start the update that it has now; null to go by its reports
+    RegisteredMachine upgrade(RegisteredMachine machine, String product, Registration.@Nullable Start start) {
+        Member member = new Member(machine.number(), machine.name(), product, Set.of(), 0, 0, null);
+        UnaryOperator<Node> node = before -> start == null || start.kb() == null
+                ? new StatedUpdate(() -> plan, member).afterUpgrade(before, extent.clock())
+                : before.installed(start.kb(), start.track())
+                        .with(before.marks().installed(start.kb(), 0));
+        return convert(new Roster.Conversion(machine, machine.running(product), node));
+    }
+
+    private RegisteredMachine convert(Roster.Conversion conversion) {
+        change(conversion.after());
+        edit.conversions.add(conversion);
+        return conversion.after();
     }
 
     /// Adds a group, or replaces the one with its name.

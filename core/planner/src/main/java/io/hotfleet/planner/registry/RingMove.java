@@ -19,18 +19,26 @@ public final class RingMove {
 
     /// @throws InvalidInput if the policy has no such ring
     public static Policy of(Policy policy, Collection<Unit> units, String ring) {
+        return of(
+                policy,
+                units.stream()
+                        .flatMap(unit -> unit.members().stream())
+                        .map(Member::name)
+                        .toList(),
+                units.stream().map(Unit::name).toList(),
+                ring);
+    }
+
+    /// @param units the names under which other rings may have the machines
+    static Policy of(Policy policy, List<String> machines, List<String> units, String ring) {
         List<String> names = IntStream.range(0, policy.rings().size())
                 .mapToObj(policy::ringName)
                 .toList();
         String known = Names.find(names, ring)
                 .orElseThrow(() ->
                         new InvalidInput("/ring", "'%s' is not one of %s".formatted(ring, String.join(", ", names))));
-        List<String> machines = units.stream()
-                .flatMap(unit -> unit.members().stream())
-                .map(Member::name)
-                .toList();
-        NamePatterns moved = NamePatterns.of(
-                Stream.concat(machines.stream(), units.stream().map(Unit::name)).toList());
+        NamePatterns moved =
+                NamePatterns.of(Stream.concat(machines.stream(), units.stream()).toList());
         List<Policy.Ring> rings = new ArrayList<>();
         for (Policy.Ring one : policy.rings()) {
             boolean target = rings.size() == names.indexOf(known);

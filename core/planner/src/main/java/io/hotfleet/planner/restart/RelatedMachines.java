@@ -232,6 +232,9 @@ public final class RelatedMachines {
             if (link.needed() && !other.node(link.machine()).online()) {
                 return new Obstacle(WaitCode.NODE_DOWN, reason(other, link, WaitText.IS_DOWN.of()));
             }
+            if (link.needed() && other.node(link.machine()).isOutsideCluster()) {
+                return new Obstacle(WaitCode.NODE_DOWN, reason(other, link, WaitText.IS_OUTSIDE_CLUSTER.of()));
+            }
             if (link.needed() && silent.contains(link.machine())) {
                 return new Obstacle(WaitCode.HEARTBEAT, reason(other, link, WaitText.IS_SILENT.of()));
             }

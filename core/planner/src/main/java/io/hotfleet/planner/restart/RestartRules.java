@@ -1,5 +1,6 @@
 package io.hotfleet.planner.restart;
 
+import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Member;
@@ -111,6 +112,14 @@ public record RestartRules(
                         WaitCode.NODE_DOWN,
                         WaitText.NODES_DOWN.of(
                                 unit.unit().member(node.machine()).name(), 1));
+            }
+            // A node that has left too takes no vote along, and its restart may be the cure.
+            if (node.isOutsideCluster()
+                    && (member == null || !unit.node(machine).isOutsideCluster())) {
+                return new Obstacle(
+                        WaitCode.NODE_DOWN,
+                        CommonText.SPACED.of(
+                                unit.unit().member(node.machine()).name(), WaitText.IS_OUTSIDE_CLUSTER.of()));
             }
         }
         return restraints

@@ -82,7 +82,7 @@ public record Restraints(
     }
 
     /// The same for the withdrawn commands of some of the unit's machines.
-    Optional<Message> fence(Unit unit, IntPredicate machines, long minute, FleetDefinition fleet) {
+    public Optional<Message> fence(Unit unit, IntPredicate machines, long minute, FleetDefinition fleet) {
         if (fences(unit).isEmpty()) {
             return Optional.empty();
         }

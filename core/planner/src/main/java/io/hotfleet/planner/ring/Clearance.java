@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param awaited the traits whose machines wait
 /// @param ahead the numbers of the machines that go before their rings: stand-ins, and those that may need a fix
 /// @param review the next minute in which time alone changes it; or NEVER
+/// @param unproven whether skips have finished the rollout while it was suspected, or before it had passed the pilots
 @NullMarked
 public record Clearance(
         int pilotRing,
@@ -30,8 +31,10 @@ public record Clearance(
         Set<Integer> ahead,
         @Nullable Suspicion suspicion,
         long review,
-        @Nullable RingWait ringWait) {
-    public static final Clearance NONE = new Clearance(-1, Map.of(), Map.of(), Set.of(), null, Minutes.NEVER, null);
+        @Nullable RingWait ringWait,
+        boolean unproven) {
+    public static final Clearance NONE =
+            new Clearance(-1, Map.of(), Map.of(), Set.of(), null, Minutes.NEVER, null, false);
 
     /// The names are stored.
     public enum Awaited {
@@ -77,7 +80,7 @@ public record Clearance(
     }
 
     public Clearance withoutSuspicion() {
-        return new Clearance(pilotRing, soaked, awaited, ahead, null, review, ringWait);
+        return new Clearance(pilotRing, soaked, awaited, ahead, null, review, ringWait, unproven);
     }
 
     /// Null if the machine may install this update.

@@ -1,20 +1,25 @@
 package io.hotfleet.planner.ring;
 
 import io.hotfleet.domain.fleet.FreezeCalendar;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// An operator's decision to hurry one rollout. Its hotpatch no longer waits for maintenance windows.
+/// The operators' decisions to hurry one rollout. Its hotpatch no longer waits for maintenance windows. Work may do
+/// whatever one of the grants permits, but the permissions of two grants never add up to a third.
 ///
-/// @param soakMinutes the longest soak of a ring, a batch or a cluster's node
-/// @param restartsUntil the minute before which its restarts may begin outside the windows too; 0 if they never may.
-///     The permission expires, so that a machine which comes back weeks later does not restart at noon
-/// @param freezesBefore it passes the freezes that begin before this minute; 0 if it passes none
+/// @param grants at least one, and at most one for each subject
 /// @param sparedFrom the first ring whose restarts wait while its hotpatch goes ahead through a freeze; or NO_RING
 @NullMarked
-public record Expedite(int soakMinutes, long restartsUntil, long freezesBefore, int sparedFrom) {
+public record Expedite(List<ExpediteGrant> grants, int sparedFrom) {
+
     public static final int NO_RING = Integer.MAX_VALUE;
 
     /// An exception covers the freezes that begin within this time. Nobody has thought of later ones.
@@ -24,21 +29,74 @@ public record Expedite(int soakMinutes, long restartsUntil, long freezesBefore, 
     public static final int RESTART_MINUTES = 1_440;
     public static final int RESTART_MINUTES_MAX = 7 * 1_440;
 
-    public Expedite(int soakMinutes, long restartsUntil) {
-        this(soakMinutes, restartsUntil, 0, NO_RING);
+    /// Adds a grant, in place of an earlier one for its subject.
+    public static Expedite granting(@Nullable Expedite before, ExpediteGrant added, long minute) {
+        List<ExpediteGrant> all = new ArrayList<>(before == null ? List.of() : before.grants);
+        all.removeIf(grant -> grant.isFor(added.fix()));
+        all.add(added);
+        return new Expedite(List.copyOf(all), firstSparedRing(before)).sparingOnlyFrozen(minute);
+    }
+
+    /// Null if no grant remains.
+    public @Nullable Expedite without(String fix, long minute) {
+        Expedite left = only(grant -> !grant.isFor(fix));
+        return left == null ? null : left.sparingOnlyFrozen(minute);
+    }
+
+    /// What applies to every machine of the rollout, and therefore to its rings; null if nothing does.
+    public @Nullable Expedite ofAllMachines() {
+        return only(grant -> grant.scope() == null);
+    }
+
+    /// Null if nothing applies to the machine.
+    public @Nullable Expedite ofMachine(int machine) {
+        return only(grant -> grant.scope() == null || grant.scope().covered().get(machine));
+    }
+
+    /// Whether the machine need not wait for its ring, its batch or its pilots.
+    public boolean releases(int machine) {
+        return scopes().anyMatch(scope -> scope.released().get(machine));
+    }
+
+    public Stream<FixScope> scopes() {
+        return grants.stream().flatMap(grant -> Stream.ofNullable(grant.scope()));
+    }
+
+    /// The CVEs and months for which it was expedited.
+    public List<String> fixes() {
+        return grants.stream()
+                .flatMap(grant -> Stream.ofNullable(grant.fix()))
+                .sorted()
+                .toList();
+    }
+
+    public int soakMinutes() {
+        return grants.stream().mapToInt(ExpediteGrant::soakMinutes).min().orElseThrow();
+    }
+
+    public long restartsUntil() {
+        return highest(ExpediteGrant::restartsUntil);
+    }
+
+    public long freezesBefore() {
+        return highest(ExpediteGrant::freezesBefore);
     }
 
     /// The minute before which the freezes that an installation passes begin; 0 if it passes none.
     public long freezesPassed(boolean restart, long minute) {
-        return !restart || minute < restartsUntil ? freezesBefore : 0;
+        return highest(grant -> !restart || minute < grant.restartsUntil() ? grant.freezesBefore() : 0);
     }
 
-    public Expedite passingBefore(long minute) {
-        return new Expedite(soakMinutes, restartsUntil, minute, sparedFrom);
+    public boolean passesFreezesWithoutRestarts(long minute) {
+        return freezesBefore() > 0 && freezesPassed(true, minute) == 0;
+    }
+
+    public Expedite withEach(UnaryOperator<ExpediteGrant> change) {
+        return new Expedite(grants.stream().map(change).toList(), sparedFrom);
     }
 
     public Expedite sparing(int ring) {
-        return new Expedite(soakMinutes, restartsUntil, freezesBefore, ring);
+        return new Expedite(grants, ring);
     }
 
     /// The freeze for whose end the restarts of a ring wait, because they are spared. It may be another ring's.
@@ -47,7 +105,7 @@ public record Expedite(int soakMinutes, long restartsUntil, long freezesBefore, 
         return expedite == null || ring < expedite.sparedFrom
                 ? Optional.empty()
                 : freezes.periods().stream()
-                        .filter(freeze -> freeze.start() <= minute && freeze.start() < expedite.freezesBefore)
+                        .filter(freeze -> freeze.start() <= minute && freeze.start() < expedite.freezesBefore())
                         .filter(freeze -> freeze.end() > minute)
                         .max(Comparator.comparingLong(FreezeCalendar.Period::end));
     }
@@ -57,6 +115,20 @@ public record Expedite(int soakMinutes, long restartsUntil, long freezesBefore, 
     }
 
     public static int shortened(int soakMinutes, @Nullable Expedite expedite) {
-        return expedite == null ? soakMinutes : Math.min(soakMinutes, expedite.soakMinutes);
+        return expedite == null ? soakMinutes : Math.min(soakMinutes, expedite.soakMinutes());
+    }
+
+    private Expedite sparingOnlyFrozen(long minute) {
+        Expedite common = ofAllMachines();
+        return common != null && common.passesFreezesWithoutRestarts(minute) ? this : sparing(NO_RING);
+    }
+
+    private @Nullable Expedite only(Predicate<ExpediteGrant> applies) {
+        List<ExpediteGrant> some = grants.stream().filter(applies).toList();
+        return some.isEmpty() ? null : new Expedite(some, sparedFrom);
+    }
+
+    private long highest(ToLongFunction<ExpediteGrant> minute) {
+        return grants.stream().mapToLong(minute).max().orElseThrow();
     }
 }

@@ -6,6 +6,7 @@ import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.unit.Unit;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// When an offer opens for a ring.
 @FunctionalInterface
@@ -19,6 +20,11 @@ public interface RingGate {
     /// The same for one machine of the ring, whose batch may still be closed.
     default long opens(Offer offer, int ring, Member member) {
         return opens(offer, ring);
+    }
+
+    /// Whether the machine may get the offer without a restart, although its batch is closed to restarts.
+    default boolean isOpenToHotpatch(Offer offer, int ring, Member member) {
+        return false;
     }
 
     /// Whether its answers never change, so that they may be cached.
@@ -85,8 +91,20 @@ public interface RingGate {
         return false;
     }
 
-    /// The active rollouts that are expedited, by id.
+    /// The active rollouts that are expedited for any machine, by id.
     default Map<String, Expedite> expedited() {
         return Map.of();
+    }
+
+    /// Null unless the rollout is active and expedited for this machine.
+    default @Nullable Expedite expedite(String rollout, int machine) {
+        Expedite all = expedited().get(rollout);
+        return all == null ? null : all.ofMachine(machine);
+    }
+
+    /// See [Expedite#releases].
+    default boolean releases(String rollout, int machine) {
+        Expedite all = expedited().get(rollout);
+        return all != null && all.releases(machine);
     }
 }

@@ -44,6 +44,7 @@ public final class RolloutGates implements RingGate {
 
     /// @param opened the minute in which each open ring opened
     /// @param batches how many batches of the last open ring are open
+    /// @param hotpatchBatches how many are open to hotpatches, if that is more
     /// @param soakEnds when the next ring is expected to open; NEVER while the last open ring is not complete
     /// @param ended when it finished or was aborted; otherwise NEVER
     /// @param reopened when it last ran again after it had finished; 0 if it never has
@@ -55,6 +56,7 @@ public final class RolloutGates implements RingGate {
             Status status,
             List<Integer> opened,
             int batches,
+            int hotpatchBatches,
             long soakEnds,
             long ended,
             long reopened,
@@ -101,10 +103,7 @@ public final class RolloutGates implements RingGate {
     @Override
     public long opens(Offer offer, int ring, Member member) {
         Entry rollout = of(offer).orElse(null);
-        if (rollout != null
-                && !rollout.clearance.ahead().isEmpty()
-                && rollout.clearance.ahead().contains(member.number())
-                && !follows(offer)) {
+        if (rollout != null && goesAhead(rollout, member) && !follows(offer)) {
             return opens(offer, 0);
         }
         int batch = topology.batchOf(member.number());
@@ -114,6 +113,21 @@ public final class RolloutGates implements RingGate {
                                 || ring < rollout.opened.size() - 1
                                 || batch < rollout.batches));
         return open ? opens(offer, ring) : Minutes.NEVER;
+    }
+
+    private boolean goesAhead(Entry rollout, Member member) {
+        return (!rollout.clearance.ahead().isEmpty()
+                        && rollout.clearance.ahead().contains(member.number()))
+                || releases(rollout.id, member.number());
+    }
+
+    @Override
+    public boolean isOpenToHotpatch(Offer offer, int ring, Member member) {
+        Entry rollout = of(offer).orElse(null);
+        return rollout != null
+                && rollout.hotpatchBatches > rollout.batches
+                && topology.batchOf(member.number()) < rollout.hotpatchBatches
+                && opens(offer, ring) < Minutes.NEVER;
     }
 
     @Override
@@ -138,7 +152,7 @@ public final class RolloutGates implements RingGate {
     public long overtakesFrom(Offer offer, int machine) {
         long proven = opens(offer, pilots.applyAsInt(offer.product()) + 1);
         boolean waits =
-                proven < Minutes.NEVER && offer instanceof Offer.Regular && !expedited.containsKey(offer.rollout());
+                proven < Minutes.NEVER && offer instanceof Offer.Regular && expedite(offer.rollout(), machine) == null;
         return waits ? Math.max(proven, lastChances.ofMachine(offer, machine)) : proven;
     }
 

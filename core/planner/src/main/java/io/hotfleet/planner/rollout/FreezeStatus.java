@@ -20,7 +20,7 @@ public record FreezeStatus(
 
     /// Empty if there is nothing to say.
     public static Optional<FreezeStatus> of(Rollout rollout, FleetPlan plan, long minute) {
-        Expedite expedite = rollout.rings().expedite();
+        Expedite expedite = rollout.rings().expedites();
         if (rollout.removes(plan)) {
             long passed = plan.blocks().freezesPassed(rollout.undoneKb(plan).orElse(null));
             return rollout.state().ended() && passed == 0 ? Optional.empty() : of(plan, minute, passed, passed);

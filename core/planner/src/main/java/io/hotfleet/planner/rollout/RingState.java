@@ -4,6 +4,7 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.ring.Expedite;
+import io.hotfleet.planner.ring.FixScope;
 import io.hotfleet.planner.ring.RingGate;
 import java.util.List;
 import java.util.Objects;
@@ -21,17 +22,24 @@ import org.jspecify.annotations.Nullable;
 /// @param soakFrom the minute in which the last open ring was complete; NEVER while it is not
 /// @param batches how many batches of the last open ring are open
 /// @param batchSoakFrom the minute in which those were complete; NEVER while they are not, or if none follows
-/// @param expedite null unless the rollout is expedited
+/// @param expedites null unless the rollout is expedited, for all machines or for some
 @NullMarked
 public record RingState(
         List<Integer> opened,
         long soakFrom,
         int batches,
         long batchSoakFrom,
-        @Nullable Expedite expedite) {
+        HotpatchBatches hotpatches,
+        @Nullable Expedite expedites) {
+
+    /// The same as `batches` and `batchSoakFrom` for hotpatches that have hours of their own. They do not wait for
+    /// the restarts of earlier batches.
+    public record HotpatchBatches(int open, long soakFrom) {
+        static final HotpatchBatches FIRST = new HotpatchBatches(1, Minutes.NEVER);
+    }
 
     private RingState(List<Integer> opened, long soakFrom) {
-        this(opened, soakFrom, 1, Minutes.NEVER, null);
+        this(opened, soakFrom, 1, Minutes.NEVER, HotpatchBatches.FIRST, null);
     }
 
     public static RingState first(long appeared) {
@@ -58,6 +66,23 @@ public record RingState(
         return state;
     }
 
+    /// Null unless it is expedited for all machines.
+    public @Nullable Expedite expedite() {
+        return expedites == null ? null : expedites.ofAllMachines();
+    }
+
+    /// The state whose batches are those of the hotpatches.
+    public RingState ofHotpatches() {
+        return hotpatches.open < batches
+                ? withBatches(batches, Minutes.NEVER)
+                : withBatches(hotpatches.open, hotpatches.soakFrom);
+    }
+
+    public RingState withHotpatchBatches(int open, long completeSince) {
+        return new RingState(
+                opened, soakFrom, batches, batchSoakFrom, new HotpatchBatches(open, completeSince), expedites);
+    }
+
     /// How many rings are open.
     public int open() {
         return Math.max(1, opened.size());
@@ -65,7 +90,7 @@ public record RingState(
 
     /// NEVER unless the last open ring soaks, or has soaked, for a further one.
     public long soakEnds(Policy policy) {
-        return soakEnds(policy, expedite);
+        return soakEnds(policy, expedite());
     }
 
     private long soakEnds(Policy policy, @Nullable Expedite hurry) {
@@ -81,11 +106,11 @@ public record RingState(
 
     /// Rings that have opened without waiting for the spared restarts close again when those may begin.
     public RingState with(@Nullable Expedite now) {
-        int spared = Expedite.firstSparedRing(expedite);
+        int spared = Expedite.firstSparedRing(expedites);
         if (spared < opened.size() && spared != Expedite.firstSparedRing(now)) {
             return new RingState(List.copyOf(opened.subList(0, spared + 1)), Minutes.NEVER).with(now);
         }
-        return new RingState(opened, soakFrom, batches, batchSoakFrom, now);
+        return new RingState(opened, soakFrom, batches, batchSoakFrom, hotpatches, now);
     }
 
     /// NEVER unless the open batches soak, or have soaked, for a further one.
@@ -96,13 +121,22 @@ public record RingState(
                         + Expedite.shortened(
                                 Objects.requireNonNullElse(
                                         policy.rings().get(open() - 1).batchSoakMinutes(), 0),
-                                expedite);
+                                expedite());
     }
 
     /// The first end of a ring's or a batch's soak after a minute; or NEVER.
     public long nextSoakEnd(Policy policy, long minute) {
         long next = Minutes.NEVER;
-        for (long end : new long[] {soakEnds(policy), fullSoakEnds(policy), batchSoakEnds(policy)}) {
+        long scoped = expedites == null
+                ? Minutes.NEVER
+                : expedites.scopes().mapToLong(FixScope::review).min().orElse(Minutes.NEVER);
+        for (long end : new long[] {
+            soakEnds(policy),
+            fullSoakEnds(policy),
+            batchSoakEnds(policy),
+            ofHotpatches().batchSoakEnds(policy),
+            scoped
+        }) {
             next = end > minute ? Math.min(next, end) : next;
         }
         return next;
@@ -113,7 +147,7 @@ public record RingState(
     }
 
     public RingState withBatches(int open, long completeSince) {
-        return new RingState(opened, soakFrom, open, completeSince, expedite);
+        return new RingState(opened, soakFrom, open, completeSince, hotpatches, expedites);
     }
 
     /// Begins or cancels the soak as the counts demand. If machines join a ring that had none to try the update on, the
@@ -137,8 +171,8 @@ public record RingState(
         }
 
         return last == open() - 1
-                ? new RingState(opened, from, batches, batchSoakFrom, expedite)
-                : new RingState(List.copyOf(opened.subList(0, last + 1)), from).with(expedite);
+                ? new RingState(opened, from, batches, batchSoakFrom, hotpatches, expedites)
+                : new RingState(List.copyOf(opened.subList(0, last + 1)), from).with(expedites);
     }
 
     /// No machine stands in for a test ring, so one of its own has to soak the update, unless an earlier ring has.
@@ -161,13 +195,13 @@ public record RingState(
         return removed <= 0 || open() >= before
                 ? this
                 : new RingState(List.copyOf(opened.subList(0, Math.max(1, open() - removed))), Minutes.NEVER)
-                        .with(expedite);
+                        .with(expedites);
     }
 
     public RingState opening(long minute) {
         return new RingState(
                         Stream.concat(opened.stream(), Stream.of((int) minute)).toList(), Minutes.NEVER)
-                .with(expedite);
+                .with(expedites);
     }
 
     private RingState soaking(long from) {

@@ -267,11 +267,12 @@ public record Rollout(
                 status,
                 rings.opened(),
                 rings.batches(),
+                rings.hotpatches().open(),
                 rings.soakEnds(policy),
                 state.ended() || state.undoes() ? changed : Minutes.NEVER,
                 past instanceof Past.Reopened(long at) ? at : 0,
                 holdForHarm(policy),
-                rings.expedite(),
+                rings.expedites(),
                 clearance);
     }
 

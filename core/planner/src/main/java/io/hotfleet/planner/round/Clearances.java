@@ -1,5 +1,6 @@
 package io.hotfleet.planner.round;
 
+import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.progress.RolloutCounts;
 import io.hotfleet.planner.progress.Suspicions;
@@ -7,6 +8,8 @@ import io.hotfleet.planner.progress.UnitReader;
 import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.ring.RolloutGates;
 import io.hotfleet.planner.rollout.Rollout;
+import io.hotfleet.planner.rollout.RolloutProgress;
+import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.state.LiveContext;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -68,8 +71,10 @@ record Clearances(
         List<Rollout> approved = approved(rollout, month);
         ProductWaits products = new ProductWaits(reader, counts);
         Clearance.RingWait ringWait = products.of(rollout, approved);
+        boolean unproven = isUnproven(rollout);
         if (suspicion == null
                 && ringWait == null
+                && !unproven
                 && before.ahead().isEmpty()
                 && !in.policy().hasAutoGate()) {
             return Clearance.NONE;
@@ -96,7 +101,23 @@ record Clearances(
                 Set.copyOf(ahead),
                 same ? before.suspicion() : suspicion,
                 Math.min(Math.min(pilots.review(), products.review()), suspicion == null ? Minutes.NEVER : nextCure),
-                ringWait);
+                ringWait,
+                unproven);
+    }
+
+    /// It stays so until the skipped machines have the update or a later one.
+    private boolean isUnproven(Rollout rollout) {
+        RolloutProgress progress = counts.of(rollout).progress();
+        Clearance before = rollout.clearance();
+        if (!before.unproven()
+                && !(rollout.state() instanceof RolloutState.Finished(Message leftOut) && leftOut != null)) {
+            return false;
+        }
+        RolloutProgress.Ring beyond =
+                progress.total().plus(progress.first(in.policy().lastPilotRing() + 1), -1);
+        return before.unproven()
+                ? beyond.done() < beyond.machines()
+                : beyond.skipped() > 0 && (beyond.done() == 0 || before.suspicion() != null);
     }
 
     private List<Rollout> month(Rollout own, List<Rollout> counted) {

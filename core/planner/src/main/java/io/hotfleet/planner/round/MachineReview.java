@@ -19,6 +19,7 @@ import io.hotfleet.planner.state.LiveState;
 import io.hotfleet.planner.state.LiveView;
 import io.hotfleet.planner.state.Withdrawals;
 import io.hotfleet.planner.state.WorkingSet;
+import io.hotfleet.planner.topology.MachineClaim;
 import io.hotfleet.planner.unit.SelectedUpdate;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.Obstacle;
@@ -61,6 +62,15 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
             }
             for (Node node : unit.nodes()) {
                 Marks now = overdue(unit, node);
+                if (!unit.unit().cluster()
+                        && in.topology()
+                                        .claims()
+                                        .getOrDefault(node.machine(), MachineClaim.NONE)
+                                        .cluster()
+                                == null) {
+                    // A stopped Cluster service means nothing on a machine that has no cluster.
+                    now = now.without(Mark.Kind.OUTSIDE_CLUSTER);
+                }
                 now = in.policy().hasAutoGate() ? missed(unit, node, obstacle, lapsed(node, now)) : now;
                 if (!now.equals(node.marks())) {
                     changed.put(node.machine(), node.with(now));
@@ -188,21 +198,21 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
 
     /// The update that an expedite lets the machine begin now, whatever its window; or null.
     private @Nullable SelectedUpdate urgent(Node node, Member member, int ring) {
-        Map<String, Expedite> expedited = gates.expedited();
-        if (expedited.isEmpty() || in.policy().installer() == Policy.Installer.EXTERNAL) {
+        if (gates.expedited().isEmpty() || in.policy().installer() == Policy.Installer.EXTERNAL) {
             return null;
         }
         long minute = in.minute();
-        return new LiveSelector(in.selector(gates).among(offer -> expedited.containsKey(offer.rollout())))
+        return new LiveSelector(
+                        in.selector(gates).among(offer -> gates.expedite(offer.rollout(), member.number()) != null))
                 .select(node, member, ring, minute)
                 .map(Selection::update)
                 .filter(update -> {
-                    Expedite expedite = expedited.get(update.offer().rollout());
+                    Expedite expedite = gates.expedite(update.offer().rollout(), member.number());
                     return expedite != null
                             && (!update.restart() || minute < expedite.restartsUntil())
                             && in.plan()
                                     .freezes()
-                                    .passing(expedite.freezesBefore())
+                                    .passing(expedite.freezesPassed(update.restart(), minute))
                                     .during(ring, minute, minute + 1)
                                     .isEmpty();
                 })

@@ -87,7 +87,7 @@ record PilotWaits(
         if (!suspected) {
             dismissLapsed(rollout, awaited, ahead);
         }
-        return new Clearance(pilotRing, soaked, Map.copyOf(awaited), Set.copyOf(ahead), null, review, null);
+        return new Clearance(pilotRing, soaked, Map.copyOf(awaited), Set.copyOf(ahead), null, review, null, false);
     }
 
     /// One that no machine can replace stays ahead.

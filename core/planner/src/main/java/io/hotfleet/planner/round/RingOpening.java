@@ -6,10 +6,12 @@ import io.hotfleet.planner.progress.HealthGate;
 import io.hotfleet.planner.progress.RolloutCounts;
 import io.hotfleet.planner.progress.UnitReader;
 import io.hotfleet.planner.rollout.HarmLimits;
+import io.hotfleet.planner.rollout.RingState;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutProgress;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.topology.Topology;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.NullMarked;
 
 /// Opens the next rings and batches of a rollout, and wakes their units.
@@ -32,7 +34,7 @@ record RingOpening(LiveContext in, UnitReader reader, RolloutCounts counts, bool
 
         BatchCount batches = counts.of(rollout).batches();
         Rollout now = rollout.with(rollout.rings().following(progress, in.policy(), in.minute()));
-        while (mayOpenMore(now, progress, now.rings().soakEnds(in.policy()))) {
+        while (mayOpenMore(now, now.rings().soakEnds(in.policy()))) {
             wake(now, now.rings().open(), 0, 1);
             RolloutProgress.Ring closed = batches.closed(now.rings());
             if (closed.done() < closed.machines() || closed.openUnits() > 0) {
@@ -50,12 +52,20 @@ record RingOpening(LiveContext in, UnitReader reader, RolloutCounts counts, bool
             now = now.with(now.rings().opening(in.minute()).following(progress, in.policy(), in.minute()));
         }
 
-        now = now.with(batches.following(now.rings(), in.minute()));
-        while (mayOpenMore(now, progress, now.rings().batchSoakEnds(in.policy()))
-                && reader.firstSoakAwaited(now).isEmpty()) {
-            wake(now, now.rings().open() - 1, now.rings().batches(), now.rings().batches() + 1);
-            now = now.with(
-                    batches.following(now.rings().withBatches(now.rings().batches() + 1, Minutes.NEVER), in.minute()));
+        now = now.with(openBatches(now, now.rings(), batches::following));
+        if (BatchCount.haveOwnHours(in.plan())) {
+            RingState ahead = openBatches(now, now.rings().ofHotpatches(), batches::followingHotpatches);
+            now = now.with(now.rings().withHotpatchBatches(ahead.batches(), ahead.batchSoakFrom()));
+        }
+        return new ScopedTurns(this, now).following();
+    }
+
+    private RingState openBatches(Rollout rollout, RingState before, BiFunction<RingState, Long, RingState> following) {
+        RingState now = following.apply(before, in.minute());
+        while (mayOpenMore(rollout, now.batchSoakEnds(in.policy()))
+                && reader.firstSoakAwaited(rollout).isEmpty()) {
+            wake(rollout, now.open() - 1, now.batches(), now.batches() + 1);
+            now = following.apply(now.withBatches(now.batches() + 1, Minutes.NEVER), in.minute());
         }
         return now;
     }
@@ -69,14 +79,14 @@ record RingOpening(LiveContext in, UnitReader reader, RolloutCounts counts, bool
                         unit -> topology.batch(unit) >= fromBatch && topology.batch(unit) < toBatch);
     }
 
-    private boolean mayOpenMore(Rollout rollout, RolloutProgress progress, long soakEnds) {
+    boolean mayOpenMore(Rollout rollout, long soakEnds) {
         return upToDate
                 && soakEnds <= in.minute()
                 && !rollout.state().halted()
                 && counts.of(rollout).breach(in.policy(), rollout).isEmpty()
                 && counts.of(rollout).awaitedRetries(in.policy(), rollout).isEmpty()
                 && new HarmLimits(in.policy(), rollout, in.minute())
-                        .exceeded(progress)
+                        .exceeded(counts.of(rollout).progress())
                         .isEmpty()
                 && new HealthGate(in).admitsMore(rollout, soakEnds)
                 && reader.hasSeenAll(rollout);

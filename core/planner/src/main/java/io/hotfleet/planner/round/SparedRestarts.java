@@ -8,6 +8,7 @@ import io.hotfleet.planner.progress.UnitProgress;
 import io.hotfleet.planner.progress.UnitReader;
 import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.rollout.Rollout;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,13 +28,15 @@ record SparedRestarts(UnitReader reader, RolloutCount count) {
     /// Itself where nothing changes.
     Rollout following(Rollout rollout) {
         Expedite expedite = rollout.rings().expedite();
-        if (expedite == null || expedite.freezesBefore() == 0 || expedite.restartsUntil() > reader.minute()) {
+        if (expedite == null || !expedite.passesFreezesWithoutRestarts(reader.minute())) {
             return rollout;
         }
         int frozen = firstFrozenRing(expedite);
         boolean begins = frozen != Expedite.NO_RING && !exist(rollout) && mayGoAhead(rollout, frozen);
         return begins || frozen == Expedite.NO_RING
-                ? rollout.with(rollout.rings().with(expedite.sparing(frozen)))
+                ? rollout.with(rollout.rings()
+                        .with(Objects.requireNonNull(rollout.rings().expedites())
+                                .sparing(frozen)))
                 : rollout;
     }
 

@@ -161,7 +161,7 @@ public record UpdateSelector(
             }
             Offer part = partFor(offer, query);
             apart |= part.isApart();
-            if (visible(part, query) || restores(offer, query)) {
+            if (visible(part, query) || restores(offer, query) || precedesRestarts(part, query)) {
                 SelectedUpdate selected = of(offer, query);
                 if (selected != null
                         && (!selected.restart() || mayRestart(part, selected.row(), query))
@@ -187,7 +187,7 @@ public record UpdateSelector(
         for (int i = 0; i < offers.size() && offers.get(i).appears() <= query.minute(); i++) {
             if (offers.get(i) instanceof OutOfBand offer
                     && follows(offer.row(), query.installed())
-                    && (visible(offer, query) || restores(offer, query))
+                    && (visible(offer, query) || restores(offer, query) || precedesRestarts(offer, query))
                     && !held(offer.row(), query)
                     && offer.row().release().isFoundBy(query.source())
                     && suits(offer, query)
@@ -214,6 +214,11 @@ public record UpdateSelector(
         return offer.appears() <= query.minute()
                 && (ringGate.opens(offer, query.ring(), query.member()) <= query.minute() || overtakes(offer, query))
                 && isWanted(offer, query);
+    }
+
+    /// The caller must not restart a machine for such an offer.
+    private boolean precedesRestarts(Offer offer, Query query) {
+        return ringGate.isOpenToHotpatch(offer, query.ring(), query.member()) && isWanted(offer, query);
     }
 
     /// A superseded machine goes before its ring in the end, or late rings would never be patched.

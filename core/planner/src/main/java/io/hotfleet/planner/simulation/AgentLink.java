@@ -49,6 +49,17 @@ public final class AgentLink {
         sendPresence(Outcome.ONLINE, null);
     }
 
+    /// Reports the update that is in effect, which need not be the last one that was installed.
+    public void reportPresent(String kb) {
+        send(site.time.minute(), 0, kb, new AgentAnswer(Outcome.ONLINE, "present", null, null), NO_TIME, null);
+    }
+
+    void reportMembership(boolean isInCluster) {
+        String state = isInCluster ? ReportMeaning.REPORTING : ReportMeaning.OUTSIDE_CLUSTER;
+        whenReachable(() ->
+                send(site.time.minute(), 0, null, new AgentAnswer(Outcome.PROGRESS, state, null, null), NO_TIME, null));
+    }
+
     /// Takes a step as soon as the machine can reach the services.
     public void whenReachable(Runnable step) {
         waiting.add(step);

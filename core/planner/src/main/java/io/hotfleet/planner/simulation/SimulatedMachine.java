@@ -100,8 +100,10 @@ public final class SimulatedMachine {
         if (isMember && outsideCluster != null) {
             past.add(ended(outsideCluster));
             outsideCluster = null;
+            link.reportMembership(true);
         } else if (!isMember && outsideCluster == null) {
             outsideCluster = beginning(Reason.CLUSTER_SERVICE);
+            link.reportMembership(false);
         }
         site.powerChanged(this);
     }

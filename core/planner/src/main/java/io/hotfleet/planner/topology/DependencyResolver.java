@@ -49,8 +49,13 @@ final class DependencyResolver {
     }
 
     /// @param unitOf by machine number
-    Dependencies resolve(Names names, Names clusterNames, int[] unitOf) {
-        if (witnesses.isEmpty() && groups.isEmpty() && orders.isEmpty() && controllers.size() < 2) {
+    /// @param claimed see [ClaimResolver#undeclaredNodes]
+    Dependencies resolve(Names names, Names clusterNames, int[] unitOf, Map<String, List<Place>> claimed) {
+        if (claimed.isEmpty()
+                && witnesses.isEmpty()
+                && groups.isEmpty()
+                && orders.isEmpty()
+                && controllers.size() < 2) {
             return Dependencies.NONE;
         }
         Map<String, List<Place>> places = places(names, unitOf);
@@ -83,6 +88,7 @@ final class DependencyResolver {
         }
         orders.forEach(order -> builder.order(order.first(), order.then()));
         builder.controllers(controllers);
+        claimed.forEach(builder::claimedCluster);
         return builder.build();
     }
 

@@ -4,8 +4,10 @@ import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.planner.cluster.ClusterLayout.Witness;
 import io.hotfleet.planner.cluster.ClusterState;
 import io.hotfleet.planner.cluster.Quorum;
+import io.hotfleet.planner.machine.Member;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,13 @@ public record RegisteredCluster(
         List<String> all =
                 Stream.concat(nodes.stream(), Stream.of(node)).sorted().toList();
         return with(all, state.entered(all, position(node), minute));
+    }
+
+    /// For a node that was down when it joined.
+    public RegisteredCluster missing(RegisteredMachine node, long minute) {
+        Member member =
+                new Member(node.number(), node.name(), node.product(), Set.of(), position(node.name()), 0, null);
+        return with(nodes, state.silent(member, false, minute));
     }
 
     public RegisteredCluster leftBy(String node, long minute) {

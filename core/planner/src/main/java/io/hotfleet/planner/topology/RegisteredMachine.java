@@ -22,13 +22,15 @@ public record RegisteredMachine(
         String reportedRoles,
         @Nullable String window,
         @Nullable String source,
-        long unknownSince) {
+        long unknownSince,
+        MachineClaim claim) {
     public List<String> roleList() {
         return roles.isEmpty() ? List.of() : List.of(roles.split(","));
     }
 
     public RegisteredMachine with(String roles, @Nullable String window, @Nullable String source) {
-        return new RegisteredMachine(number, unit, name, product, roles, reportedRoles, window, source, unknownSince);
+        return new RegisteredMachine(
+                number, unit, name, product, roles, reportedRoles, window, source, unknownSince, claim);
     }
 
     public RegisteredMachine reporting(List<String> all) {
@@ -37,11 +39,26 @@ public record RegisteredMachine(
                 .filter(role -> !roleList().contains(role))
                 .sorted()
                 .toList());
-        return new RegisteredMachine(number, unit, name, product, roles, further, window, source, unknownSince);
+        return new RegisteredMachine(number, unit, name, product, roles, further, window, source, unknownSince, claim);
     }
 
     public RegisteredMachine with(Registration.Start start) {
         return new RegisteredMachine(
-                number, unit, name, product, roles, reportedRoles, window, source, start.unknownSince());
+                number, unit, name, product, roles, reportedRoles, window, source, start.unknownSince(), claim);
+    }
+
+    public RegisteredMachine with(MachineClaim now) {
+        return new RegisteredMachine(
+                number, unit, name, product, roles, reportedRoles, window, source, unknownSince, now);
+    }
+
+    public RegisteredMachine movedTo(int nowUnit, @Nullable String nowWindow) {
+        return new RegisteredMachine(
+                number, nowUnit, name, product, roles, reportedRoles, nowWindow, source, unknownSince, claim);
+    }
+
+    public RegisteredMachine running(String nowProduct) {
+        return new RegisteredMachine(
+                number, unit, name, nowProduct, roles, reportedRoles, window, source, unknownSince, claim);
     }
 }

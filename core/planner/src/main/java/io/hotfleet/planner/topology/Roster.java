@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -36,6 +37,15 @@ public final class Roster {
         }
     }
 
+    /// A machine that gets another unit or product, and keeps its number.
+    ///
+    /// @param node turns its state into the one afterwards
+    public record Conversion(RegisteredMachine before, RegisteredMachine after, UnaryOperator<Node> node) {
+        public boolean changesUnit() {
+            return before.unit() != after.unit();
+        }
+    }
+
     /// Changes that are stored together.
     public static final class Edit {
         /// Each with the fingerprint of its request.
@@ -44,6 +54,10 @@ public final class Roster {
         public final Map<String, RegisteredCluster> changedClusters = new LinkedHashMap<>();
         public final List<Arrival> newMachines = new ArrayList<>();
         public final List<RegisteredMachine> changedMachines = new ArrayList<>();
+
+        /// Their machines are also among the changed ones.
+        public final List<Conversion> conversions = new ArrayList<>();
+
         public final List<MachineGroup> groups = new ArrayList<>();
         public final List<String> removedGroups = new ArrayList<>();
         public final List<String> removedClusters = new ArrayList<>();
@@ -76,6 +90,7 @@ public final class Roster {
         for (RegisteredMachine machine : machines.values()) {
             builder.machine(machine.number(), machine.name(), machine.unit(), machine.product(), machine.roles());
             builder.reportedRoles(machine.number(), machine.reportedRoles());
+            builder.claim(machine.number(), machine.claim());
             builder.window(machine.unit(), machine.window());
             builder.source(machine.number(), machine.source());
             if (machine.unknownSince() < Minutes.NEVER) {

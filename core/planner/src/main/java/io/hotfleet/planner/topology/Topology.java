@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
@@ -63,7 +64,13 @@ public final class Topology {
     /// By number; 0 is nobody's.
     ///
     /// @param kindOf places in `kinds`
-    record Machines(Names names, int[] unitOf, int[] kindOf, List<Kind> kinds, boolean predatesReportedRoles) {
+    record Machines(
+            Names names,
+            int[] unitOf,
+            int[] kindOf,
+            List<Kind> kinds,
+            boolean predatesReportedRoles,
+            SortedMap<Integer, MachineClaim> claims) {
         boolean has(int number) {
             return names.has(number);
         }
@@ -203,6 +210,11 @@ public final class Topology {
 
     public Dependencies dependencies() {
         return dependencies;
+    }
+
+    /// By machine, the claims that no operator has recorded or dismissed.
+    public SortedMap<Integer, MachineClaim> claims() {
+        return machines.claims();
     }
 
     public Stream<Unit> units() {

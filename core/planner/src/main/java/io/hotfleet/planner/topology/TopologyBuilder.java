@@ -42,6 +42,7 @@ public final class TopologyBuilder {
     private final Map<String, Set<String>> roleSets = new HashMap<>();
     private final Map<Integer, Integer> keptRings = new HashMap<>();
     private final DependencyResolver dependencies = new DependencyResolver();
+    private final ClaimResolver claims = new ClaimResolver();
     private boolean predatesReportedRoles;
 
     /// @param machinesMax the greatest number of a machine, and `unitsMax` of a unit, if known; the tables grow beyond
@@ -82,6 +83,11 @@ public final class TopologyBuilder {
                     kind.source(),
                     kind.unknownSince()));
         }
+    }
+
+    /// Before the clusters.
+    public void claim(int number, MachineClaim claim) {
+        claims.claim(number, claim);
     }
 
     public void predatesReportedRoles(boolean predates) {
@@ -136,6 +142,7 @@ public final class TopologyBuilder {
     /// @param typesAndCounts as `generic:2`
     public void cluster(int unit, String name, String[] nodes, String[] typesAndCounts) {
         clusterNames.add(unit, name);
+        claims.cluster(name, nodes, names);
         if (nodes.length == 0) {
             return;
         }
@@ -174,7 +181,10 @@ public final class TopologyBuilder {
     }
 
     public Topology build(int revision, Policy policy, long seed) {
-        Machines machines = new Machines(names, unitOf, kindOf, List.copyOf(kinds), predatesReportedRoles);
+        Machines machines = new Machines(
+                names, unitOf, kindOf, List.copyOf(kinds), predatesReportedRoles, claims.open(machine -> kinds.get(
+                                kindOf[machine])
+                        .product()));
         int[] starts = starts();
         Units units = new Units(
                 clusterNames,
@@ -211,7 +221,7 @@ public final class TopologyBuilder {
                 revision,
                 machines,
                 units,
-                dependencies.resolve(names, clusterNames, unitOf),
+                dependencies.resolve(names, clusterNames, unitOf, claims.undeclaredNodes(unitOf)),
                 policy.windowsOfRings(),
                 IntStream.range(0, policy.rings().size())
                         .mapToObj(ring -> ExtraWindows.ofRing(policy, ring))

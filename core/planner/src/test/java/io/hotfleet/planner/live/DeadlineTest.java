@@ -14,6 +14,7 @@ import io.hotfleet.domain.fleet.LateMachines;
 import io.hotfleet.domain.fleet.LateMachines.LateCause;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.UpdatePlan;
+import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.ahead.PlanScope;
 import io.hotfleet.planner.ahead.RunAhead;
 import io.hotfleet.planner.machine.OtherOffer;
@@ -51,7 +52,7 @@ class DeadlineTest extends FleetStory {
                         tuple(List.of("frozen"), LateCause.HELD, "2025-02-17T12:02:00Z"));
 
         fleet.lift("freeze");
-        steer(FEBRUARY).expedite(60, 0);
+        steer(FEBRUARY).expedite(new Urgency(60, 0, false));
         assertThat(plan().late()).isEmpty();
     }
 

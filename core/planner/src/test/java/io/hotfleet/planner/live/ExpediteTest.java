@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.planner.action.Urgency;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -38,12 +39,13 @@ class ExpediteTest extends FleetStory {
         cluster("b", 2);
         assertThat(work()).isEmpty();
 
-        steer(FEBRUARY).expedite(30, 0);
+        steer(FEBRUARY).expedite(new Urgency(30, 0, false));
         for (String machine : Stream.concat(ring(0).stream(), ring(1).stream()).toList()) {
             assertThat(work()).containsExactly(machine + " " + HOTPATCH);
             settle(Duration.ofMinutes(30));
         }
-        assertThatThrownBy(() -> steer(FEBRUARY).expedite(0, 0)).hasMessageContaining("FINISHED");
+        assertThatThrownBy(() -> steer(FEBRUARY).expedite(new Urgency(0, 0, false)))
+                .hasMessageContaining("FINISHED");
     }
 
     @Test
@@ -54,10 +56,10 @@ class ExpediteTest extends FleetStory {
         servers("held", 1);
         hold("held-1");
         settle();
-        steer(JANUARY).expedite(0, 0);
+        steer(JANUARY).expedite(new Urgency(0, 0, false));
         assertThat(work()).isEmpty();
 
-        steer(JANUARY).expedite(0, 30);
+        steer(JANUARY).expedite(new Urgency(0, 30, false));
         settle();
         assertThat(open()).containsExactly("c-1 " + BASELINE + " restart");
 
@@ -70,7 +72,7 @@ class ExpediteTest extends FleetStory {
         create();
         servers("s", 1);
         settle();
-        steer(FEBRUARY).expedite(0, 0);
+        steer(FEBRUARY).expedite(new Urgency(0, 0, false));
         settle();
         assertThat(open()).hasSize(1);
 
@@ -87,7 +89,7 @@ class ExpediteTest extends FleetStory {
         servers("s", 1);
         settle(Duration.ofHours(12));
 
-        steer(FEBRUARY + "-" + FIX).expedite(0, 0);
+        steer(FEBRUARY + "-" + FIX).expedite(new Urgency(0, 0, false));
 
         assertThat(work()).containsExactly("s-1 " + FIX);
     }
@@ -97,12 +99,12 @@ class ExpediteTest extends FleetStory {
         create();
         servers("s", 1);
         settle();
-        steer(FEBRUARY).expedite(0, 1_440);
+        steer(FEBRUARY).expedite(new Urgency(0, 1_440, false));
         assertThat(work()).hasSize(1);
 
         servers("later", 1);
         assertThat(work()).isEmpty();
-        steer(FEBRUARY).expedite(0, 1_440);
+        steer(FEBRUARY).expedite(new Urgency(0, 1_440, false));
         steer(FEBRUARY).undo();
         assertThat(work()).isEmpty();
     }
@@ -114,7 +116,7 @@ class ExpediteTest extends FleetStory {
         work();
         switchOff(ring(0).getFirst());
 
-        steer(FEBRUARY).expedite(0, 0);
+        steer(FEBRUARY).expedite(new Urgency(0, 0, false));
 
         assertThat(work()).isEmpty();
         assertThat(status(FEBRUARY)).isEqualTo("HELD UNHEALTHY");

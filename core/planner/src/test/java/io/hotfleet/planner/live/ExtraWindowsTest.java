@@ -7,6 +7,7 @@ import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.PolicySetting;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -98,5 +99,25 @@ class ExtraWindowsTest extends FleetStory {
         settle();
 
         assertThat(work()).containsExactly("s-1 " + HOTPATCH);
+    }
+
+    @Test
+    void aRestartCostsLaterBatchesNoHotpatchEveningButRestartsKeepTheirBatches() {
+        window = MaintenanceWindow.parse("saturday 22:00 6 UTC");
+        create(
+                "'hotpatchSchedule': 'mon-fri 18:00-23:00 UTC'",
+                "'rings': [{'name': 'broad', 'sharePercent': 100, 'batchPercent': 25, 'batchSoakMinutes': 30}]");
+        servers("s", 4);
+        List<String> byBatch = names("s", 4).stream()
+                .sorted(Comparator.comparingInt(name -> fleet.model().topology().batchOf(number(name))))
+                .toList();
+        notEligible(byBatch.get(0));
+        notEligible(byBatch.get(2));
+
+        workWithout(Duration.ofHours(11), unused -> {});
+
+        assertThat(byBatch).map(name -> node(name).kb()).containsExactly(BASELINE, HOTPATCH, BASELINE, HOTPATCH);
+        settle(Duration.ofHours(71));
+        assertThat(work()).containsExactly(byBatch.getFirst() + " " + CUMULATIVE + " restart");
     }
 }

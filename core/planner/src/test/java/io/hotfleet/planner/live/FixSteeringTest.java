@@ -17,6 +17,8 @@ import io.hotfleet.planner.action.FixSteering.FixDecision;
 import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.ahead.ChangeTrial;
 import io.hotfleet.planner.ahead.FleetChange;
+import io.hotfleet.planner.machine.NodeReport.Outcome;
+import io.hotfleet.planner.policy.Strategy;
 import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.problem.Problems;
 import java.time.Duration;
@@ -24,6 +26,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// One expedite for a CVE or a month. It is Wednesday noon, and the window opens on Saturday.
@@ -139,6 +142,146 @@ class FixSteeringTest extends FleetStory {
         assertThat(Problems.of(fleet.context())).flatExtracting(Problem::names).containsExactly("old-1");
         settle(Duration.ofMinutes(30));
         assertThat(work()).containsExactlyInAnyOrder("web-1 " + HOTPATCH, "web-2 " + HOTPATCH);
+    }
+
+    @Test
+    void machinesThatHaveTheFixKeepTheirWindowsAndSoaks() {
+        createWithOneBehind("test-2");
+
+        FixDecision decision = fix(CVE).expedite(WITH_RESTARTS);
+
+        assertThat(decision.notes()).isEmpty();
+        assertThat(work()).containsExactly("test-2 " + CUMULATIVE + " restart");
+        settle(Duration.ofHours(82));
+        assertThat(work()).containsExactly("test-1 " + CUMULATIVE + " restart");
+        assertThat(status(FEBRUARY)).isEqualTo("RUNNING SOAK");
+        assertThat(fix(CVE).cancel().rollouts()).containsExactly(FEBRUARY);
+        assertThat(rollout(FEBRUARY).rings().expedites()).isNull();
+    }
+
+    @Test
+    void aMachineThatLacksTheFixGetsOnePilotAndWaitsForNobodyElse() {
+        createWithOneBehind("web-2");
+
+        FixDecision decision = fix(CVE).expedite(new Urgency(30, 1_440, false));
+
+        assertThat(words(decision.notes()))
+                .singleElement()
+                .asString()
+                .contains("has the fix")
+                .endsWith(": test-1");
+        assertThat(work()).containsExactly("test-1 " + CUMULATIVE + " restart");
+        settle(Duration.ofMinutes(30));
+        assertThat(work()).containsExactly("web-2 " + CUMULATIVE + " restart");
+        settle(Duration.ofHours(5));
+        assertThat(work()).isEmpty();
+    }
+
+    @Test
+    void aPilotThatFailsKeepsTheUpdateFromTheMachineThatItIsFor() {
+        createWithOneBehind("web-2");
+        fix(CVE).expedite(WITH_RESTARTS);
+        settle();
+
+        answer("test-1", Outcome.FAILED, "0x80073712");
+
+        assertThat(work()).isEmpty();
+    }
+
+    @Test
+    void aRetiredPilotIsNoTrial() {
+        createWithOneBehind("web-2");
+        fix(CVE).expedite(WITH_RESTARTS);
+
+        fleet.remove(number("test-1"));
+
+        assertThat(work()).isEmpty();
+    }
+
+    @Test
+    void aPilotKeepsItsWindowOnceNobodyLacksTheFix() {
+        createWithOneBehind("web-2");
+        fix(CVE).expedite(WITH_RESTARTS);
+
+        report("web-2", Outcome.RESTARTED, BASELINE, null);
+
+        assertThat(work()).isEmpty();
+    }
+
+    @Test
+    void aWaitThatTheOrderImposesIsNamed() {
+        createWithOneBehind("web-2", "'order': [{'first': ['web-1'], 'then': ['web-2']}]");
+
+        assertThat(words(fix(CVE).expedite(WITH_RESTARTS).notes()).getLast())
+                .contains("web-2 must wait")
+                .endsWith("web-1");
+        assertThat(work()).containsExactly("test-1 " + CUMULATIVE + " restart");
+    }
+
+    @Test
+    void repeatingItWithoutRestartsRevokesThem() {
+        createWithOneBehind("test-2");
+        fix(CVE).expedite(WITH_RESTARTS);
+
+        fix(CVE).expedite(new Urgency(0, 0, false));
+
+        assertThat(work()).isEmpty();
+    }
+
+    @Test
+    void aCancellationEndsOnlyItsOwnExpediteAndNamesTheOthers() {
+        createWithOneBehind("test-2");
+        steer(FEBRUARY).expedite(WITH_RESTARTS);
+
+        FixDecision decision = fix(CVE).cancel();
+
+        assertThat(decision.rollouts()).isEmpty();
+        assertThat(words(decision.notes())).singleElement().asString().startsWith(FEBRUARY + " stays expedited");
+        assertThat(work()).hasSize(4);
+    }
+
+    @Test
+    void twoExpeditesDoNotAddUpToRestartsDuringAFreeze() {
+        strategy = Strategy.CUMULATIVE;
+        create();
+        freeze();
+        servers("s", 1);
+        settle();
+
+        steer(FEBRUARY).expedite(WITH_RESTARTS);
+        fix("2025-02").expedite(new Urgency(0, 0, true));
+
+        assertThat(work()).isEmpty();
+    }
+
+    @Test
+    void machinesWhoseUpdateIsNotInTheCatalogueComeFirstAndStayUnprotected() {
+        create();
+        servers("new", 1);
+        older("old-1", null);
+        releases.removeIf(release -> release.kb().equals(OLDER_UPDATE));
+        list();
+
+        ChangePreview preview = preview(WITH_RESTARTS);
+
+        assertThat(words(preview.risks()).getFirst())
+                .startsWith("1 machine stays unprotected")
+                .endsWith("old-1");
+        assertThat(words(preview.summary()).getFirst()).contains("stays without the fix", "old-1");
+        assertThat(fix("2025-02").expedite(WITH_RESTARTS).machines()).isEqualTo(2);
+    }
+
+    /// January has fixed the CVE on three of four servers, and all need a restart for February.
+    private void createWithOneBehind(String behind, String... more) {
+        strategy = Strategy.CUMULATIVE;
+        String rings =
+                "'rings': [{'name': 'test', 'sharePercent': 0, 'machines': ['test-*'], 'soakMinutes': 1440}, {'name': 'broad', 'sharePercent': 100}]";
+        create(Stream.concat(Stream.of(AUTO, rings), Stream.of(more)).toArray(String[]::new));
+        for (String name : List.of("test-1", "test-2", "web-1", "web-2")) {
+            installed = name.equals(behind) ? OLD : BASELINE;
+            register(null, List.of(name));
+        }
+        list(new FixedCves(PRODUCT, BASELINE, List.of(CVE)));
     }
 
     private FixSteering fix(String name) {

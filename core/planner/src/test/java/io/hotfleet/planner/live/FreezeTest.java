@@ -8,6 +8,7 @@ import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.entitlement.Entitlement;
 import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.problem.Problem;
@@ -77,7 +78,7 @@ class FreezeTest extends FleetStory {
         freezeFor(5);
         settle(Duration.ofDays(1));
 
-        steer(FEBRUARY).expedite(0, 0);
+        steer(FEBRUARY).expedite(new Urgency(0, 0, false));
 
         assertThat(work()).isEmpty();
         assertThat(Problems.of(fleet.context())).extracting(Problem::key).containsExactly("BLOCKED//FREEZE");
@@ -102,16 +103,16 @@ class FreezeTest extends FleetStory {
         notEligible("app-2");
         settle();
 
-        steer(FEBRUARY).expedite(0, 0, true);
+        steer(FEBRUARY).expedite(new Urgency(0, 0, true));
         settle();
         assertThat(slot("app-1", "cau")).isEqualTo("HOLD");
         assertThat(slot("app-1", "agent")).isEqualTo("GRANTED");
         assertThat(work()).containsExactly("app-1 " + HOTPATCH);
         assertThat(rollout(FEBRUARY).waiting().message().toString()).contains("the freeze audit");
 
-        steer(FEBRUARY).expedite(0, 60, false);
+        steer(FEBRUARY).expedite(new Urgency(0, 60, false));
         assertThat(work()).isEmpty();
-        steer(FEBRUARY).expedite(0, 60, true);
+        steer(FEBRUARY).expedite(new Urgency(0, 60, true));
         assertThat(work()).containsExactly("app-2 " + CUMULATIVE + " restart");
     }
 
@@ -126,7 +127,7 @@ class FreezeTest extends FleetStory {
         notEligible(others.getLast());
         settle();
 
-        steer(FEBRUARY).expedite(30, 0, true);
+        steer(FEBRUARY).expedite(new Urgency(30, 0, true));
         assertThat(work()).containsExactly(pilots.getFirst() + " " + HOTPATCH);
         settle(Duration.ofMinutes(30));
         assertThat(work()).containsExactly(others.getFirst() + " " + HOTPATCH);
@@ -145,7 +146,7 @@ class FreezeTest extends FleetStory {
         ring(0).forEach(this::notEligible);
         settle();
 
-        steer(FEBRUARY).expedite(0, 0, true);
+        steer(FEBRUARY).expedite(new Urgency(0, 0, true));
 
         assertThat(work()).isEmpty();
     }
@@ -163,7 +164,7 @@ class FreezeTest extends FleetStory {
         settle();
         switchOff(ring(0).getFirst());
 
-        steer(FEBRUARY).expedite(30, 0, inFreeze);
+        steer(FEBRUARY).expedite(new Urgency(30, 0, inFreeze));
         assertThat(work()).isEmpty();
         IntStream.range(0, 12).forEach(_ -> settle(Duration.ofMinutes(10)));
         assertThat(work()).singleElement().asString().endsWith(HOTPATCH);
@@ -179,7 +180,7 @@ class FreezeTest extends FleetStory {
         settle();
         switchOff("sql-2");
 
-        steer(FEBRUARY).expedite(30, 0, false);
+        steer(FEBRUARY).expedite(new Urgency(30, 0, false));
         settle();
         assertThat(open()).hasSize(1);
         settle(Duration.ofHours(3));
@@ -195,7 +196,7 @@ class FreezeTest extends FleetStory {
         settle();
         fleet.entitle(number(ring(0).getFirst()), new Entitlement(0, Minutes.of(now), true, List.of()));
 
-        steer(FEBRUARY).expedite(0, 0, true);
+        steer(FEBRUARY).expedite(new Urgency(0, 0, true));
         workWithout(Duration.ofHours(2), _ -> {});
 
         assertThat(counts(FEBRUARY).done()).isEqualTo(3);
@@ -208,7 +209,7 @@ class FreezeTest extends FleetStory {
         settle();
         switchOff(ring(0).getFirst());
 
-        steer(FEBRUARY).expedite(30, 0, false);
+        steer(FEBRUARY).expedite(new Urgency(30, 0, false));
         settle();
         settle(Duration.ofDays(1));
 
@@ -223,7 +224,7 @@ class FreezeTest extends FleetStory {
         notEligible(ring(0).getFirst());
         switchOff(ring(0).getLast());
 
-        steer(FEBRUARY).expedite(30, 0, true);
+        steer(FEBRUARY).expedite(new Urgency(30, 0, true));
         assertThat(work()).containsExactly(ring(0).get(1) + " " + HOTPATCH);
         settle(Duration.ofHours(1));
 
@@ -245,7 +246,7 @@ class FreezeTest extends FleetStory {
         notEligible(pilot);
         notEligible(later);
         settle();
-        steer(FEBRUARY).expedite(0, 0, true);
+        steer(FEBRUARY).expedite(new Urgency(0, 0, true));
         assertThat(work()).hasSize(2).allMatch(command -> command.endsWith(HOTPATCH));
 
         assertThat(refusal(later)).contains("the freeze audit");
@@ -268,7 +269,7 @@ class FreezeTest extends FleetStory {
                         List.of(new Freeze("audit", DAY.plusDays(8), DAY.plusDays(12), null, null))));
         servers("app", 1);
         settle();
-        steer(FEBRUARY).expedite(0, 0, true);
+        steer(FEBRUARY).expedite(new Urgency(0, 0, true));
 
         settle(Duration.ofDays(10));
 
@@ -281,7 +282,7 @@ class FreezeTest extends FleetStory {
         servers("app", 2);
         notEligible("app-2");
         settle();
-        steer(FEBRUARY).expedite(0, 600, true);
+        steer(FEBRUARY).expedite(new Urgency(0, 600, true));
         settle();
         assertThat(open()).hasSize(2);
 
@@ -290,7 +291,7 @@ class FreezeTest extends FleetStory {
 
         assertThat(open()).isEmpty();
         assertThat(Problems.of(fleet.context())).extracting(Problem::key).containsExactly("BLOCKED//FREEZE");
-        steer(FEBRUARY).expedite(0, 600, true);
+        steer(FEBRUARY).expedite(new Urgency(0, 600, true));
         assertThat(work()).hasSize(2);
     }
 
@@ -299,7 +300,7 @@ class FreezeTest extends FleetStory {
         frozen();
         servers("app", 1);
         settle();
-        steer(FEBRUARY).expedite(0, 0, true);
+        steer(FEBRUARY).expedite(new Urgency(0, 0, true));
         work();
         servers("new", 1);
         steer(FEBRUARY).undo(null, true);
@@ -318,7 +319,7 @@ class FreezeTest extends FleetStory {
         frozen();
         servers("app", 1);
         settle();
-        steer(FEBRUARY).expedite(0, 0, true);
+        steer(FEBRUARY).expedite(new Urgency(0, 0, true));
 
         fleet.setPolicy(policy().with(
                         PolicySetting.FREEZES,
@@ -332,12 +333,12 @@ class FreezeTest extends FleetStory {
         frozen();
         servers("app", 1);
         settle();
-        steer(FEBRUARY).expedite(0, 0, true);
+        steer(FEBRUARY).expedite(new Urgency(0, 0, true));
         work();
         release("2025-02-12", Release.Kind.OUT_OF_BAND, FIX);
         settle(Duration.ofDays(1));
         assertThat(work()).isEmpty();
-        steer(FEBRUARY + "-" + FIX).expedite(0, 0, true);
+        steer(FEBRUARY + "-" + FIX).expedite(new Urgency(0, 0, true));
         assertThat(work()).containsExactly("app-1 " + FIX);
         steer(FEBRUARY + "-" + FIX).undo();
         assertThat(work()).isEmpty();

@@ -7,6 +7,8 @@ import io.hotfleet.planner.action.AgentModes;
 import io.hotfleet.planner.action.Restore;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
+import io.hotfleet.planner.policy.Blocks;
+import io.hotfleet.planner.policy.Strategy;
 import io.hotfleet.planner.rollout.Findings;
 import io.hotfleet.planner.rollout.RolloutId;
 import io.hotfleet.planner.topology.ClusterSpec;
@@ -422,5 +424,33 @@ class LastingEvidenceTest extends FleetStory {
         work();
         settle(SOAK);
         work();
+    }
+
+    @Test
+    void skippingASuspectUpdateDoesNotReleaseTheNextOne() {
+        strategy = Strategy.CUMULATIVE;
+        inJanuary();
+        create(
+                AUTO,
+                "'rings': [{'name': 'test', 'sharePercent': 0, 'machines': ['test-1'], 'soakMinutes': 120}, {'name': 'broad', 'sharePercent': 100}]");
+        servers("test", 1);
+        servers("web", 1);
+        work();
+        fleet.block(BASELINE, new Blocks.Block("operator", "it breaks the application"));
+        settle(Duration.ofDays(28));
+        work();
+        settle(SOAK);
+
+        steer(FEBRUARY).skip(List.of("web-1"));
+        settle();
+        releaseMarch();
+        settle(Duration.ofDays(28));
+        work();
+        settle(SOAK);
+
+        assertThat(work()).isEmpty();
+        assertThat(status(MARCH)).isEqualTo("HELD SUSPECTED_UPDATE");
+        steer(MARCH).resume();
+        assertThat(work()).containsExactly("web-1 " + MARCH_CUMULATIVE + " restart");
     }
 }

@@ -9,6 +9,7 @@ import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.AgentModes;
+import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.ahead.PlanScope;
 import io.hotfleet.planner.ahead.RunAhead;
 import io.hotfleet.planner.entitlement.Entitlement;
@@ -280,7 +281,7 @@ class OtherUpdatesTest extends FleetStory {
         start(2, INSTALL, RINGS);
         work();
 
-        steer(FEBRUARY).expedite(10, 0);
+        steer(FEBRUARY).expedite(new Urgency(10, 0, false));
         assertThat(work()).isEmpty();
         settle(Duration.ofMinutes(10));
 
@@ -292,7 +293,7 @@ class OtherUpdatesTest extends FleetStory {
         window = SUNDAY;
         start(1, INSTALL);
 
-        steer(FEBRUARY).expedite(0, 600);
+        steer(FEBRUARY).expedite(new Urgency(0, 600, false));
 
         assertThat(work()).containsExactly("s-1 " + HOTPATCH);
     }
@@ -309,7 +310,7 @@ class OtherUpdatesTest extends FleetStory {
         settle();
         submit("now", RequestAction.UPDATE, "s-1");
 
-        steer(JANUARY).expedite(0, 60, true);
+        steer(JANUARY).expedite(new Urgency(0, 60, true));
 
         assertThat(work()).containsExactly("s-1 " + BASELINE + " restart");
     }
@@ -372,7 +373,7 @@ class OtherUpdatesTest extends FleetStory {
         settle();
         submit("r", RequestAction.UPDATE, "s-1");
 
-        steer(JANUARY).expedite(0, 120, true);
+        steer(JANUARY).expedite(new Urgency(0, 120, true));
         settle();
 
         assertThat(open()).containsExactly("s-1 " + BASELINE + " restart");

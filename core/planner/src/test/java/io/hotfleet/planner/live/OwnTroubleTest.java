@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.AgentModes;
+import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
@@ -53,7 +54,7 @@ class OwnTroubleTest extends FleetStory {
         window = MaintenanceWindow.parse("saturday 22:00 6 UTC");
         String first = batches();
         notEligible(first);
-        steer(FEBRUARY).expedite(60, 0);
+        steer(FEBRUARY).expedite(new Urgency(60, 0, false));
         workWithout(SOAK, machine -> {});
         assertThat(counts(FEBRUARY).done()).isEqualTo(3);
         assertThat(node(first).kb()).isEqualTo(BASELINE);

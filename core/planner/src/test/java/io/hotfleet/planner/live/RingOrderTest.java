@@ -6,6 +6,7 @@ import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.planner.action.Holds;
+import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.policy.Blocks;
 import java.time.Duration;
@@ -43,7 +44,7 @@ class RingOrderTest extends FleetStory {
             case "blocked" -> fleet.block(OLDER_UPDATE, new Blocks.Block("operator", "bad"));
             case "down" -> switchOff("dns-1");
             case "held" -> hold("dns-1");
-            case "expedited" -> steer(FEBRUARY).expedite(0, 0);
+            case "expedited" -> steer(FEBRUARY).expedite(new Urgency(0, 0, false));
             default ->
                 fleet.setPolicy(policy(SIDES)
                         .with(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.machine.OtherOffer;
 import io.hotfleet.planner.machine.RequestAction;
@@ -70,7 +71,7 @@ class WakeUpTest extends FleetStory {
         release("2025-02-12", Release.Kind.OUT_OF_BAND, FIX);
         fleet.approve(new RolloutId(FEBRUARY));
         settle(Duration.ofDays(1));
-        steer(FIX_ROLLOUT).expedite(0, 0);
+        steer(FIX_ROLLOUT).expedite(new Urgency(0, 0, false));
         assertThat(work()).isEmpty();
 
         fleet.approve(new RolloutId(FIX_ROLLOUT));
@@ -88,7 +89,7 @@ class WakeUpTest extends FleetStory {
         settle(Duration.ofDays(28));
         fleet.approve(new RolloutId(FEBRUARY));
         fleet.approve(new RolloutId(MARCH));
-        steer(FEBRUARY).expedite(0, 0);
+        steer(FEBRUARY).expedite(new Urgency(0, 0, false));
         assertThat(work()).isEmpty();
 
         fleet.revokeApproval(new RolloutId(MARCH));
@@ -157,7 +158,7 @@ class WakeUpTest extends FleetStory {
         cluster("c", 2);
         release("2025-01-15", Release.Kind.OUT_OF_BAND, FIX, 30_150);
         settle(Duration.ofDays(1));
-        steer(JANUARY).expedite(0, 0);
+        steer(JANUARY).expedite(new Urgency(0, 0, false));
     }
 
     private List<String> pilotsByBatch(String... settings) {

@@ -10,6 +10,7 @@ import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.action.MachineRequests;
 import io.hotfleet.planner.action.MonthSteering;
 import io.hotfleet.planner.action.Steering;
+import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
@@ -180,7 +181,7 @@ class ActionModelTest {
             case APPROVE -> fleet.approve(new RolloutId(rollout));
             case PAUSE -> steering.pause();
             case ABORT -> steering.abort();
-            case EXPEDITE -> steering.expedite(0, 0);
+            case EXPEDITE -> steering.expedite(new Urgency(0, 0, false));
             case CANCEL_EXPEDITE -> steering.cancelExpedite();
             case DISMISS -> steering.dismiss(action.names().get("finding"));
             case ACCEPT -> steering.accept(List.of());

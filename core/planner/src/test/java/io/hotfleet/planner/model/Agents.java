@@ -297,6 +297,11 @@ record Agents(World world, Oracle oracle) {
         send(machine, null, Outcome.ONLINE, machine.has.kb, "present");
     }
 
+    void setOutsideCluster(Machine machine, boolean outside) {
+        machine.outsideCluster = outside;
+        send(machine, null, Outcome.PROGRESS, null, outside ? "reporting; outside its cluster" : "reporting");
+    }
+
     void switchOff(Machine machine, boolean signsOff) {
         world.log(machine, "is switched off");
         machine.off = true;

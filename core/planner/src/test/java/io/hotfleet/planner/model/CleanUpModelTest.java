@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /// Cleaning up after a bad update must not let its fault reach more machines. Each seed's fleet gets a fault that all
 /// later updates have too. From the first stop, its history runs twice: the operator either does nothing, or undoes,
-/// blocks or retires. The comparison knows none of the engine's rules about suspicion.
+/// blocks, skips or retires. The comparison knows none of the engine's rules about suspicion.
 ///
 /// `-Dseed=17` runs one seed, and `-Dseeds=2000` the first 2,000.
 @Tag("seeds")
@@ -40,7 +40,9 @@ class CleanUpModelTest {
     private enum CleanUp {
         UNDO,
         BLOCK,
-        RETIRE
+        RETIRE,
+        /// Skips the machines beyond the pilots in every rollout that is suspected, also in the following months.
+        SKIP
     }
 
     /// @param exposed the pilots and the machines that had the fault when the rollout stopped
@@ -98,7 +100,7 @@ class CleanUpModelTest {
             }
             Set<String> exposed = names(world, machine -> world.isPilot(machine) || hasHadFault(machine));
             steps.forEach(step -> cleanUp(simulation, step, stopped.key().id().value()));
-            liveOn(simulation, dice);
+            liveOn(simulation, dice, steps.contains(CleanUp.SKIP));
             // Only the automatic gate promises anything for other products.
             Predicate<Machine> concerned = machine -> world.policy.hasAutoGate()
                     || machine.has.product.equals(stopped.key().product());
@@ -129,6 +131,7 @@ class CleanUpModelTest {
                         .current()
                         .filter(update -> update.skippedAs.equals(rollout) && !world.blocked.contains(update))
                         .forEach(simulation.operator::block);
+            case SKIP -> skipSuspected(simulation);
             case RETIRE ->
                 new ArrayList<>(world.machines)
                         .stream()
@@ -139,8 +142,22 @@ class CleanUpModelTest {
         simulation.round();
     }
 
+    private static void skipSuspected(Simulation simulation) {
+        World world = simulation.world;
+        for (Rollout rollout : world.rollouts()) {
+            List<Machine> waiting = world.machines.stream()
+                    .filter(one -> !world.isPilot(one)
+                            && one.has.product.equals(rollout.key().product())
+                            && one.has.appears < rollout.appeared())
+                    .toList();
+            if (rollout.clearance().suspicion() != null && !waiting.isEmpty()) {
+                simulation.operator.steer(rollout.key().id().value(), Action.SKIP, waiting);
+            }
+        }
+    }
+
     /// Two further months, in which the operator approves everything and resumes nothing.
-    private static void liveOn(Simulation simulation, Dice dice) {
+    private static void liveOn(Simulation simulation, Dice dice, boolean skips) {
         for (int month = 0; month < 3; month++) {
             if (month > 0) {
                 simulation.passUntil(simulation.world.vendor.nextPatchTuesday() + 30);
@@ -150,6 +167,9 @@ class CleanUpModelTest {
                 simulation.operator.importReleases();
                 simulation.round();
                 simulation.operator.approveAll();
+                if (skips) {
+                    skipSuspected(simulation);
+                }
                 simulation.hurry();
                 for (int step = 0; step < STEPS_A_MONTH / 2; step++) {
                     simulation.step();

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -89,7 +90,8 @@ record Declarations(Simulation simulation, Dice dice) {
                 Map.of(),
                 false,
                 prune,
-                true);
+                true,
+                Set.of());
         List<Change> changes = apply(table, added).changes();
         List<String> moved = changes.stream()
                 .filter(change -> "ring".equals(change.field()))
@@ -107,6 +109,14 @@ record Declarations(Simulation simulation, Dice dice) {
                     "a table changes only what it states",
                     change);
         }
+    }
+
+    /// The world as it is. Returns false if the fleet refuses because a machine is busy.
+    boolean applyWorld() {
+        World world = simulation.world;
+        return world.fleet
+                .apply(fleetFile(world.policy, world.machines, world.groups, true))
+                .isPresent();
     }
 
     /// A slot that has expired may be gone.
@@ -166,7 +176,8 @@ record Declarations(Simulation simulation, Dice dice) {
                 Map.of(),
                 false,
                 prune,
-                false);
+                false,
+                Set.of());
     }
 
     private static Map<StatedCluster, String> clusters(

@@ -3,6 +3,7 @@ package io.hotfleet.planner.model;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.planner.action.Steering;
+import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Reason;
 import io.hotfleet.planner.ring.Expedite;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Which rollouts operators have expedited, and the rules that follow from that and from `hotpatchWindow`.
@@ -50,7 +52,7 @@ final class Expedites {
     }
 
     void expedite(String rollout, int soak, int restarts, boolean passes) {
-        if (steer(rollout, steering -> steering.expedite(soak, restarts, passes))) {
+        if (steer(rollout, steering -> steering.expedite(new Urgency(soak, restarts, passes)))) {
             exceptions.remove(rollout);
             if (passes) {
                 world.log("pass freezes with", rollout);
@@ -59,8 +61,17 @@ final class Expedites {
             }
             world.log("expedite", rollout, "with a soak of", soak, "and restarts for", restarts, "minutes");
             restartsUntil.put(rollout, world.now + restarts);
-            shortestSoak.merge(rollout, soak, Math::min);
+            shorten(rollout, soak);
         }
+    }
+
+    void shorten(String rollout, int soak) {
+        shortestSoak.merge(rollout, soak, Math::min);
+    }
+
+    private Stream<FixExpedites.Grant> ofFixes(Command command) {
+        return world.fixes.covering(
+                world.machine(command.machine()), rollouts(command).toList());
     }
 
     void cancel(String rollout) {
@@ -72,6 +83,7 @@ final class Expedites {
 
     void ended(String rollout) {
         restartsUntil.remove(rollout);
+        world.fixes.ended(rollout);
         exceptions.remove(rollout);
     }
 
@@ -102,6 +114,10 @@ final class Expedites {
                         : !command.restart() && world.vendor.find(command.kb()).appears <= undone.appears);
         return command.others().isEmpty()
                 && (ofUndo
+                        || ofFixes(command)
+                                .anyMatch(grant -> grant.consent() != null
+                                        && grant.consent().covers(freeze)
+                                        && (!command.restart() || world.now < grant.restartsUntil()))
                         || rollouts(command)
                                 .filter(excepted)
                                 .anyMatch(id -> !command.restart() || world.now < restartsUntil.get(id)));
@@ -182,6 +198,7 @@ final class Expedites {
         }
         boolean hotpatch = !command.restart() && command.contents() == Command.Contents.HOTPATCH;
         return (hotpatch && world.policy.hotpatchWindow() == Policy.HotpatchWindow.IGNORE)
+                || ofFixes(command).anyMatch(grant -> hotpatch || world.now < grant.restartsUntil())
                 || rollouts(command)
                         .map(restartsUntil::get)
                         .anyMatch(until -> until != null && (hotpatch || world.now < until));
@@ -192,7 +209,10 @@ final class Expedites {
     }
 
     int clusterSoak(Command command) {
-        int usual = world.policy.clusterSoakMinutes();
+        IntStream ofFixes = command.isForOthers()
+                ? world.fixes.soaks(world.machine(command.machine()).has.rollout)
+                : ofFixes(command).mapToInt(FixExpedites.Grant::soak);
+        int usual = ofFixes.reduce(world.policy.clusterSoakMinutes(), Math::min);
         return (command.isForOthers() ? Stream.of(world.machine(command.machine()).has.rollout) : rollouts(command))
                 .filter(restartsUntil::containsKey)
                 .mapToInt(id -> soak(id, usual))

@@ -10,6 +10,7 @@ import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.registry.FleetDeclaration;
+import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.rollout.Remark;
@@ -63,13 +64,13 @@ public interface FleetUnderTest {
     /// Machines are numbered from 1, in order of registration.
     void register(MachineSpec machine);
 
-    void reportRoles(int machine, List<String> roles);
+    void reportFacts(int machine, Membership.Reported facts);
 
     void remove(int machine);
 
     void setPolicy(Policy policy);
 
-    /// Empty if it is refused because a pruned machine is busy.
+    /// Empty if it is refused because a machine is busy.
     Optional<DeclarationResult> apply(FleetDeclaration declaration);
 
     /// The service notices that its present state is that of a backup.

@@ -17,6 +17,9 @@ public final class History {
     private static final int UNDONE_BY_KB_ONE_IN = 11;
     private static final int EMERGENCY_ONE_IN = 13;
 
+    private static final int BY_CVE_ONE_IN = 5;
+    private static final int CHANGING_FACTS_ONE_IN = 7;
+
     private final long seed;
     private final List<Event> events;
 
@@ -89,6 +92,12 @@ public final class History {
                 }
                 if (seed % REINSTALLED_ONE_IN == 0) {
                     simulation.world.installers.happen(simulation.agents, new Dice(event.seed() + 4));
+                }
+                if (seed % BY_CVE_ONE_IN == 2) {
+                    simulation.world.fixes.happen(new Dice(event.seed() + 6));
+                }
+                if (seed % CHANGING_FACTS_ONE_IN == 3) {
+                    new ChangingFacts(simulation, simulation.world, new Dice(event.seed() + 7)).happen();
                 }
                 Dice undo = new Dice(event.seed() + 2);
                 if (seed % UNDONE_BY_KB_ONE_IN == 3 && undo.oneIn(8)) {

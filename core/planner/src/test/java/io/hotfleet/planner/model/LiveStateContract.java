@@ -21,6 +21,8 @@ import io.hotfleet.planner.restart.RestartFence;
 import io.hotfleet.planner.restart.RestartSlot;
 import io.hotfleet.planner.restart.Restraints;
 import io.hotfleet.planner.ring.Expedite;
+import io.hotfleet.planner.ring.ExpediteGrant;
+import io.hotfleet.planner.ring.FixScope;
 import io.hotfleet.planner.rollout.Incident;
 import io.hotfleet.planner.rollout.RingState;
 import io.hotfleet.planner.rollout.Rollout;
@@ -38,6 +40,7 @@ import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -329,7 +332,23 @@ public abstract class LiveStateContract {
         Rollout written = fleet.with(in -> in.state().rollouts().all().get().getFirst())
                 .with(new RolloutState.Stopped(WaitText.RETRY_DUE.of(Instant.EPOCH)), now + 1)
                 .accepting(new int[] {2, 1})
-                .with(RingState.first(now).with(new Expedite(0, now + 30, now + 60, 1)))
+                .with(RingState.first(now)
+                        .withHotpatchBatches(3, now)
+                        .with(new Expedite(
+                                List.of(
+                                        new ExpediteGrant(null, 0, now + 30, now + 60, null),
+                                        new ExpediteGrant(
+                                                "CVE-2099-0001",
+                                                5,
+                                                0,
+                                                0,
+                                                new FixScope(
+                                                        Map.of(now - 9L, BitSet.valueOf(new long[] {12})),
+                                                        BitSet.valueOf(new long[] {2}),
+                                                        BitSet.valueOf(new long[] {6}),
+                                                        new BitSet(),
+                                                        now + 5))),
+                                1)))
                 .waitingFor(Waiting.until(WaitCode.SOAK, WaitText.RETRY_DUE.of(Instant.EPOCH), now + 9));
         List<Incident> incidents = IntStream.rangeClosed(1, 22)
                 .mapToObj(seq -> new Incident(3, seq, now, Incident.Kind.FAILED, baseline.kb, null))

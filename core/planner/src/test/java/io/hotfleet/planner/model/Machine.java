@@ -66,7 +66,12 @@ final class Machine {
     final String name;
 
     /// Null for a stand-alone machine.
-    final ClusterSpec cluster;
+    ClusterSpec cluster;
+
+    /// The cluster that its agent names; or null.
+    String claim;
+
+    boolean outsideCluster;
 
     MaintenanceWindow window;
     Agent agent;

@@ -15,6 +15,7 @@ import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.registry.FleetDeclaration;
 import io.hotfleet.planner.registry.FleetDifference;
+import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.rollout.RolloutId;
@@ -79,8 +80,8 @@ public final class MemoryFleetUnderTest implements FleetUnderTest {
     }
 
     @Override
-    public void reportRoles(int machine, List<String> roles) {
-        fleet.reportRoles(machine, roles);
+    public void reportFacts(int machine, Membership.Reported facts) {
+        fleet.reportFacts(machine, facts);
     }
 
     @Override

@@ -233,7 +233,7 @@ final class Oracle {
     }
 
     private void checkRingOrder(Machine machine, Update update) {
-        if (world.everFinished.contains(update.rollout)) {
+        if (world.everFinished.contains(update.rollout) || world.fixes.checkAhead(machine, update)) {
             return;
         }
         if (world.policy.hasAutoGate()) {
@@ -355,6 +355,7 @@ final class Oracle {
                     "no restart beside a machine that was never seen",
                     machine,
                     partner);
+            check(!partner.outsideCluster, "no restart beside a node that has left its cluster", machine, partner);
             check(!world.isMissing(partner), "no restart beside a machine that is down", machine, partner);
         }
     }

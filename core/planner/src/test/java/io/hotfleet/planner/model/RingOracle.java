@@ -34,6 +34,8 @@ final class RingOracle {
     /// The automatic gate passes a batch that has missed its window. The next one, which is no larger, is the trial.
     private boolean wasAuto;
 
+    private boolean hadHotpatchHours;
+
     RingOracle(World world) {
         this.world = world;
     }
@@ -55,6 +57,7 @@ final class RingOracle {
 
     void observe() {
         wasAuto |= world.policy.hasAutoGate();
+        hadHotpatchHours |= world.policy.hotpatchesAtAnyTime() || world.policy.hotpatchSchedule() != null;
         Topology topology = world.fleet.with(LiveContext::topology);
         if (revision != topology.revision()) {
             revision = topology.revision();
@@ -230,7 +233,11 @@ final class RingOracle {
         }
         int soak = world.expedites.soak(
                 update.rollout, world.policy.rings().get(machine.ring).batchSoakMinutes());
-        List<Machine> before = batch(machine.ring, batch - 1);
+        // A hotpatch with hours of its own waits only for the hotpatches of the batch before.
+        boolean passesRestarts = update.isHotpatch() && hadHotpatchHours;
+        List<Machine> before = batch(machine.ring, batch - 1).stream()
+                .filter(other -> !passesRestarts || other.verdict != Machine.Verdict.NOT_ELIGIBLE)
+                .toList();
         Predicate<Machine> soaked =
                 other -> !update.awaits(other) && (!other.has.equals(update) || other.installedAt + soak <= world.now);
         check(
@@ -239,7 +246,8 @@ final class RingOracle {
                 machine,
                 update);
         check(
-                before.stream().anyMatch(soaked.or(other -> other.irregular || (wasAuto && other.troubled))),
+                before.isEmpty()
+                        || before.stream().anyMatch(soaked.or(other -> other.irregular || (wasAuto && other.troubled))),
                 "no batch is passed without a trial",
                 machine,
                 update);

@@ -4,6 +4,7 @@ import static io.hotfleet.planner.model.Violation.check;
 
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.registry.Membership;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -33,7 +34,14 @@ final class RoleOracle {
             controllers.remove(machine);
         }
         world.log(machine, promoted ? "reports that it is a domain controller" : "reports no role");
-        world.fleet.reportRoles(machine.number, promoted ? List.of("dc") : List.of());
+        reportFacts(machine);
+    }
+
+    void reportFacts(Machine machine) {
+        world.fleet.reportFacts(
+                machine.number,
+                new Membership.Reported(
+                        controllers.contains(machine) ? List.of("dc") : List.of(), machine.claim, null));
     }
 
     /// The controllers from which only the role keeps this one apart.

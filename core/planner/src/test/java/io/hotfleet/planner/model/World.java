@@ -31,6 +31,7 @@ final class World {
     final Requests requests = new Requests(this);
     final OtherUpdates others = new OtherUpdates(this);
     final Expedites expedites = new Expedites(this);
+    final FixExpedites fixes = new FixExpedites(this);
     final Backups backups = new Backups(this);
     final RoleOracle roles = new RoleOracle(this);
     final InstallerOracle installers = new InstallerOracle(this);
@@ -149,6 +150,10 @@ final class World {
         return machines.stream()
                 .filter(other -> !other.equals(machine))
                 .filter(other -> other.unit().equals(machine.unit())
+                        || (machine.cluster == null
+                                && other.cluster == null
+                                && machine.claim != null
+                                && machine.claim.equals(other.claim))
                         || hostsWitness(machine, other)
                         || hostsWitness(other, machine)
                         || groups.stream()

@@ -226,6 +226,9 @@ final class ScenarioMachine {
                 reportedVbs = vbs.fact();
                 licensing.accept(new FactChanges(Map.of(Fact.VBS, reportedVbs)));
                 machine.link().reportVbs(reportedVbs);
+                if (releases.running(true).size() > 1) {
+                    machine.link().reportPresent(releases.running(vbs.running()).getLast());
+                }
             }
         });
     }

@@ -32,6 +32,20 @@ class InMemoryScenarioTest {
     }
 
     @Test
+    void aMachineThatLosesItsHotpatchGetsTheCumulativeUpdateUnlessThePolicyHoldsIt() {
+        String file = """
+                servers: [a, b]
+                events:
+                  - {at: 2026-11-20T10:00Z, machine: a, fault: vbs-lost}
+                  - {at: 2026-11-21T10:00Z, machine: a, restart: true}
+                scenario: {from: 2026-11, model: reapply}
+                """;
+
+        assertThat(run(file).figures()).containsEntry("notUpdated", 0L);
+        assertThat(run(file + "policy: {ifRestartNeeded: hold}\n").figures()).containsEntry("notUpdated", 1L);
+    }
+
+    @Test
     void drainsFillTheWindow() {
         ScenarioVerdict verdict = run("""
                 clusters:

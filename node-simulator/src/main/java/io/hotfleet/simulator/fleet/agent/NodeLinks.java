@@ -26,10 +26,10 @@ class NodeLinks {
     private static final String WAKE = """
             insert into live_link (fleet, node, seq, told, due_seconds) select $1, unnest($2::text[]), 0, '', $3
             on conflict (fleet, node) do update set due_seconds = $3
-            returning node, away, transitions, watched_seconds, vbs""";
+            returning node, away, transitions, watched_seconds, vbs, outside""";
 
     private static final String TOLD =
-            "update live_link set away = $3, transitions = $4, vbs = $5 where fleet = $1 and node = $2";
+            "update live_link set away = $3, transitions = $4, vbs = $5, outside = $6 where fleet = $1 and node = $2";
 
     private static final String SLEEP = """
             update live_link l set due_seconds = nullif(n.due, 0) from unnest($2::text[], $3::bigint[]) n (node, due)
@@ -42,7 +42,8 @@ class NodeLinks {
     }
 
     /// @param vbs as last reported; null if it has never changed
-    record Link(Presence presence, @Nullable String vbs) {}
+    /// @param outside whether it has last reported that it is outside its cluster
+    record Link(Presence presence, @Nullable String vbs, boolean outside) {}
 
     /// The nodes that are at work, with the time of their next change.
     Map<String, Long> due(long fleet) {
@@ -69,14 +70,14 @@ class NodeLinks {
         if (!nodes.isEmpty()) {
             for (Row row : sql.query(WAKE, fleet, nodes.toArray(String[]::new), nowSeconds)) {
                 Presence presence = new Presence(row.getBoolean(1), row.getInteger(2), row.getLong(3));
-                links.put(row.getString(0), new Link(presence, row.getString(4)));
+                links.put(row.getString(0), new Link(presence, row.getString(4), row.getBoolean(5)));
             }
         }
         return links;
     }
 
     void save(long fleet, String node, Link link) {
-        sql.query(TOLD, fleet, node, link.presence().away(), link.presence().transitions(), link.vbs());
+        sql.query(TOLD, fleet, node, link.presence().away(), link.presence().transitions(), link.vbs(), link.outside());
     }
 
     /// @param due 0 for a node that waits for an input or a command

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// What the nodes of an attached fleet send without a command: heartbeats, and a first report of their VBS, hooks and
 /// memory. Every later report carries that state as well.
@@ -98,19 +99,21 @@ class NodePresence {
     }
 
     static UpdateReport online(String name, int seq, Instant at, Node node) {
-        return state(Outcome.ONLINE, name, seq, at, node);
+        return state(Outcome.ONLINE, null, name, seq, at, node);
     }
 
-    static UpdateReport state(Outcome outcome, String name, int seq, Instant at, Node node) {
+    /// @param statement a text of the protocol, which the report sends with the update that is in effect
+    static UpdateReport state(
+            Outcome outcome, @Nullable String statement, String name, int seq, Instant at, Node node) {
         Counters memory = MemoryView.counters(node.memory());
         return new UpdateReport(
                 name,
                 seq,
                 at,
                 0,
-                null,
+                statement == null ? null : node.running().newest(),
                 outcome,
-                null,
+                statement,
                 0,
                 0,
                 node.state() instanceof NodeState.Restarting ? null : ReportDraft.vbs(node),

@@ -11,6 +11,7 @@ import io.hotfleet.node.signal.FaultPeriod;
 import io.hotfleet.node.workflow.Fault;
 import io.hotfleet.node.workflow.Node;
 import io.hotfleet.node.workflow.NodeState;
+import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.round.NextChange;
 import io.hotfleet.rest.client.CallRefused;
 import io.hotfleet.simulator.client.Batches;
@@ -39,9 +40,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// Looks at the nodes of an attached fleet to which something has happened, and reports what no command asks about:
-/// their [Presence], their VBS and their connection to Arc. The other nodes cost nothing.
+/// their [Presence], their VBS, their cluster membership and their connection to Arc. The other nodes cost nothing.
 @NullMarked
 @ApplicationScoped
 class NodeWatch {
@@ -163,7 +165,14 @@ class NodeWatch {
                                 : UpdateReport.notice(name, number(name), at, Outcome.OFFLINE, change.cause(), null));
             }
             if (news.after().away()) {
-                return new NodeLinks.Link(news.after(), link.vbs());
+                return new NodeLinks.Link(news.after(), link.vbs(), link.outside());
+            }
+            boolean outside = FaultPeriod.absences(node).stream()
+                    .anyMatch(down -> down.reason() == Downtime.Reason.CLUSTER_SERVICE
+                            && down.fromSeconds() <= present.nowSeconds()
+                            && present.nowSeconds() < down.toSeconds());
+            if (outside != link.outside()) {
+                state(Outcome.PROGRESS, outside ? ReportMeaning.OUTSIDE_CLUSTER : ReportMeaning.REPORTING, name, node);
             }
             if (inputs.stream().anyMatch(input -> input.concerns(Fault.ARC_DISCONNECTED))) {
                 change(
@@ -179,15 +188,22 @@ class NodeWatch {
                     && inputs.stream().noneMatch(input -> input.type() == InputForm.Type.VBS && input.on())) {
                 if (news.changes().isEmpty() && !commanded.contains(name) && due.containsKey(name)) {
                     // It may have freed old code.
-                    reports.add(NodePresence.state(Outcome.PROGRESS, name, number(name), present.now(), node));
+                    state(Outcome.PROGRESS, null, name, node);
                 }
-                return new NodeLinks.Link(news.after(), link.vbs());
+                return new NodeLinks.Link(news.after(), link.vbs(), outside);
             }
             change(name, Fact.VBS, vbs);
-            if (news.changes().isEmpty()) {
-                reports.add(NodePresence.online(name, number(name), present.now(), node));
+            if (!node.installation().newest().equals(node.installation().release())) {
+                // Its hotpatch may have gone or returned with VBS.
+                state(Outcome.ONLINE, "present", name, node);
+            } else if (news.changes().isEmpty()) {
+                state(Outcome.ONLINE, null, name, node);
             }
-            return new NodeLinks.Link(news.after(), vbs);
+            return new NodeLinks.Link(news.after(), vbs, outside);
+        }
+
+        private void state(Outcome outcome, @Nullable String statement, String name, Node node) {
+            reports.add(NodePresence.state(outcome, statement, name, number(name), present.now(), node));
         }
 
         /// Returns 0 if only an input or a command can change the node.

@@ -22,6 +22,7 @@ import io.hotfleet.rest.Faults;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
+import io.hotfleet.rest.StrictForm;
 import io.hotfleet.rest.StrictJson;
 import io.hotfleet.rest.client.CallRefused;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -77,6 +78,7 @@ class ApplyResource {
 
     @POST
     @Audited("fleet")
+    @StrictForm
     @Consumes(MediaType.MULTIPART_FORM_DATA)
     @Produces({MediaType.APPLICATION_JSON, MediaType.TEXT_PLAIN})
     @RunOnVirtualThread

@@ -21,6 +21,7 @@ import io.hotfleet.patch.fleet.body.WindowBody;
 import io.hotfleet.patch.fleet.registry.GroupService;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.policy.Strategy;
+import io.hotfleet.planner.registry.AppliedValues;
 import io.hotfleet.planner.registry.FleetDeclaration;
 import io.hotfleet.planner.topology.StatedCluster;
 import io.hotfleet.rest.BodyRules;
@@ -36,6 +37,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
@@ -57,7 +59,9 @@ record DeclarationBody(
         @Schema(
                 description =
                         "Whether omitted settings, facts and groups keep their live values, as they do when only tables and exports are applied.")
-        boolean partial)
+        boolean partial,
+
+        @Nullable List<String> keepEdits)
         implements BodyRules {
 
     static final int MACHINES_MAX = 100_000;
@@ -140,6 +144,9 @@ record DeclarationBody(
         if (policy != null) {
             FleetBody.check(faults, policy.ofNewFleet(), "/policy");
         }
+        if (!kept().stream().allMatch(id -> id != null && id.matches(AppliedValues.ID_SYNTAX))) {
+            faults.add("/keepEdits", "must list the ids of conflicts, such as ring:APP01");
+        }
         if (assumptions != null) {
             FleetBody.check(faults, assumptions);
         }
@@ -169,7 +176,58 @@ record DeclarationBody(
                 assumptions,
                 simulation,
                 new Members(members.clusters(), members.machines(), members.groups(), statuses),
-                partial);
+                partial,
+                keepEdits);
+    }
+
+    /// Without the machines that are to stay retired, which neither service may register again.
+    DeclarationBody withoutRetired() {
+        Set<String> kept = kept();
+        if (kept.isEmpty()) {
+            return this;
+        }
+        UnaryOperator<List<String>> staying = names -> names.stream()
+                .filter(name -> !kept.contains(AppliedValues.id(AppliedValues.PRESENCE, name)))
+                .toList();
+        List<DeclaredGroup> machines = members.machines().stream()
+                .map(one -> new DeclaredGroup(
+                        staying.apply(one.names()),
+                        one.product(),
+                        one.kb(),
+                        one.kbAssumed(),
+                        one.build(),
+                        one.status(),
+                        one.roles(),
+                        one.window(),
+                        one.updateSource(),
+                        one.facts()))
+                .filter(one -> !one.names().isEmpty())
+                .toList();
+        List<ClusterBody> clusters = members.clusters().stream()
+                .map(one -> new ClusterBody(
+                        one.cluster(),
+                        one.witness(),
+                        one.clusteredRoles(),
+                        one.window(),
+                        staying.apply(one.nodes()),
+                        one.withoutVote() == null ? null : staying.apply(one.withoutVote()),
+                        one.witnessHost(),
+                        one.storageSpacesDirect(),
+                        one.dynamicQuorum()))
+                .filter(one -> !one.nodes().isEmpty())
+                .toList();
+        return new DeclarationBody(
+                seed,
+                policy,
+                assumptions,
+                simulation,
+                new Members(clusters, machines, members.groups(), members.undeclared()),
+                partial,
+                keepEdits);
+    }
+
+    private Set<String> kept() {
+        return keepEdits == null ? Set.of() : new HashSet<>(keepEdits);
     }
 
     FleetDefinition ofNewFleet() {
@@ -221,7 +279,7 @@ record DeclarationBody(
         List<MachineGroup> groups =
                 members.groupsOrNone().stream().map(GroupBody::spec).toList();
         return new FleetDeclaration(
-                policy, assumptions, clusters, machines, groups, statuses, simulation != null, prune, partial);
+                policy, assumptions, clusters, machines, groups, statuses, simulation != null, prune, partial, kept());
     }
 
     private Set<String> checkMachines(Faults faults) {

@@ -37,7 +37,11 @@ class JointDeclaration {
             DeclarationBody body,
             boolean prune,
             String caller,
-            @Nullable String authorization) {}
+            @Nullable String authorization) {
+        Call {
+            body = body.withoutRetired();
+        }
+    }
 
     DeclarationResult preview(Call call) {
         if (!call.body().hasFacts()) {

@@ -13,6 +13,7 @@ import io.hotfleet.patch.fleet.Fleets;
 import io.hotfleet.rehearsal.setup.FleetSetup;
 import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetId;
+import io.hotfleet.rest.StrictForm;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.quarkus.runtime.annotations.RegisterResources;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -85,6 +86,7 @@ class SetupResource {
     }
 
     @POST
+    @StrictForm
     @Consumes(MediaType.MULTIPART_FORM_DATA)
     @Produces(MediaType.APPLICATION_JSON)
     @RunOnVirtualThread

@@ -47,6 +47,11 @@ class ChoreResource {
         this.caller = caller;
     }
 
+    enum ClaimDecision {
+        RECORD,
+        DISMISS
+    }
+
     @JsonBody
     record MachineEdit(
             @Schema(required = true, minItems = 1, maxItems = MACHINES_MAX)
@@ -54,7 +59,11 @@ class ChoreResource {
 
             @Nullable String ring,
             @Nullable Window window,
-            @Nullable String skipReason)
+            @Nullable String skipReason,
+            @Nullable ClaimDecision claims,
+
+            @Schema(enumeration = {"none", "disk", "file-share", "cloud"}) @Nullable
+            String witness)
             implements BodyRules {
         @Override
         public void check(Faults faults) {
@@ -64,8 +73,17 @@ class ChoreResource {
                     || !machines.stream().allMatch(name -> name != null && HostName.isValid(name))) {
                 faults.add("/machines", "must name 1 to %,d machines".formatted(MACHINES_MAX));
             }
-            if (Stream.of(ring, window, skipReason).filter(Objects::nonNull).count() != 1) {
-                faults.add("", "must have exactly one of ring, window and skipReason");
+            boolean records = claims == ClaimDecision.RECORD;
+            if (Stream.of(ring, records ? null : window, skipReason, claims)
+                            .filter(Objects::nonNull)
+                            .count()
+                    != 1) {
+                faults.add("", "must have exactly one of ring, window, skipReason and claims");
+            }
+            if (witness != null && !(records && witness.matches("none|disk|file-share|cloud"))) {
+                faults.add(
+                        "/witness",
+                        "must be none, disk, file-share or cloud, and applies only when claims are recorded");
             }
             if (skipReason != null && !skipReason.matches("\\P{C}{1," + Holds.REASON_CHARACTERS_MAX + "}")) {
                 faults.add(
@@ -86,7 +104,8 @@ class ChoreResource {
     @Audited("fleet")
     @Path("machine-edits")
     @Operation(
-            summary = "Change the ring or the window of up to 1,000 machines, or skip their next window",
+            summary =
+                    "Change the ring or the window of up to 1,000 machines, skip their next window, or decide about what they report",
             description =
                     "All machines change, or none. A node's ring or window changes for its whole cluster. `skipReason` holds each machine until the end of its open or next window, in real time.")
     @APIResponse(responseCode = "204", description = "The machines were changed")

@@ -15,6 +15,7 @@ import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.policy.FleetPlan;
+import io.hotfleet.planner.registry.MachineConversions;
 import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.registry.PolicyChange;
 import io.hotfleet.planner.registry.RingMove;
@@ -65,7 +66,15 @@ record Chores(FleetTransaction in, FleetPlan plan) {
     }
 
     void edit(ChoreResource.MachineEdit edit, String by) {
-        if (edit.ring() != null) {
+        if (edit.claims() == ChoreResource.ClaimDecision.RECORD) {
+            new MachineConversions(in)
+                    .record(
+                            units(edit.machines()).keySet(),
+                            edit.witness(),
+                            WindowBody.window(edit.window(), plan.definition().policy()));
+        } else if (edit.claims() == ChoreResource.ClaimDecision.DISMISS) {
+            new MachineConversions(in).dismiss(units(edit.machines()).keySet());
+        } else if (edit.ring() != null) {
             moveToRing(edit.machines(), edit.ring());
         } else if (edit.window() != null) {
             setWindow(edit.machines(), edit.window());

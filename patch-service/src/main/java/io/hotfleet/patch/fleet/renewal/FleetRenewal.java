@@ -1,5 +1,6 @@
 package io.hotfleet.patch.fleet.renewal;
 
+import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.entitlement.Claims;
@@ -16,6 +17,7 @@ import io.hotfleet.patch.fleet.edit.EntitlementService;
 import io.hotfleet.patch.fleet.renewal.RenewalTables.Renewal;
 import io.hotfleet.patch.leadership.TermEnded;
 import io.hotfleet.patch.leadership.Terms;
+import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.postgres.Database;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.Batch;
@@ -36,8 +38,8 @@ import java.util.function.Function;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.Nullable;
 
-/// Renews the roles that the facts of a fleet's machines have, and its entitlements if it installs
-/// hotpatches.
+/// Renews the roles, clusters and products that the facts of a fleet's machines have, and its entitlements if it
+/// installs hotpatches.
 ///
 /// It first asks licensing-service for the fleet's revision, which reads no machine there. Only if facts have changed,
 /// machines were added here, or the lists have aged does it fetch them, page by page. Each page is verified like a list
@@ -174,12 +176,17 @@ public final class FleetRenewal {
         String after = null;
         for (int page = 0; page < PAGES_MAX; page++) {
             LicensingApi.FactGroups facts = licensing.facts(renewal.id().value(), after);
-            Map<String, List<String>> roles = new HashMap<>();
+            Map<String, Membership.Reported> reported = new HashMap<>();
             for (LicensingApi.FactGroups.Group group : facts.items()) {
-                List<String> shared = Facts.fromJson(group.facts()).roles();
-                group.machines().forEach(machine -> roles.put(machine, shared));
+                Facts shared = Facts.fromJson(group.facts());
+                List<String> roles = shared.roles();
+                group.machines()
+                        .forEach(machine -> reported.put(
+                                machine,
+                                new Membership.Reported(
+                                        roles, group.clusters().get(machine), shared.orNull(Fact.PRODUCT))));
             }
-            locked(fence, renewal, (transaction, row) -> new MemberTables(transaction, row, fleets).report(roles));
+            locked(fence, renewal, (transaction, row) -> new MemberTables(transaction, row, fleets).report(reported));
             after = facts.next();
             if (after == null) {
                 return;

@@ -46,7 +46,7 @@ public final class StateTables {
     private static final String NODES = """
             select machine, seq, kb, baseline, on_track, online, fix, failed_kb, failures, retry_at, restarts, hotpatches,
               down_seconds, vbs, hooks, patch_kib, retained_kib, can_uninstall, installed_at, marks, others,
-                can_uninstall_cumulative
+                can_uninstall_cumulative, changed_product
             from node where fleet = $1 and machine = any($2)""";
     private static final String NODES_LOCKED = NODES + " order by machine for no key update";
     /// A log is outdated if an instance of an earlier version has changed the votes since.

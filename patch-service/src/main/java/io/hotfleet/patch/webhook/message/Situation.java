@@ -73,7 +73,7 @@ record Situation(
             if (!rollout.state().ended() || rollout.isCurrent(context.plan(), in.minute())) {
                 found.progress.put(rollout.key(), words -> progress(rollout, total, words));
             }
-            Expedite expedite = rollout.rings().expedite();
+            Expedite expedite = rollout.rings().expedites();
             if (expedite != null
                     && expedite.restartsUntil() > in.minute()
                     && !rollout.state().ended()) {

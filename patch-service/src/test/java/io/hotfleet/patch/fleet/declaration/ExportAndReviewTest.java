@@ -1,6 +1,7 @@
 package io.hotfleet.patch.fleet.declaration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotfleet.access.Caller;
@@ -11,11 +12,14 @@ import io.hotfleet.apply.Registry;
 import io.hotfleet.domain.apply.ApplyResult;
 import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.apply.DeclarationResult;
+import io.hotfleet.domain.apply.Review;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.Status;
 import io.hotfleet.domain.fleet.FleetProblem;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.vendor.VendorFiles;
+import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.registry.AppliedValues;
 import io.hotfleet.planner.registry.DeclarationReview;
@@ -296,6 +300,93 @@ class ExportAndReviewTest {
                 .isOne();
     }
 
+    @Test
+    void aTableMovesServersIntoAndBetweenClustersButOutOnlyWithPrune() {
+        String table =
+                "name,product,cluster\na,windows-server-2025,%s\nb,windows-server-2025,%s\nc,windows-server-2025,%s\n";
+        live.apply(false, "defaults: {window: saturday 22:00 6h UTC}\nservers: [a, b, c]");
+
+        live.apply(false, table.formatted("x", "x", "y"));
+        assertThat(units()).containsExactly("x", "x", "y");
+        live.apply(false, table.formatted("x", "y", "y"));
+        live.apply(false, table.formatted("x", "y", ""));
+        assertThat(units()).containsExactly("x", "y", "y");
+        Review review = live.apply(true, table.formatted("x", "y", "")).review();
+
+        assertThat(units()).containsExactly("x", "y", "c");
+        assertThat(review.risks()).anyMatch(risk -> risk.text().endsWith("other nodes of their cluster: c"));
+        assertThat(live.fleet.model().topology().units()).allMatch(unit -> unit.window() != null);
+    }
+
+    @Test
+    void aNewClusterNeedsAWindowIfThoseOfItsNodesDiffer() {
+        live.apply(
+                false, "servers: [{name: a, window: saturday 22:00 6h UTC}, {name: b, window: sunday 22:00 6h UTC}]");
+
+        assertThatThrownBy(() ->
+                        live.apply(false, "name,product,cluster\na,windows-server-2025,x\nb,windows-server-2025,x\n"))
+                .hasMessageContaining("different maintenance windows");
+    }
+
+    @Test
+    void aFileRecordsAnUpgradeButDoesNotRevertOneThatWasReported() {
+        String file = "servers: [{name: a, product: windows-server-%d}]";
+        live.apply(false, file.formatted(2016));
+        live.fleet.report(
+                new NodeReport(
+                        1,
+                        1,
+                        Minutes.of(NOW),
+                        0,
+                        null,
+                        NodeReport.Outcome.ONLINE,
+                        "present; build 26100.2894",
+                        0,
+                        0,
+                        0,
+                        null),
+                true);
+
+        live.apply(false, file.formatted(2025));
+        live.apply(false, file.formatted(2016));
+
+        assertThat(live.fleet.model().topology().product(1)).isEqualTo("windows-server-2025");
+        assertThat(live.fleet.node(1).kb()).isEqualTo("KB5050009");
+    }
+
+    @Test
+    void eachEditThatANewerTableWouldRevertCanBeKept() {
+        String table =
+                "name,product,ring\nt,windows-server-2025,test\na,windows-server-2025,prod\nb,windows-server-2025,prod\nc,windows-server-2025,prod\n";
+        live.apply(false, table);
+        live.move("a", "test");
+        live.move("b", "test");
+        live.fleet.remove(live.fleet.model().topology().find("c").orElseThrow().number());
+        live.keepEdits = List.of("ring:a", "machine:c");
+
+        Review review =
+                live.apply(false, table + "new,windows-server-2025,test\n").review();
+
+        assertThat(review.conflicts())
+                .filteredOn(one -> !one.kept())
+                .map(Review.Conflict::id)
+                .containsExactly("ring:b");
+        assertThat(live.fleet.model().topology().units().map(unit -> unit.name() + unit.ring()))
+                .containsExactlyInAnyOrder("t0", "a0", "b1", "new0");
+        live.keepEdits = List.of();
+        assertThat(live.apply(false, table).review().conflicts())
+                .map(Review.Conflict::id)
+                .containsExactly("machine:c", "ring:a");
+    }
+
+    /// The unit of each machine, in order of registration.
+    private List<String> units() {
+        Topology topology = live.fleet.model().topology();
+        return topology.machines()
+                .map(member -> topology.unitOf(member.number()).name())
+                .toList();
+    }
+
     private List<String> risks(String file) {
         return live.apply(false, file).review().risks().stream()
                 .map(FleetProblem.Text::text)
@@ -304,6 +395,7 @@ class ExportAndReviewTest {
 
     static final class Live implements Registry {
         final Map<String, Facts> facts = new HashMap<>();
+        List<String> keepEdits = List.of();
         InMemoryLiveFleet fleet;
         private AppliedValues applied;
 
@@ -323,7 +415,7 @@ class ExportAndReviewTest {
                             text.contains(",ring\n") ? List.of("ring=ring") : List.of()))
                     .toList();
             return FleetApplier.of(
-                            new ApplyRequest(files, "f", false, prune, true, null, null),
+                            new ApplyRequest(files, "f", false, prune, true, null, null, keepEdits),
                             Caller.service("test"),
                             VendorFiles.shipped(),
                             NOW,
@@ -333,7 +425,8 @@ class ExportAndReviewTest {
 
         @Override
         public DeclarationResult apply(FleetId id, Declaration declaration, boolean prune) {
-            DeclarationBody body = JSON.convertValue(declaration, DeclarationBody.class);
+            DeclarationBody body =
+                    JSON.convertValue(declaration, DeclarationBody.class).withoutRetired();
             if (fleet == null) {
                 fleet = new InMemoryLiveFleet(
                         "f", body.ofNewFleet(), VendorFiles.shipped().catalogue(), NOW);

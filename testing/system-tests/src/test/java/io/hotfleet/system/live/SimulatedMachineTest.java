@@ -84,6 +84,9 @@ class SimulatedMachineTest {
         call(SIMULATOR, "POST", "nodes/web/faults", "{'fault': 'vbs-lost'}");
         call(SIMULATOR, "POST", "nodes/web/restart", null);
         awaitFact("vbs", "configured");
+        eventually(() -> assertThat(
+                        get(PATCH, "inventory/web").at("/machine/compliance").asText())
+                .isEqualTo("MISSING"));
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -72,6 +73,24 @@ final class WindowsFleet implements AfterEachCallback {
     ///
     /// @param due [#BASELINE] or [#HOTPATCH]
     Server enter(String due, String policy, String... machines) throws IOException {
+        create(due, policy, machines);
+        return register(machines);
+    }
+
+    /// Lists the nodes of a cluster as plain servers in a table, in a paused fleet. They lack the baseline.
+    void enterByTable(String... machines) throws IOException {
+        create(BASELINE, "{}", machines);
+        patch("POST", "/pause", "{}");
+        Path table = Files.writeString(
+                Files.createDirectories(shell.machines()).resolve("servers.csv"),
+                names.stream()
+                        .map("%s,windows-server-2025,daily 18:00-17:00 UTC\n"::formatted)
+                        .collect(Collectors.joining("", "name,product,window\n", "")));
+        Cli.Result result = stack.run("apply", table.toString(), "--fleet", name());
+        assertThat(result.exitCode()).as("%s", result.err()).isZero();
+    }
+
+    private void create(String due, String policy, String... machines) throws IOException {
         Apis apis = APIS.computeIfAbsent(stack, Apis::of);
         licensing = apis.licensing();
         patch = apis.patch();
@@ -82,6 +101,9 @@ final class WindowsFleet implements AfterEachCallback {
         String clock = "{\"clock\": {\"at\": \"%s\", \"factor\": 60}".formatted(start);
         patch("PUT", "", clock + ", \"policy\": " + policy + "}");
         licensing("PUT", "", clock + "}");
+    }
+
+    private Server register(String... machines) throws IOException {
         if (names.size() > 1) {
             patch(
                     "PUT",
