@@ -3,7 +3,7 @@ import { load } from './page.js';
 
 const place = document.querySelector('[data-effect]');
 const link = place.querySelector('a');
-const options = [...document.querySelectorAll('[name=soak], [name=restarts], [name=passFreeze]')];
+const options = [...document.querySelectorAll('[data-option]')];
 
 async function show() {
   const address = new URL(link.href);

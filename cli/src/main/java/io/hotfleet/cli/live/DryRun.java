@@ -10,6 +10,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /// Requests and prints patch-service's preview of a change.
@@ -21,6 +22,12 @@ record DryRun(LiveCommand command, FleetApi fleet, ObjectNode change) {
     /// The body of a request, to which the caller adds what the action needs.
     static ObjectNode change(String action) {
         return LiveCommand.object().put("action", action);
+    }
+
+    static DryRun of(LiveCommand command, FleetApi fleet, Map<String, Object> proposal) {
+        ObjectNode change = LiveCommand.object();
+        proposal.forEach(change::putPOJO);
+        return new DryRun(command, fleet, change);
     }
 
     /// Returns the exit code.

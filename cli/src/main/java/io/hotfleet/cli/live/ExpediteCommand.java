@@ -1,14 +1,14 @@
 package io.hotfleet.cli.live;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.api.RolloutView;
-import io.hotfleet.cli.connection.JsonApi;
 import io.hotfleet.cli.connection.Responses;
 import io.hotfleet.domain.catalog.Vulnerabilities;
+import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Durations;
 import io.hotfleet.planner.action.FixSteering.FixDecision;
+import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.rollout.RolloutState;
@@ -67,8 +67,8 @@ final class ExpediteCommand extends RolloutCommand.Steer {
     private boolean yes;
 
     @Override
-    String verb() {
-        return "expedite";
+    RolloutAction action() {
+        return cancel ? new RolloutAction.Plain(ActionKind.CANCEL_EXPEDITE) : urgency();
     }
 
     @Override
@@ -103,14 +103,11 @@ final class ExpediteCommand extends RolloutCommand.Steer {
 
     @Override
     int steer(FleetApi fleet, RolloutView rollout) {
-        return dryRun
-                ? dryRun(fleet, rollout, change(cancel ? "CANCEL_EXPEDITE" : "EXPEDITE"))
-                        .print()
-                : super.steer(fleet, rollout);
+        return dryRun ? preview(fleet, rollout) : super.steer(fleet, rollout);
     }
 
     private int steerFix(FleetApi fleet, String fix) {
-        DryRun preview = new DryRun(this, fleet, change("EXPEDITE_FIX").put("fix", fix));
+        DryRun preview = DryRun.of(this, fleet, urgency().proposalForFix(fix));
         if (dryRun) {
             if (cancel) {
                 throw Failure.badInput("--cancel with --dry-run needs a single rollout");
@@ -123,8 +120,7 @@ final class ExpediteCommand extends RolloutCommand.Steer {
             }
             Terminal.confirm(false, "This expedites %s in fleet %s. %s".formatted(fix, fleet.name(), restarting()));
         }
-        JsonNode response =
-                send(fleet.patch(), JsonApi.with(fleet.path("/fixes/" + fix + "/" + action()), "reason", reason));
+        JsonNode response = send(fleet, "/fixes/" + fix);
         FixDecision decision = Responses.read(response, FixDecision.class);
         fleet.warnIfPaused();
         print(response, () -> {
@@ -149,15 +145,11 @@ final class ExpediteCommand extends RolloutCommand.Steer {
     }
 
     private void warnOfShortSoak() {
-        new Urgency(soakMinutes(), restartMinutes(), passFreeze)
-                .unjudged()
-                .ifPresent(risk -> Terminal.line(risk + "."));
+        urgency().unjudged().ifPresent(risk -> Terminal.line(risk + "."));
     }
 
-    private ObjectNode change(String action) {
-        ObjectNode change =
-                DryRun.change(action).put("soakMinutes", soakMinutes()).put("restartMinutes", restartMinutes());
-        return passFreeze ? change.put("passFreeze", true) : change;
+    private Urgency urgency() {
+        return new Urgency(soakMinutes(), restartMinutes(), passFreeze);
     }
 
     private String restarting() {
@@ -182,19 +174,6 @@ final class ExpediteCommand extends RolloutCommand.Steer {
                                             .orElse(""),
                                     restarting()));
         }
-    }
-
-    @Override
-    String action() {
-        return cancel
-                ? verb()
-                : "expedite?soakMinutes=%s&restartMinutes=%s%s"
-                        .formatted(soakMinutes(), restartMinutes(), passFreeze ? "&passFreeze=true" : "");
-    }
-
-    @Override
-    JsonNode send(JsonApi patch, String path) {
-        return cancel ? patch.delete(path) : super.send(patch, path);
     }
 
     @Override

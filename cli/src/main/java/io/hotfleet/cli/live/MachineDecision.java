@@ -1,7 +1,8 @@
 package io.hotfleet.cli.live;
 
 import io.hotfleet.api.RolloutView;
-import io.hotfleet.cli.connection.JsonApi;
+import io.hotfleet.domain.fleet.ActionKind;
+import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.rollout.RolloutState;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,13 +23,8 @@ abstract class MachineDecision extends RolloutCommand.Steer {
         private List<String> machines = new ArrayList<>();
 
         @Override
-        String verb() {
-            return "accept";
-        }
-
-        @Override
-        List<String> machines() {
-            return machines;
+        RolloutAction action() {
+            return of(ActionKind.ACCEPT, machines);
         }
 
         @Override
@@ -43,13 +39,8 @@ abstract class MachineDecision extends RolloutCommand.Steer {
         private List<String> machines = new ArrayList<>();
 
         @Override
-        String verb() {
-            return "skip";
-        }
-
-        @Override
-        List<String> machines() {
-            return machines;
+        RolloutAction action() {
+            return of(ActionKind.SKIP, machines);
         }
     }
 
@@ -61,13 +52,8 @@ abstract class MachineDecision extends RolloutCommand.Steer {
         private List<String> machines = new ArrayList<>();
 
         @Override
-        String verb() {
-            return "offer";
-        }
-
-        @Override
-        List<String> machines() {
-            return machines;
+        RolloutAction action() {
+            return of(ActionKind.OFFER, machines);
         }
 
         @Override
@@ -76,7 +62,10 @@ abstract class MachineDecision extends RolloutCommand.Steer {
         }
     }
 
-    abstract List<String> machines();
+    private static RolloutAction of(ActionKind kind, List<String> machines) {
+        return new RolloutAction.ForMachines(
+                kind, machines.stream().map(String::strip).toList());
+    }
 
     /// Whether a finished rollout may be meant although a later one exists.
     boolean concerns(RolloutView rollout) {
@@ -88,15 +77,6 @@ abstract class MachineDecision extends RolloutCommand.Steer {
         List<RolloutView> found = RolloutChoice.filter(
                 all, rollout -> !rollout.ended() || (rollout.in(RolloutState.Name.FINISHED) && concerns(rollout)));
         return found.isEmpty() ? RolloutChoice.current(all) : found;
-    }
-
-    @Override
-    final String action() {
-        String path = verb();
-        for (String machine : machines()) {
-            path = JsonApi.with(path, "machine", machine.strip());
-        }
-        return path;
     }
 
     @Override

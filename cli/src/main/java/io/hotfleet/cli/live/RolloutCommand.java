@@ -1,11 +1,12 @@
 package io.hotfleet.cli.live;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.api.RolloutView;
 import io.hotfleet.api.UndoPreview;
 import io.hotfleet.cli.connection.JsonApi;
 import io.hotfleet.cli.connection.Responses;
+import io.hotfleet.domain.fleet.ActionKind;
+import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.rollout.MachineRequest;
 import io.hotfleet.planner.rollout.MonthDecision.MonthAction;
@@ -16,6 +17,7 @@ import io.hotfleet.stack.terminal.Messages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -153,7 +155,7 @@ public final class RolloutCommand {
         @Nullable
         String reason;
 
-        abstract String verb();
+        abstract RolloutAction action();
 
         /// The rollouts that may be meant if none is named.
         abstract List<RolloutView> candidates(List<RolloutView> all);
@@ -161,13 +163,19 @@ public final class RolloutCommand {
         /// @param subject the rollout and its fleet, in words
         void confirm(RolloutView rollout, String subject) {}
 
-        /// The end of the action's path, with its query.
-        String action() {
-            return verb();
-        }
-
-        JsonNode send(JsonApi patch, String path) {
-            return patch.post(path, null);
+        /// @param target the path of what the action applies to, below the fleet's
+        final JsonNode send(FleetApi fleet, String target) {
+            String path = fleet.path(target + "/" + action().kind().verb());
+            for (Map.Entry<String, List<Object>> parameter :
+                    action().parameters().entrySet()) {
+                for (Object value : parameter.getValue()) {
+                    path = JsonApi.with(path, parameter.getKey(), value);
+                }
+            }
+            path = JsonApi.with(path, "reason", reason);
+            return action().kind() == ActionKind.CANCEL_EXPEDITE
+                    ? fleet.patch().delete(path)
+                    : fleet.patch().post(path, null);
         }
 
         void report(RolloutView changed, String subject) {
@@ -180,14 +188,13 @@ public final class RolloutCommand {
         }
 
         int decide(RolloutChoice.Chosen chosen) {
-            return steer(chosen.fleet(), chosen.one(verb(), this::candidates));
+            return steer(chosen.fleet(), chosen.one(action().kind().verb(), this::candidates));
         }
 
         int steer(FleetApi fleet, RolloutView rollout) {
             String subject = "%s of fleet %s".formatted(rollout.id(), fleet.name());
             confirm(rollout, subject);
-            JsonNode response =
-                    send(fleet.patch(), JsonApi.with(fleet.path(path(rollout) + "/" + action()), "reason", reason));
+            JsonNode response = send(fleet, path(rollout));
             RolloutView changed = Responses.read(response, RolloutView.class);
             for (String other : changed.released()) {
                 Messages.print(
@@ -200,9 +207,9 @@ public final class RolloutCommand {
             return print(response, () -> report(changed, subject));
         }
 
-        /// @param change lacks only the rollout
-        final DryRun dryRun(FleetApi fleet, RolloutView rollout, ObjectNode change) {
-            return new DryRun(this, fleet, change.put("rollout", rollout.id()));
+        /// Returns the exit code.
+        final int preview(FleetApi fleet, RolloutView rollout) {
+            return DryRun.of(this, fleet, action().proposal(rollout.id())).print();
         }
 
         /// Those in the given states; if there are none, the active ones, so that a repeated command succeeds.
@@ -224,8 +231,8 @@ public final class RolloutCommand {
         }
 
         @Override
-        String verb() {
-            return "pause";
+        RolloutAction action() {
+            return new RolloutAction.Plain(ActionKind.PAUSE);
         }
 
         @Override
@@ -252,15 +259,14 @@ public final class RolloutCommand {
         @Override
         int decide(RolloutChoice.Chosen chosen) {
             if (month.previewsOne()) {
-                return dryRun(chosen.fleet(), chosen.one(verb(), this::candidates), DryRun.change("RESUME"))
-                        .print();
+                return preview(chosen.fleet(), chosen.one("resume", this::candidates));
             }
             return month.isChosen() ? month.run(this, chosen, MonthAction.RESUME, reason, yes) : super.decide(chosen);
         }
 
         @Override
-        String verb() {
-            return "resume";
+        RolloutAction action() {
+            return new RolloutAction.Plain(ActionKind.RESUME);
         }
 
         /// It does not ask, because scripts call it without `--yes`.
@@ -288,8 +294,8 @@ public final class RolloutCommand {
         private boolean yes;
 
         @Override
-        String verb() {
-            return "abort";
+        RolloutAction action() {
+            return new RolloutAction.Plain(ActionKind.ABORT);
         }
 
         @Override
@@ -341,8 +347,9 @@ public final class RolloutCommand {
         private boolean isLeftToOtherTool;
 
         @Override
-        String verb() {
-            return "undo";
+        RolloutAction action() {
+            // With `--now`, the option belongs to the request.
+            return new RolloutAction.Undo(null, !now && request.passFreeze() != null);
         }
 
         @Override
@@ -377,7 +384,10 @@ public final class RolloutCommand {
                 UndoText.printKept(preview);
             }
             if (request.isDryRun()) {
-                return dryRun(fleet, rollout, change().put("kb", kb))
+                return DryRun.of(
+                                this,
+                                fleet,
+                                new RolloutAction.Undo(kb, request.passFreeze() != null).proposal(rollout.id()))
                         .printAfter(received, () -> Terminal.line(UndoText.consequence(preview)));
             }
             rollout.hotpatch()
@@ -387,8 +397,7 @@ public final class RolloutCommand {
                 Messages.print(UndoText.consequence(preview));
             }
             Terminal.confirm(yes, UndoText.consequence(preview));
-            JsonNode response = send(
-                    fleet.patch(), JsonApi.with(fleet.path(withOption(UndoText.path(rollout, kb))), "reason", reason));
+            JsonNode response = send(fleet, path(rollout) + "/updates/" + kb);
             RolloutView undone = Responses.read(response, RolloutView.class);
             fleet.warnIfPaused();
             if (now) {
@@ -398,22 +407,6 @@ public final class RolloutCommand {
                 return undo(fleet, undone);
             }
             return print(response, () -> report(undone, "%s of fleet %s".formatted(undone.id(), fleet.name())));
-        }
-
-        /// With `--now`, the option belongs to the request.
-        private String withOption(String path) {
-            return JsonApi.with(path, "passFreeze", now ? null : request.passFreeze());
-        }
-
-        private ObjectNode change() {
-            return request.passFreeze() == null
-                    ? DryRun.change("UNDO")
-                    : DryRun.change("UNDO").put("passFreeze", true);
-        }
-
-        @Override
-        String action() {
-            return withOption(verb());
         }
 
         @Override
@@ -464,7 +457,7 @@ public final class RolloutCommand {
             if (request.needsRequest() || !machines.isEmpty()) {
                 throw Failure.badInput("--machine, --expires, --id and --wait need --now");
             }
-            return request.isDryRun() ? dryRun(fleet, rollout, change()).print() : super.steer(fleet, rollout);
+            return request.isDryRun() ? preview(fleet, rollout) : super.steer(fleet, rollout);
         }
 
         /// The only running rollout may be the fix for the one that is meant, so that alone is not enough.

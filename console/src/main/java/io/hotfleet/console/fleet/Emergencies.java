@@ -9,8 +9,11 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
+import java.util.List;
+import java.util.Map;
 import org.eclipse.microprofile.rest.client.annotation.RegisterClientHeaders;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
+import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -23,12 +26,7 @@ interface Emergencies {
     @POST
     @Path("fleets/{fleet}/fixes/{fix}/expedite")
     void expedite(
-            @PathParam("fleet") String fleet,
-            @PathParam("fix") String fix,
-            @QueryParam("soakMinutes") @Nullable Integer soakMinutes,
-            @QueryParam("restartMinutes") int restartMinutes,
-            @QueryParam("passFreeze") boolean passFreeze,
-            @QueryParam("reason") @Nullable String reason);
+            @PathParam("fleet") String fleet, @PathParam("fix") String fix, @RestQuery Map<String, List<Object>> query);
 
     @POST
     @Path("fleets/{fleet}/months/{month}/acknowledge")

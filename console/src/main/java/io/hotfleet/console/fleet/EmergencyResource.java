@@ -1,19 +1,19 @@
 package io.hotfleet.console.fleet;
 
 import io.hotfleet.console.page.Address;
-import io.hotfleet.planner.ring.Expedite;
+import io.hotfleet.console.preview.ActionForm;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
-import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
-import org.jboss.resteasy.reactive.RestForm;
 import org.jspecify.annotations.NullMarked;
 
 /// Expedites or acknowledges an urgent fix for all products.
@@ -38,24 +38,17 @@ class EmergencyResource {
     }
 
     @POST
+    @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     public Response decide(
             @PathParam("fleet") String fleet,
             @PathParam("fix") String fix,
             @PathParam("action") String action,
-            @RestForm String reason,
-            @RestForm @DefaultValue("1h") String soak,
-            @RestForm boolean restarts,
-            @RestForm boolean passFreeze) {
+            MultivaluedMap<String, String> submitted) {
+        ActionForm form = new ActionForm(submitted);
         if (action.equals("acknowledge")) {
-            emergencies.acknowledge(fleet, fix, Address.orNull(reason));
+            emergencies.acknowledge(fleet, fix, form.text("reason"));
         } else {
-            emergencies.expedite(
-                    fleet,
-                    fix,
-                    Address.minutes("/soak", soak),
-                    restarts ? Expedite.RESTART_MINUTES : 0,
-                    passFreeze,
-                    Address.orNull(reason));
+            emergencies.expedite(fleet, fix, form.query(form.action(action)));
         }
         return Address.seeOther("/fleets/{fleet}/rollouts", fleet);
     }

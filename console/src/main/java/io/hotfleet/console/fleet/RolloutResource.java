@@ -9,25 +9,26 @@ import io.hotfleet.api.RolloutView;
 import io.hotfleet.api.UndoPreview;
 import io.hotfleet.api.UnitView;
 import io.hotfleet.console.page.Address;
-import io.hotfleet.planner.ring.Expedite;
+import io.hotfleet.console.preview.ActionForm;
+import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.wait.WaitCode;
 import io.hotfleet.rest.Page;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
-import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
-import org.jboss.resteasy.reactive.RestForm;
 import org.jboss.resteasy.reactive.RestQuery;
 
 /// How far the updates of a fleet are, the newest first, and what holds each of them.
@@ -132,60 +133,38 @@ class RolloutResource {
     }
 
     @POST
+    @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     @Path("{rollout}/updates/{kb}/undo")
     public Response undo(
             @PathParam("fleet") String fleet,
             @PathParam("rollout") String rollout,
             @PathParam("kb") String kb,
-            @RestForm String reason,
-            @RestForm boolean passFreeze) {
+            MultivaluedMap<String, String> submitted) {
+        ActionForm form = new ActionForm(submitted);
         return Address.seeOther(
                 "/fleets/{fleet}/rollouts/{rollout}",
                 fleet,
-                rollouts.undo(fleet, rollout, kb, Address.orNull(reason), onlyIfSet(passFreeze))
+                rollouts.undo(fleet, rollout, kb, form.query(form.action("undo")))
                         .id());
     }
 
     @POST
+    @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     @Path(ACTION)
     public Response steer(
             @PathParam("fleet") String fleet,
             @PathParam("rollout") String rollout,
             @PathParam("action") String action,
-            @RestForm String machine,
-            @RestForm String reason,
-            @RestForm @DefaultValue("1h") String soak,
-            @RestForm boolean restarts,
-            @RestForm boolean passFreeze) {
+            MultivaluedMap<String, String> submitted) {
+        ActionForm form = new ActionForm(submitted);
         if (action.equals("approve")) {
-            rollouts.approve(fleet, rollout, new Rollouts.Approval(Address.required("/reason", reason)));
-        } else if (action.equals("expedite")) {
-            rollouts.expedite(
-                    fleet,
-                    rollout,
-                    Address.minutes("/soak", soak),
-                    restarts ? Expedite.RESTART_MINUTES : 0,
-                    Address.orNull(reason),
-                    onlyIfSet(passFreeze));
+            rollouts.approve(fleet, rollout, new Rollouts.Approval(form.required("reason")));
         } else if (action.equals("cancel-expedite")) {
-            rollouts.cancelExpedite(fleet, rollout, Address.orNull(reason));
+            rollouts.cancelExpedite(fleet, rollout, form.text("reason"));
         } else {
-            List<String> machines = Address.orNull(machine) == null
-                    ? List.of()
-                    : List.of(machine.strip().split("[,\\s]+", -1));
-            rollouts.steer(
-                    fleet,
-                    rollout,
-                    action.equals("restart") ? "resume" : action,
-                    machines,
-                    Address.orNull(reason),
-                    onlyIfSet(passFreeze));
+            RolloutAction chosen = form.action(action);
+            rollouts.steer(fleet, rollout, chosen.kind().verb(), form.query(chosen));
         }
         return Address.seeOther("/fleets/{fleet}/rollouts/{rollout}", fleet, rollout);
-    }
-
-    /// patch-service refuses a parameter that an operation does not have, even if it is false.
-    private static Boolean onlyIfSet(boolean option) {
-        return option ? Boolean.TRUE : null;
     }
 }

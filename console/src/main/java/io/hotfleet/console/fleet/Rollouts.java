@@ -24,8 +24,10 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.eclipse.microprofile.rest.client.annotation.RegisterClientHeaders;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
+import org.jboss.resteasy.reactive.RestQuery;
 
 /// What patch-service tells of live fleets, and of what is being installed there.
 @RegisterRestClient(configKey = "patch-service")
@@ -55,27 +57,14 @@ public interface Rollouts {
     Page<UnitView> units(
             @PathParam("fleet") String fleet, @PathParam("rollout") String rollout, @QueryParam("after") String after);
 
-    /// @param action pause | resume | abort | undo | accept | skip | offer; each is idempotent
-    /// @param reason null for none
+    /// @param action pause | resume | abort | undo | accept | skip | offer | expedite; each is idempotent
     @POST
     @Path("fleets/{fleet}/rollouts/{rollout}/{action}")
     RolloutView steer(
             @PathParam("fleet") String fleet,
             @PathParam("rollout") String rollout,
             @PathParam("action") String action,
-            @QueryParam("machine") List<String> machines,
-            @QueryParam("reason") String reason,
-            @QueryParam("passFreeze") Boolean passFreeze);
-
-    @POST
-    @Path("fleets/{fleet}/rollouts/{rollout}/expedite")
-    void expedite(
-            @PathParam("fleet") String fleet,
-            @PathParam("rollout") String rollout,
-            @QueryParam("soakMinutes") Integer soakMinutes,
-            @QueryParam("restartMinutes") int restartMinutes,
-            @QueryParam("reason") String reason,
-            @QueryParam("passFreeze") Boolean passFreeze);
+            @RestQuery Map<String, List<Object>> query);
 
     @DELETE
     @Path("fleets/{fleet}/rollouts/{rollout}/expedite")
@@ -171,6 +160,5 @@ public interface Rollouts {
             @PathParam("fleet") String fleet,
             @PathParam("rollout") String rollout,
             @PathParam("kb") String kb,
-            @QueryParam("reason") String reason,
-            @QueryParam("passFreeze") Boolean passFreeze);
+            @RestQuery Map<String, List<Object>> query);
 }

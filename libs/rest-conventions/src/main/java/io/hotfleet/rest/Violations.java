@@ -25,7 +25,7 @@ final class Violations {
 
     private static Fault fault(ConstraintViolation<?> violation) {
         String[] steps = steps(violation.getPropertyPath().toString());
-        if (steps.length <= STEPS_OF_OURS) {
+        if (steps.length <= STEPS_OF_OURS || violation.getLeafBean() instanceof ParameterBean) {
             return Fault.at(steps[steps.length - 1], violation.getMessage());
         }
         List<String> inBody = Arrays.asList(steps).subList(STEPS_OF_OURS, steps.length);

@@ -1,23 +1,21 @@
 package io.hotfleet.patch.rollout;
 
-import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.planner.action.FixSteering;
 import io.hotfleet.planner.action.FixSteering.FixDecision;
 import io.hotfleet.planner.action.MissingFix;
+import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.action.Urgency;
-import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.postgres.audit.Audited;
 import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetId;
 import io.smallrye.common.annotation.RunOnVirtualThread;
-import jakarta.validation.constraints.Max;
-import jakarta.validation.constraints.Min;
+import jakarta.validation.Valid;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
-import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -53,12 +51,11 @@ class FixResource {
     public FixDecision expedite(
             @PathParam("fleet") FleetId fleet,
             @PathParam("fix") @Pattern(regexp = MissingFix.SYNTAX) String fix,
-            @RestQuery @DefaultValue("" + Expedite.SOAK_MINUTES) @Min(0) @Max(Policy.MINUTES_MAX) int soakMinutes,
-            @RestQuery @DefaultValue("0") @Min(0) @Max(Expedite.RESTART_MINUTES_MAX) int restartMinutes,
+            @Valid @BeanParam UrgencyQuery options,
             @RestQuery boolean passFreeze,
             @RestQuery @Size(max = Remark.NOTE_CHARACTERS_MAX) @Pattern(regexp = Remark.NOTE_SYNTAX) @Nullable
                     String reason) {
-        Urgency urgency = new Urgency(soakMinutes, restartMinutes, passFreeze);
+        Urgency urgency = options.urgency(passFreeze);
         return steer(fleet, fix, urgency.options(), reason, steering -> steering.expedite(urgency));
     }
 
@@ -79,8 +76,8 @@ class FixResource {
             String options,
             @Nullable String reason,
             Function<FixSteering, FixDecision> action) {
-        Remark remark = new Remark(
-                caller.get().subject(), "expedite " + fix + " " + options + (reason == null ? "" : ": " + reason));
+        Remark remark =
+                new Remark(caller.get().subject(), RolloutAction.explained("expedite " + fix + " " + options, reason));
         return fleets.change(
                 fleet, in -> action.apply(new FixSteering(PostgresLiveState.context(in, in.known()), fix, remark)));
     }

@@ -7,14 +7,9 @@ import io.hotfleet.api.RolloutFailure;
 import io.hotfleet.api.RolloutView;
 import io.hotfleet.api.UndoPreview;
 import io.hotfleet.api.UnitView;
-import io.hotfleet.domain.fleet.Policy;
-import io.hotfleet.patch.fleet.LiveTransaction;
-import io.hotfleet.patch.planner.store.FleetRecords;
+import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.patch.rollout.RolloutTables.Filter;
-import io.hotfleet.planner.action.Steering;
-import io.hotfleet.planner.action.Urgency;
-import io.hotfleet.planner.ring.Expedite;
-import io.hotfleet.planner.rollout.Remark;
+import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.rollout.RolloutId;
 import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.postgres.audit.Audited;
@@ -26,27 +21,21 @@ import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.openapi.ParameterOrder;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.ext.web.RoutingContext;
-import jakarta.validation.constraints.Max;
-import jakarta.validation.constraints.Min;
+import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotEmpty;
-import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
-import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import java.time.YearMonth;
 import java.util.List;
-import java.util.function.Consumer;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -72,31 +61,17 @@ class RolloutResource {
         this.caller = caller;
     }
 
-    /// These actions leave the state as it is, so the decision log shows them only through the note.
-    private Remark remark(String action, List<String> machines, String reason) {
-        return remark(action + " " + (machines.isEmpty() ? "all" : String.join(", ", machines))
-                + (reason == null ? "" : ": " + reason));
-    }
-
-    private Consumer<LiveTransaction> recordSkips(RolloutId rollout, List<String> names, String reason) {
-        return in -> new FleetRecords(in.sql(), in.fleet())
-                .skips(
-                        rollout,
-                        names.stream()
-                                .map(in.known().topology()::find)
-                                .map(found -> found.orElseThrow().number())
-                                .toList(),
-                        remark(reason));
-    }
-
-    private Remark remark(String reason) {
-        return new Remark(caller.get().subject(), reason);
+    private RestResponse<RolloutView> steer(SteeredRollout target, RolloutAction action) {
+        return rollouts.steer(target, action, caller.get().subject()).answer();
     }
 
     /// In a generated client, `reason` has the position that `If-Match` had in release 6561f71d. A program written for
     /// that release passes its entity tag there, and must not lose its protection against concurrent changes.
-    private static String precondition(String ifMatch, String reason) {
-        return ifMatch == null && reason != null && reason.matches("\"\\d+\"") ? reason : ifMatch;
+    private RestResponse<RolloutView> steerAsFirstReleased(SteeredRollout target, ActionKind kind) {
+        if (target.ifMatch == null && target.reason != null && target.reason.matches("\"\\d+\"")) {
+            target.ifMatch = target.reason;
+        }
+        return steer(target, new RolloutAction.Plain(kind));
     }
 
     @GET
@@ -161,13 +136,8 @@ class RolloutResource {
     @Audited("rollout")
     @Path("{rollout}/pause")
     @Operation(summary = "Pause a rollout", description = "Commands that have not been started are withdrawn.")
-    public RestResponse<RolloutView> pause(
-            @PathParam("fleet") FleetId fleet,
-            @PathParam("rollout") RolloutId rollout,
-            @HeaderParam(HttpHeaders.IF_MATCH) String ifMatch,
-            @RestQuery @Size(max = Remark.NOTE_CHARACTERS_MAX) @Pattern(regexp = Remark.NOTE_SYNTAX) String reason) {
-        return rollouts.steer(fleet, rollout, precondition(ifMatch, reason), remark(reason), Steering::pause)
-                .answer();
+    public RestResponse<RolloutView> pause(@Valid @BeanParam SteeredRollout target) {
+        return steerAsFirstReleased(target, ActionKind.PAUSE);
     }
 
     @POST
@@ -177,13 +147,8 @@ class RolloutResource {
             summary = "Resume a paused or stopped rollout, or one that failed its health check",
             description = "The failures so far are accepted: they raise the failure limit of their ring."
                     + " An undone rollout starts again with its first ring, once its update has been unblocked.")
-    public RestResponse<RolloutView> resume(
-            @PathParam("fleet") FleetId fleet,
-            @PathParam("rollout") RolloutId rollout,
-            @HeaderParam(HttpHeaders.IF_MATCH) String ifMatch,
-            @RestQuery @Size(max = Remark.NOTE_CHARACTERS_MAX) @Pattern(regexp = Remark.NOTE_SYNTAX) String reason) {
-        return rollouts.steer(fleet, rollout, precondition(ifMatch, reason), remark(reason), Steering::resume)
-                .answer();
+    public RestResponse<RolloutView> resume(@Valid @BeanParam SteeredRollout target) {
+        return steerAsFirstReleased(target, ActionKind.RESUME);
     }
 
     @POST
@@ -193,13 +158,8 @@ class RolloutResource {
             summary = "Abort a rollout",
             description =
                     "Commands that have not been started are withdrawn. Machines without its release wait for a later one.")
-    public RestResponse<RolloutView> abort(
-            @PathParam("fleet") FleetId fleet,
-            @PathParam("rollout") RolloutId rollout,
-            @HeaderParam(HttpHeaders.IF_MATCH) String ifMatch,
-            @RestQuery @Size(max = Remark.NOTE_CHARACTERS_MAX) @Pattern(regexp = Remark.NOTE_SYNTAX) String reason) {
-        return rollouts.steer(fleet, rollout, precondition(ifMatch, reason), remark(reason), Steering::abort)
-                .answer();
+    public RestResponse<RolloutView> abort(@Valid @BeanParam SteeredRollout target) {
+        return steerAsFirstReleased(target, ActionKind.ABORT);
     }
 
     @POST
@@ -211,14 +171,10 @@ class RolloutResource {
                     "Each of them uninstalls it, returns to its baseline and restarts, under the same windows, holds,"
                             + " quorum and slots as any restart. Abort the rollout to stop the removal.")
     public RestResponse<RolloutView> undo(
-            @PathParam("fleet") FleetId fleet,
-            @PathParam("rollout") RolloutId rollout,
-            @HeaderParam(HttpHeaders.IF_MATCH) String ifMatch,
-            @RestQuery @Size(max = Remark.NOTE_CHARACTERS_MAX) @Pattern(regexp = Remark.NOTE_SYNTAX) String reason,
+            @Valid @BeanParam SteeredRollout target,
             @RestQuery @Parameter(extensions = @Extension(name = ParameterOrder.ADDED, value = "2"))
                     boolean passFreeze) {
-        return rollouts.steer(fleet, rollout, ifMatch, remark(reason), steering -> steering.undo(null, passFreeze))
-                .answer();
+        return steer(target, new RolloutAction.Undo(null, passFreeze));
     }
 
     @GET
@@ -238,15 +194,11 @@ class RolloutResource {
             description = "The response is the rollout that removes it. A cumulative update that shared its rollout"
                     + " with a hotpatch gets its own.")
     public RestResponse<RolloutView> undoUpdate(
-            @PathParam("fleet") FleetId fleet,
-            @PathParam("rollout") RolloutId rollout,
+            @Valid @BeanParam SteeredRollout target,
             @PathParam("kb") String kb,
-            @HeaderParam(HttpHeaders.IF_MATCH) String ifMatch,
-            @RestQuery @Size(max = Remark.NOTE_CHARACTERS_MAX) @Pattern(regexp = Remark.NOTE_SYNTAX) String reason,
             @RestQuery @Parameter(extensions = @Extension(name = ParameterOrder.ADDED, value = "2"))
                     boolean passFreeze) {
-        return rollouts.steer(fleet, rollout, ifMatch, remark(reason), steering -> steering.undo(kb, passFreeze))
-                .answer();
+        return steer(target, new RolloutAction.Undo(kb, passFreeze));
     }
 
     @GET
@@ -265,23 +217,14 @@ class RolloutResource {
             description = "What is wrong with them no longer counts, and their ring does not wait for them. Without"
                     + " `machine`, all unhealthy machines and all pilots that are down are accepted.")
     public RestResponse<RolloutView> accept(
-            @PathParam("fleet") FleetId fleet,
-            @PathParam("rollout") RolloutId rollout,
-            @HeaderParam(HttpHeaders.IF_MATCH) String ifMatch,
+            @Valid @BeanParam SteeredRollout target,
             @RestQuery @Size(max = MACHINES_MAX) List<String> machine,
-            @RestQuery @Size(max = Remark.NOTE_CHARACTERS_MAX) @Pattern(regexp = Remark.NOTE_SYNTAX) String reason,
             @Context RoutingContext http) {
         // An empty parameter counts as absent, so an unset variable in a script would accept every machine.
         if (http.queryParam("machine").contains("")) {
             throw ProblemException.invalid("machine", "must not be empty; omit it to accept all machines");
         }
-        return rollouts.steer(
-                        fleet,
-                        rollout,
-                        ifMatch,
-                        remark("accept", machine, reason),
-                        steering -> steering.accept(machine))
-                .answer();
+        return steer(target, new RolloutAction.ForMachines(ActionKind.ACCEPT, machine));
     }
 
     @POST
@@ -291,19 +234,9 @@ class RolloutResource {
             summary = "Keep a rollout's update from some machines",
             description = "A command that has been started may finish.")
     public RestResponse<RolloutView> skip(
-            @PathParam("fleet") FleetId fleet,
-            @PathParam("rollout") RolloutId rollout,
-            @HeaderParam(HttpHeaders.IF_MATCH) String ifMatch,
-            @RestQuery @NotEmpty @Size(max = MACHINES_MAX) List<String> machine,
-            @RestQuery @Size(max = Remark.NOTE_CHARACTERS_MAX) @Pattern(regexp = Remark.NOTE_SYNTAX) String reason) {
-        return rollouts.steer(
-                        fleet,
-                        rollout,
-                        ifMatch,
-                        remark("skip", machine, reason),
-                        steering -> steering.skip(machine),
-                        recordSkips(rollout, machine, reason))
-                .answer();
+            @Valid @BeanParam SteeredRollout target,
+            @RestQuery @NotEmpty @Size(max = MACHINES_MAX) List<String> machine) {
+        return steer(target, new RolloutAction.ForMachines(ActionKind.SKIP, machine));
     }
 
     @POST
@@ -313,19 +246,9 @@ class RolloutResource {
             summary = "Offer a rollout's update to some machines again",
             description = "For machines that were skipped, had it removed, failed, or found it superseded.")
     public RestResponse<RolloutView> offer(
-            @PathParam("fleet") FleetId fleet,
-            @PathParam("rollout") RolloutId rollout,
-            @HeaderParam(HttpHeaders.IF_MATCH) String ifMatch,
-            @RestQuery @NotEmpty @Size(max = MACHINES_MAX) List<String> machine,
-            @RestQuery @Size(max = Remark.NOTE_CHARACTERS_MAX) @Pattern(regexp = Remark.NOTE_SYNTAX) String reason) {
-        return rollouts.steer(
-                        fleet,
-                        rollout,
-                        ifMatch,
-                        remark("offer", machine, reason),
-                        steering -> steering.offer(machine),
-                        recordSkips(rollout, machine, reason))
-                .answer();
+            @Valid @BeanParam SteeredRollout target,
+            @RestQuery @NotEmpty @Size(max = MACHINES_MAX) List<String> machine) {
+        return steer(target, new RolloutAction.ForMachines(ActionKind.OFFER, machine));
     }
 
     @POST
@@ -336,22 +259,11 @@ class RolloutResource {
             description =
                     "No soak lasts longer than `soakMinutes`. Restarts ignore the windows only for the next `restartMinutes`. Rings, approval, quorum, holds and health still apply. It replaces an earlier expedite.")
     public RestResponse<RolloutView> expedite(
-            @PathParam("fleet") FleetId fleet,
-            @PathParam("rollout") RolloutId rollout,
-            @HeaderParam(HttpHeaders.IF_MATCH) String ifMatch,
-            @RestQuery @DefaultValue("" + Expedite.SOAK_MINUTES) @Min(0) @Max(Policy.MINUTES_MAX) int soakMinutes,
-            @RestQuery @DefaultValue("0") @Min(0) @Max(Expedite.RESTART_MINUTES_MAX) int restartMinutes,
-            @RestQuery @Size(max = Remark.NOTE_CHARACTERS_MAX) @Pattern(regexp = Remark.NOTE_SYNTAX) String reason,
+            @Valid @BeanParam SteeredRollout target,
+            @Valid @BeanParam UrgencyQuery options,
             @RestQuery @Parameter(extensions = @Extension(name = ParameterOrder.ADDED, value = "2"))
                     boolean passFreeze) {
-        String options = new Urgency(soakMinutes, restartMinutes, passFreeze).options();
-        return rollouts.steer(
-                        fleet,
-                        rollout,
-                        ifMatch,
-                        remark("expedite", List.of(options), reason),
-                        steering -> steering.expedite(new Urgency(soakMinutes, restartMinutes, passFreeze)))
-                .answer();
+        return steer(target, options.urgency(passFreeze));
     }
 
     @DELETE
@@ -360,17 +272,7 @@ class RolloutResource {
     @Operation(
             summary = "Return an expedited rollout to its soaks and maintenance windows",
             description = "Rings that have opened stay open, and commands that have been started finish.")
-    public RestResponse<RolloutView> cancelExpedite(
-            @PathParam("fleet") FleetId fleet,
-            @PathParam("rollout") RolloutId rollout,
-            @HeaderParam(HttpHeaders.IF_MATCH) String ifMatch,
-            @RestQuery @Size(max = Remark.NOTE_CHARACTERS_MAX) @Pattern(regexp = Remark.NOTE_SYNTAX) String reason) {
-        return rollouts.steer(
-                        fleet,
-                        rollout,
-                        ifMatch,
-                        remark("expedite", List.of("--cancel"), reason),
-                        Steering::cancelExpedite)
-                .answer();
+    public RestResponse<RolloutView> cancelExpedite(@Valid @BeanParam SteeredRollout target) {
+        return steer(target, new RolloutAction.Plain(ActionKind.CANCEL_EXPEDITE));
     }
 }

@@ -7,16 +7,18 @@ import io.hotfleet.api.RolloutFailure;
 import io.hotfleet.api.RolloutView;
 import io.hotfleet.api.UndoPreview;
 import io.hotfleet.api.UnitView;
+import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.patch.fleet.Audiences;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.Fleets;
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.fleet.LiveFleets;
-import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.fleet.Refusals;
+import io.hotfleet.patch.planner.store.FleetRecords;
 import io.hotfleet.patch.planner.store.WithdrawnCommands;
 import io.hotfleet.patch.rollout.RolloutTables.Filter;
+import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.action.Steering;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.policy.Offer;
@@ -48,7 +50,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Rollouts as people see and steer them; any instance may, under the fleet's lock.
@@ -188,27 +189,22 @@ class RolloutService {
                         in.require(id).key().id()));
     }
 
-    /// @param ifMatch the version that somebody wants to change; null for any
-    Versioned<RolloutView> steer(
-            FleetId fleet, RolloutId id, String ifMatch, Remark remark, Function<Steering, Rollout> action) {
-        return steer(fleet, id, ifMatch, remark, action, _ -> {});
-    }
-
-    /// @param afterwards runs in the same transaction
-    Versioned<RolloutView> steer(
-            FleetId fleet,
-            RolloutId id,
-            String ifMatch,
-            Remark remark,
-            Function<Steering, Rollout> action,
-            Consumer<LiveTransaction> afterwards) {
+    Versioned<RolloutView> steer(SteeredRollout target, RolloutAction action, String caller) {
+        FleetId fleet = target.fleet;
         Moved moved = new LiveFleets(database, fleets, clock).change(fleet, in -> {
             LiveContext context = PostgresLiveState.context(in, in.known());
-            Steering steering = Steering.of(context, id, remark);
-            Versioned.require(ifMatch, steering.before().version());
+            Steering steering = Steering.of(context, target.rollout, new Remark(caller, action.note(target.reason)));
+            Versioned.require(target.ifMatch, steering.before().version());
             List<Rollout> earlier = context.state().rollouts().all().get();
-            Rollout now = action.apply(steering);
-            afterwards.accept(in);
+            Rollout now = action.applyTo(steering);
+            if (action instanceof RolloutAction.ForMachines(ActionKind kind, List<String> names)
+                    && kind != ActionKind.ACCEPT) {
+                List<Integer> machines = names.stream()
+                        .map(name -> context.topology().find(name).orElseThrow().number())
+                        .toList();
+                new FleetRecords(in.sql(), in.fleet())
+                        .skips(target.rollout, machines, new Remark(caller, target.reason));
+            }
             Reading after = new Reading(
                     in.sql(),
                     in.row(),

@@ -180,6 +180,11 @@ public enum ActionKind {
         this.page = page;
     }
 
+    /// The last segment of its route.
+    public String verb() {
+        return request.substring(request.lastIndexOf('/') + 1);
+    }
+
     /// An action that needs no name but the fleet's.
     public Action action() {
         return new Action(this, Map.of(), true);

@@ -1,24 +1,78 @@
 package io.hotfleet.planner.action;
 
-import io.hotfleet.domain.fleet.FleetProblem.Text;
+import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.message.ChangeText;
 import io.hotfleet.domain.message.EmergencyText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.ring.ExpediteGrant;
 import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.rollout.FreezeStatus;
+import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.state.LiveView;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// The options of an expedite.
+/// An expedite, of a rollout or of a fix.
 ///
 /// @param restartMinutes for how long restarts may begin outside the windows; 0 if they may not
 /// @param passFreeze whether its hotpatch passes freezes, and its restarts too for `restartMinutes`
 @NullMarked
-public record Urgency(int soakMinutes, int restartMinutes, boolean passFreeze) {
+public record Urgency(int soakMinutes, int restartMinutes, boolean passFreeze) implements RolloutAction {
+
+    @Override
+    public ActionKind kind() {
+        return ActionKind.EXPEDITE;
+    }
+
+    @Override
+    public Rollout applyTo(Steering steering) {
+        return steering.expedite(this);
+    }
+
+    @Override
+    public Map<String, List<Object>> parameters() {
+        Map<String, List<Object>> all = new LinkedHashMap<>();
+        all.put("soakMinutes", List.of(soakMinutes));
+        all.put("restartMinutes", List.of(restartMinutes));
+        if (passFreeze) {
+            all.put("passFreeze", List.of(true));
+        }
+        return all;
+    }
+
+    @Override
+    public String note(@Nullable String reason) {
+        return RolloutAction.explained("expedite " + options(), reason);
+    }
+
+    /// The body of a request to preview it for a CVE or a month.
+    public Map<String, Object> proposalForFix(String fix) {
+        Map<String, Object> body = new HashMap<>(Map.of("action", ActionKind.EXPEDITE_FIX.name(), "fix", fix));
+        parameters().forEach((name, values) -> body.put(name, values.getFirst()));
+        return body;
+    }
+
+    /// The protections that it removes.
+    public List<Message> risks() {
+        List<Message> lost = new ArrayList<>(List.of(ChangeText.RISK_SHORT_SOAKS.of(Duration.ofMinutes(soakMinutes))));
+        unjudged().ifPresent(lost::add);
+        if (restartMinutes > 0) {
+            lost.add(ChangeText.RISK_RESTARTS_ANY_TIME.of(Duration.ofMinutes(restartMinutes)));
+        }
+        if (passFreeze) {
+            lost.add(EmergencyText.RISK_PASSES_FREEZE.of());
+        }
+        return lost;
+    }
 
     /// As the command's options, for the decision log.
     public String options() {
@@ -36,9 +90,7 @@ public record Urgency(int soakMinutes, int restartMinutes, boolean passFreeze) {
     /// Names the freeze that would keep work back.
     public Optional<Message> freeze(LiveView in) {
         long passed = passFreeze ? in.minute() + Expedite.FREEZE_MINUTES : 0;
-        return FreezeStatus.of(in.plan(), in.minute(), passed, restartMinutes > 0 ? passed : 0)
-                .map(FreezeStatus::notice)
-                .map(Text::words);
+        return FreezeStatus.notice(in.plan(), in.minute(), passed, restartMinutes > 0 ? passed : 0);
     }
 
     /// @throws ActionRefused if Hotfleet cannot bring about what it asks for

@@ -10,6 +10,7 @@ import io.hotfleet.domain.message.ChangeText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.MissingFix;
+import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.action.Steering;
 import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.machine.Member;
@@ -17,6 +18,8 @@ import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.memory.StateCopy;
 import io.hotfleet.planner.registry.FleetSettings;
 import io.hotfleet.planner.registry.LostProtections;
+import io.hotfleet.planner.rollout.FreezeStatus;
+import io.hotfleet.planner.rollout.RolloutId;
 import io.hotfleet.planner.state.FleetTransaction;
 import io.hotfleet.planner.state.LiveContext;
 import java.time.YearMonth;
@@ -56,11 +59,15 @@ public final class ChangeTrial {
                         ? MissingFix.of(changed.context(), urgent.fix()).machines()
                         : Map.of());
         // The page of an undo lists its risks itself, so its freeze leads the summary.
-        this.undoFreeze = change instanceof FleetChange.Undo undo && !undo.passFreeze()
-                ? new Urgency(0, 0, false).freeze(changed.context()).stream().toList()
+        this.undoFreeze = change instanceof FleetChange.Steer steer
+                        && steer.action() instanceof RolloutAction.Undo undo
+                        && !undo.passFreeze()
+                ? FreezeStatus.notice(changed.model().plan(), changed.minute(), 0, 0).stream()
+                        .toList()
                 : List.of();
-        this.undoOutlook =
-                change instanceof FleetChange.Undo undo ? Optional.of(outlook(undo, changed)) : Optional.empty();
+        this.undoOutlook = change instanceof FleetChange.Steer(RolloutId id, RolloutAction.Undo undo)
+                ? Optional.of(outlook(undo, changed.steer(id, FleetChange.REMARK)))
+                : Optional.empty();
         List<Message> accepted = change.applyTo(changed);
         this.after = FleetSettings.of(changed);
         this.risks = texts(Stream.of(
@@ -71,8 +78,7 @@ public final class ChangeTrial {
                 .flatMap(List::stream));
     }
 
-    private static UndoOutlook outlook(FleetChange.Undo undo, InMemoryLiveFleet copy) {
-        Steering steering = copy.steer(undo.rollout(), FleetChange.REMARK);
+    private static UndoOutlook outlook(RolloutAction.Undo undo, Steering steering) {
         String kb = steering.updateToUndo(undo.kb());
         return new UndoOutlook(kb, steering.previewUndo(kb));
     }
@@ -139,7 +145,10 @@ public final class ChangeTrial {
         if (change instanceof FleetChange.ResumeFleet && !wasPaused && risks.isEmpty()) {
             causes.add(ChangeText.EFFECT_NOT_PAUSED.of());
         }
-        if (change instanceof FleetChange.Expedite expedite && leavesRestarts(expedite, plan)) {
+        if (change instanceof FleetChange.Steer(RolloutId id, Urgency urgency)
+                && urgency.restartMinutes() == 0
+                && plan.timed().stream()
+                        .anyMatch(entry -> entry.restart() && id.value().equals(entry.rollout()))) {
             causes.add(ChangeText.EFFECT_RESTARTS_IN_WINDOWS.of());
         }
         causes.addAll(new RingChanges(before, after).all());
@@ -154,13 +163,6 @@ public final class ChangeTrial {
             causes.add(ChangeText.EFFECT_EXTERNAL.of());
         }
         return causes;
-    }
-
-    private static boolean leavesRestarts(FleetChange.Expedite expedite, UpdatePlan plan) {
-        return expedite.urgency().restartMinutes() == 0
-                && plan.timed().stream()
-                        .anyMatch(entry ->
-                                entry.restart() && expedite.rollout().value().equals(entry.rollout()));
     }
 
     /// The machines whose ring, or whose ring's window, has changed, but which have a window of their own.

@@ -1,6 +1,7 @@
 package io.hotfleet.planner.ahead;
 
 import io.hotfleet.domain.apply.ChangeWords;
+import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.message.ChangeText;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.EmergencyText;
@@ -9,6 +10,7 @@ import io.hotfleet.planner.action.Approvals;
 import io.hotfleet.planner.action.FixSteering;
 import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.action.MonthSteering;
+import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.action.Steering;
 import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
@@ -17,13 +19,11 @@ import io.hotfleet.planner.rollout.MonthDecision;
 import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
-import java.time.Duration;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// A change that a [ChangeTrial] makes in a copy of a fleet, with the same code that makes it in the fleet itself.
 public sealed interface FleetChange {
@@ -59,11 +59,27 @@ public sealed interface FleetChange {
         }
     }
 
-    record ResumeRollout(RolloutId rollout) implements FleetChange {
+    record Steer(RolloutId rollout, RolloutAction action) implements FleetChange {
         @Override
         public List<Message> applyTo(InMemoryLiveFleet copy) {
-            return accepting(
-                    MonthSteering.resume(copy.steer(rollout, REMARK)).stream().flatMap(List::stream));
+            Steering steering = copy.steer(rollout, REMARK);
+            if (action.kind() == ActionKind.RESUME) {
+                return accepting(MonthSteering.resume(steering).stream().flatMap(List::stream));
+            }
+            Rollout now = action.applyTo(steering);
+            return switch (action) {
+                case Urgency urgency ->
+                    Stream.concat(urgency.freeze(copy.context()).stream(), risksOf(urgency))
+                            .toList();
+                case RolloutAction.Undo undo ->
+                    Stream.concat(
+                                    now.undoneKb(copy.model().plan()).stream().map(ChangeText.RISK_FIXES_REMOVED::of),
+                                    Stream.of(EmergencyText.RISK_PASSES_FREEZE.of())
+                                            .filter(unused -> undo.passFreeze()))
+                            .map(FleetChange::unprotected)
+                            .toList();
+                default -> List.of();
+            };
         }
     }
 
@@ -75,16 +91,6 @@ public sealed interface FleetChange {
             return accepting(decision.parts().stream()
                     .flatMap(part -> part.accepts().stream())
                     .map(MonthDecision.MonthNote::message));
-        }
-    }
-
-    /// See [Steering#expedite].
-    record Expedite(RolloutId rollout, Urgency urgency) implements FleetChange {
-        @Override
-        public List<Message> applyTo(InMemoryLiveFleet copy) {
-            copy.steer(rollout, REMARK).expedite(urgency);
-            return Stream.concat(urgency.freeze(copy.context()).stream(), risksOf(urgency))
-                    .toList();
         }
     }
 
@@ -103,39 +109,8 @@ public sealed interface FleetChange {
         }
     }
 
-    record CancelExpedite(RolloutId rollout) implements FleetChange {
-        @Override
-        public List<Message> applyTo(InMemoryLiveFleet copy) {
-            copy.steer(rollout, REMARK).cancelExpedite();
-            return List.of();
-        }
-    }
-
-    /// @param kb absent for the rollout's hotpatch
-    record Undo(RolloutId rollout, @Nullable String kb, boolean passFreeze) implements FleetChange {
-        @Override
-        public List<Message> applyTo(InMemoryLiveFleet copy) {
-            Steering steering = copy.steer(rollout, REMARK);
-            Rollout removing = steering.undo(kb, passFreeze);
-            return Stream.concat(
-                            removing.undoneKb(copy.model().plan()).stream().map(ChangeText.RISK_FIXES_REMOVED::of),
-                            Stream.of(EmergencyText.RISK_PASSES_FREEZE.of()).filter(unused -> passFreeze))
-                    .map(FleetChange::unprotected)
-                    .toList();
-        }
-    }
-
     private static Stream<Message> risksOf(Urgency urgency) {
-        List<Message> lost = new ArrayList<>();
-        lost.add(ChangeText.RISK_SHORT_SOAKS.of(Duration.ofMinutes(urgency.soakMinutes())));
-        urgency.unjudged().ifPresent(lost::add);
-        if (urgency.restartMinutes() > 0) {
-            lost.add(ChangeText.RISK_RESTARTS_ANY_TIME.of(Duration.ofMinutes(urgency.restartMinutes())));
-        }
-        if (urgency.passFreeze()) {
-            lost.add(EmergencyText.RISK_PASSES_FREEZE.of());
-        }
-        return lost.stream().map(FleetChange::unprotected);
+        return urgency.risks().stream().map(FleetChange::unprotected);
     }
 
     private static List<Message> accepting(Stream<Message> objections) {

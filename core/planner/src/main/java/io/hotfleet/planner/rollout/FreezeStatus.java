@@ -2,6 +2,7 @@ package io.hotfleet.planner.rollout;
 
 import io.hotfleet.domain.fleet.FleetProblem.Text;
 import io.hotfleet.domain.fleet.FreezeCalendar;
+import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.ring.Expedite;
@@ -38,5 +39,12 @@ public record FreezeStatus(
         return hotpatches == 0 && notice == null
                 ? Optional.empty()
                 : Optional.of(new FreezeStatus(hotpatches == 0 ? null : Minutes.instant(hotpatches), notice));
+    }
+
+    /// Names the freeze that would keep work back, if hotpatches and restarts pass those before these minutes.
+    public static Optional<Message> notice(FleetPlan plan, long minute, long hotpatches, long restarts) {
+        return of(plan, minute, hotpatches, restarts)
+                .map(status -> status.notice)
+                .map(Text::words);
     }
 }

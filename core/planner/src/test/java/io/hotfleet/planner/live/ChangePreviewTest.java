@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.FleetProblem.Text;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
@@ -14,6 +15,7 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.track.Standing;
 import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.action.Restore;
+import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.ahead.ChangeTrial;
 import io.hotfleet.planner.ahead.FleetChange;
@@ -139,9 +141,8 @@ class ChangePreviewTest extends FleetStory {
         servers("s", 1);
         settle();
 
-        ChangePreview plain = preview(new FleetChange.Expedite(new RolloutId(JANUARY), new Urgency(60, 0, false)));
-        ChangePreview restarting =
-                preview(new FleetChange.Expedite(new RolloutId(JANUARY), new Urgency(60, 240, false)));
+        ChangePreview plain = preview(new FleetChange.Steer(new RolloutId(JANUARY), new Urgency(60, 0, false)));
+        ChangePreview restarting = preview(new FleetChange.Steer(new RolloutId(JANUARY), new Urgency(60, 240, false)));
 
         assertThat(plain.moves()).isEmpty();
         assertThat(words(plain.summary())).anyMatch(line -> line.endsWith("unless you allow restarts"));
@@ -158,7 +159,8 @@ class ChangePreviewTest extends FleetStory {
         crash(ring(0).getFirst());
         settle();
 
-        ChangePreview preview = preview(new FleetChange.ResumeRollout(new RolloutId(FEBRUARY)));
+        ChangePreview preview =
+                preview(new FleetChange.Steer(new RolloutId(FEBRUARY), new RolloutAction.Plain(ActionKind.RESUME)));
 
         assertThat(words(preview.risks())).singleElement().asString().contains(ring(0).getFirst(), "stop error");
         assertThat(preview.moves().getFirst().machines()).isEqualTo(ring(1));
@@ -174,7 +176,7 @@ class ChangePreviewTest extends FleetStory {
         settle(Duration.ofDays(30));
         work();
 
-        assertThat(words(preview(new FleetChange.Undo(new RolloutId(FEBRUARY), null, false))
+        assertThat(words(preview(new FleetChange.Steer(new RolloutId(FEBRUARY), new RolloutAction.Undo(null, false)))
                         .summary()))
                 .contains(
                         "2 machines keep the changes of %s, because %s builds on it. To remove them, undo %2$s too (s-1, s-2)"
@@ -191,7 +193,8 @@ class ChangePreviewTest extends FleetStory {
         release("2025-02-19", Release.Kind.OUT_OF_BAND, FIX);
         settle(Duration.ofDays(1));
 
-        ChangePreview preview = preview(new FleetChange.Undo(new RolloutId(FEBRUARY), null, false));
+        ChangePreview preview =
+                preview(new FleetChange.Steer(new RolloutId(FEBRUARY), new RolloutAction.Undo(null, false)));
 
         assertThat(words(preview.summary()))
                 .anyMatch(line -> line.startsWith(
@@ -207,7 +210,7 @@ class ChangePreviewTest extends FleetStory {
         work();
         settle(Duration.ofDays(30));
         work();
-        FleetChange undo = new FleetChange.Undo(new RolloutId(MARCH), null, false);
+        FleetChange undo = new FleetChange.Steer(new RolloutId(MARCH), new RolloutAction.Undo(null, false));
         assertThat(preview(undo).moves()).noneMatch(move -> move.kbs().contains(HOTPATCH));
 
         FleetDefinition real = fleet.model().plan().definition();
@@ -226,7 +229,7 @@ class ChangePreviewTest extends FleetStory {
         servers("s", 2);
         work();
 
-        assertThat(words(preview(new FleetChange.Undo(new RolloutId(FEBRUARY), null, false))
+        assertThat(words(preview(new FleetChange.Steer(new RolloutId(FEBRUARY), new RolloutAction.Undo(null, false)))
                         .summary()))
                 .anyMatch(line -> line.endsWith("this change blocks " + HOTPATCH));
     }

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.ahead.ChangeTrial;
 import io.hotfleet.planner.ahead.FleetChange;
@@ -133,9 +135,9 @@ class PreviewModelTest {
         LocalDate today = LocalDate.ofInstant(Minutes.instant(trial.world.now), ZoneOffset.UTC);
         return switch (seed % 9) {
             case 0 -> new FleetChange.ResumeFleet(false);
-            case 1 -> new FleetChange.ResumeRollout(rollout);
-            case 2 -> new FleetChange.Expedite(rollout, new Urgency(dice.of(0, 60), dice.of(0, World.DAY), false));
-            case 3 -> new FleetChange.Undo(rollout, null, false);
+            case 1 -> new FleetChange.Steer(rollout, new RolloutAction.Plain(ActionKind.RESUME));
+            case 2 -> new FleetChange.Steer(rollout, new Urgency(dice.of(0, 60), dice.of(0, World.DAY), false));
+            case 3 -> new FleetChange.Steer(rollout, new RolloutAction.Undo(null, false));
             case 4 ->
                 policy(RingMove.of(
                         policy,

@@ -1,5 +1,6 @@
 package io.hotfleet.patch.fleet.edit;
 
+import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.Window;
@@ -9,6 +10,7 @@ import io.hotfleet.patch.fleet.body.GroupBody;
 import io.hotfleet.patch.fleet.body.MachineBody;
 import io.hotfleet.patch.fleet.body.WindowBody;
 import io.hotfleet.planner.action.MissingFix;
+import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.ahead.FleetChange;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
@@ -136,11 +138,11 @@ record ProposedChange(
             case ADD_MACHINE -> new FleetChange.Edit(copy -> addMachine(copy, caller));
             case RESUME_FLEET -> new FleetChange.ResumeFleet(Boolean.TRUE.equals(trustBackup));
             case RESUME_MONTH -> new FleetChange.ResumeMonth(needed(month, "/month"));
-            case RESUME -> new FleetChange.ResumeRollout(rolloutId());
-            case EXPEDITE -> new FleetChange.Expedite(rolloutId(), urgency());
+            case RESUME -> steer(new RolloutAction.Plain(ActionKind.RESUME));
+            case EXPEDITE -> steer(urgency());
             case EXPEDITE_FIX -> new FleetChange.ExpediteFix(needed(fix, "/fix"), urgency());
-            case CANCEL_EXPEDITE -> new FleetChange.CancelExpedite(rolloutId());
-            case UNDO -> new FleetChange.Undo(rolloutId(), kb, Boolean.TRUE.equals(passFreeze));
+            case CANCEL_EXPEDITE -> steer(new RolloutAction.Plain(ActionKind.CANCEL_EXPEDITE));
+            case UNDO -> steer(new RolloutAction.Undo(kb, Boolean.TRUE.equals(passFreeze)));
         };
     }
 
@@ -164,8 +166,8 @@ record ProposedChange(
                 Boolean.TRUE.equals(passFreeze));
     }
 
-    private RolloutId rolloutId() {
-        return new RolloutId(needed(rollout, "/rollout"));
+    private FleetChange steer(RolloutAction steering) {
+        return new FleetChange.Steer(new RolloutId(needed(rollout, "/rollout")), steering);
     }
 
     private <T> T needed(@Nullable T value, String pointer) {

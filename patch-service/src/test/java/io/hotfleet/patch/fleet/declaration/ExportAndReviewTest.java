@@ -301,24 +301,6 @@ class ExportAndReviewTest {
     }
 
     @Test
-    void aTableMovesServersIntoAndBetweenClustersButOutOnlyWithPrune() {
-        String table =
-                "name,product,cluster\na,windows-server-2025,%s\nb,windows-server-2025,%s\nc,windows-server-2025,%s\n";
-        live.apply(false, "defaults: {window: saturday 22:00 6h UTC}\nservers: [a, b, c]");
-
-        live.apply(false, table.formatted("x", "x", "y"));
-        assertThat(units()).containsExactly("x", "x", "y");
-        live.apply(false, table.formatted("x", "y", "y"));
-        live.apply(false, table.formatted("x", "y", ""));
-        assertThat(units()).containsExactly("x", "y", "y");
-        Review review = live.apply(true, table.formatted("x", "y", "")).review();
-
-        assertThat(units()).containsExactly("x", "y", "c");
-        assertThat(review.risks()).anyMatch(risk -> risk.text().endsWith("other nodes of their cluster: c"));
-        assertThat(live.fleet.model().topology().units()).allMatch(unit -> unit.window() != null);
-    }
-
-    @Test
     void aNewClusterNeedsAWindowIfThoseOfItsNodesDiffer() {
         live.apply(
                 false, "servers: [{name: a, window: saturday 22:00 6h UTC}, {name: b, window: sunday 22:00 6h UTC}]");
@@ -358,7 +340,7 @@ class ExportAndReviewTest {
     void eachEditThatANewerTableWouldRevertCanBeKept() {
         String table =
                 "name,product,ring\nt,windows-server-2025,test\na,windows-server-2025,prod\nb,windows-server-2025,prod\nc,windows-server-2025,prod\n";
-        live.apply(false, table);
+        live.apply(false, "policy: {rings: [{name: test}, {name: prod, share: 100%}]}", table);
         live.move("a", "test");
         live.move("b", "test");
         live.fleet.remove(live.fleet.model().topology().find("c").orElseThrow().number());
@@ -465,5 +447,22 @@ class ExportAndReviewTest {
         public DeclarationResult preview(FleetId id, Declaration declaration, boolean prune) {
             throw new AssertionError("these requests need no preview");
         }
+    }
+
+    @Test
+    void aTableMovesServersIntoAndBetweenClustersButOutOnlyWithPrune() {
+        String table = "name,product,cluster\na,@,x\nb,@,x\nc,@,%s\nd,@,y\ne,@,y\n".replace("@", "windows-server-2025");
+        live.apply(false, "defaults: {window: saturday 22:00 6h UTC}\nservers: [a, b, c, d, e]");
+
+        live.apply(false, table.formatted("x"));
+        assertThat(units()).containsExactly("x", "x", "x", "y", "y");
+        live.apply(false, table.formatted("y"));
+        live.apply(false, table.formatted(""));
+        assertThat(units()).containsExactly("x", "x", "y", "y", "y");
+        Review review = live.apply(true, table.formatted("")).review();
+
+        assertThat(units()).containsExactly("x", "x", "c", "y", "y");
+        assertThat(review.risks()).anyMatch(risk -> risk.text().endsWith("other nodes of their cluster: c"));
+        assertThat(live.fleet.model().topology().units()).allMatch(unit -> unit.window() != null);
     }
 }
