@@ -182,6 +182,7 @@ public final class Assessment {
 
     /// Every machine, in the fleet's order.
     List<MachineLine> machines(FleetRings rings) {
+        Map<String, String> patchGroups = fleet.patchGroups();
         Set<String> related = fleet.related();
         List<MachineLine> lines = new ArrayList<>(groups.length);
         for (int machine = 0; machine < groups.length; machine++) {
@@ -198,7 +199,8 @@ public final class Assessment {
                     standing.gates(),
                     fleet.provenance().target(described.name()),
                     related.contains(described.name()),
-                    rings.of(machine)));
+                    rings.of(machine),
+                    patchGroups.get(fleet.machines().get(machine).name())));
         }
         return lines;
     }

@@ -5,8 +5,10 @@ import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.message.Message;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -122,5 +124,10 @@ public record Fleet(
     /// [#inputMessages] in English.
     public List<String> inputs() {
         return inputMessages.stream().map(Message::toString).toList();
+    }
+
+    /// The patch group of each machine whose ring has another name.
+    public Map<String, String> patchGroups() {
+        return TableFindings.of(statedPolicy().tables()).groupByMachine();
     }
 }

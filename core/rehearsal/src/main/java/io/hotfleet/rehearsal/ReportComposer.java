@@ -301,6 +301,7 @@ final class ReportComposer {
     }
 
     private List<MachineLine> machines(Assessment assessment) {
+        Map<String, String> patchGroups = fleet.patchGroups();
         List<MachineLine> lines = new ArrayList<>();
         for (int i = 0; i < fleet.machines().size(); i++) {
             Machine machine = fleet.machines().get(i);
@@ -323,7 +324,8 @@ final class ReportComposer {
                             .orElse(null),
                     standing.remedyNames(),
                     standing.fixable() && !standing.gates().isEmpty(),
-                    rings.of(i)));
+                    rings.of(i),
+                    patchGroups.get(machine.name())));
         }
         return lines;
     }

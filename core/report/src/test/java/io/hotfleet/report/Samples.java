@@ -235,6 +235,7 @@ public final class Samples {
                 List.of(new Report.PredictedInstall("KB5050009", "2025-01-14T18:33:00Z", true)),
                 List.of(),
                 false,
+                null,
                 null);
     }
 

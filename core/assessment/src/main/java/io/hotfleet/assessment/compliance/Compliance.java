@@ -102,6 +102,7 @@ public final class Compliance {
                 Sufficient.of(product, at, catalogue),
                 Sufficient.dated(product, catalogue).toList());
         Set<String> products = new HashSet<>();
+        Map<String, String> patchGroups = fleet.patchGroups();
         for (Machine machine : fleet.machines()) {
             String product = machine.facts().shownProduct();
             products.add(product);
@@ -122,12 +123,13 @@ public final class Compliance {
                     found.state(),
                     found.why() == null ? null : english.computeIfAbsent(found.why(), Message::toString),
                     ringOf.apply(lines.size()),
+                    patchGroups.get(machine.name()),
                     found.why(),
                     null));
         }
         for (LeftOut one : fleet.leftOut()) {
-            lines.add(
-                    new Line(one.machine(), null, null, null, null, State.UNKNOWN, one.why(), null, null, one.cause()));
+            lines.add(new Line(
+                    one.machine(), null, null, null, null, State.UNKNOWN, one.why(), null, null, null, one.cause()));
         }
         Map<String, Needed> needed = new TreeMap<>();
         if (!products.contains(Facts.UNKNOWN)) {

@@ -465,6 +465,7 @@ public enum DiagnosticCode {
             WARNING,
             "A maintenance window or freeze has no time zone, so its times are in UTC. State the fleet's zone at the top of a fleet file, such as `zone: {zone}`, or give each window its own: {machines}"),
     COLUMN_QUESTION(WARNING, "{question}"),
+    COLUMN_NOT_FOLLOWED(WARNING, "{reason}: {machines}"),
     REMARKS_NOT_FOLLOWED(
             WARNING, "These remarks may restrict their servers, but Hotfleet does not follow them: {remarks}"),
     /// Only in the stored reports of earlier releases.

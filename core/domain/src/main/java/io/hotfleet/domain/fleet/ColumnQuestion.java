@@ -36,7 +36,8 @@ public record ColumnQuestion(
         HYPERVISOR,
         INSTANCE,
         SYSTEM,
-        ZONE
+        ZONE,
+        OTHER_HOURS
     }
 
     @Schema(name = "ProposedAnswer")
@@ -70,6 +71,7 @@ public record ColumnQuestion(
                     case HYPERVISOR -> ColumnText.ASK_HYPERVISOR;
                     case INSTANCE -> ColumnText.ASK_INSTANCE;
                     case SYSTEM -> ColumnText.ASK_SYSTEM;
+                    case OTHER_HOURS -> ColumnText.ASK_OTHER_HOURS;
                     case ZONE -> ColumnText.ASK_ZONE;
                 };
         return text.of(
@@ -87,7 +89,12 @@ public record ColumnQuestion(
                     case NO -> ColumnText.PROPOSING_NO;
                     case NONE -> ColumnText.PROPOSING_NEITHER;
                 };
-        return answers.of(words(), yes.isEmpty() ? ColumnText.WRITE_THE_WINDOW.of() : options(yes), options(no));
+        Message both =
+                answers.of(words(), yes.isEmpty() ? ColumnText.WRITE_THE_WINDOW.of() : options(yes), options(no));
+        return yes.contains(ColumnUse.STATE.of(headings.getFirst()))
+                ? ColumnText.KEEPING_A_STATE.of(
+                        both, option(TableChoices.KEEP + TableChoices.CELL + headings.getFirst() + ": STATE"))
+                : both;
     }
 
     public Diagnostic warning() {

@@ -304,4 +304,10 @@ public final class MaintenanceWindow {
     public String toString() {
         return text();
     }
+
+    /// Whether an opening between these minutes shares a minute with one of the other window.
+    public boolean overlaps(MaintenanceWindow other, long from, long until) {
+        return Stream.iterate(at(from), span -> span.start() < until, span -> at(span.end()))
+                .anyMatch(span -> other.at(span.start()).start() < span.end());
+    }
 }

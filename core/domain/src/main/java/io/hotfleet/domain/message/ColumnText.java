@@ -35,6 +35,21 @@ public enum ColumnText implements MessageCode {
     ASK_ZONE(
             "Is the column {0} the time zone of the maintenance windows? It has {1}.",
             "Ist die Spalte {0} die Zeitzone der Wartungsfenster? Sie enthält {1}."),
+    ASK_OTHER_HOURS(
+            "Is the column {0} the maintenance window? It may instead have hours of use, forbidden hours or a second window, which Hotfleet does not follow: {1}.",
+            "Ist die Spalte {0} das Wartungsfenster? Sie kann stattdessen Nutzungszeiten, Sperrzeiten oder ein zweites Fenster enthalten, die Hotfleet nicht befolgt: {1}."),
+    KEEPING_A_STATE(
+            "{0} If one of these states is in service, answer yes and add: {1}",
+            "{0} Wenn einer dieser Zustände in Betrieb bedeutet, antworten Sie mit Ja und ergänzen Sie: {1}"),
+    ORDER_NEEDS_ONE_WINDOW(
+            "The order of restarts applies only among servers with exactly the same window, so it does not hold between these servers and the others",
+            "Die Reihenfolge der Neustarts gilt nur unter Servern mit genau demselben Wartungsfenster, also nicht zwischen diesen Servern und den übrigen"),
+    NO_PARTNERS_FOUND(
+            "The column \"{0}\" keeps no servers apart, because no cell names a cluster or a partner, as \"Cluster SQLCL01\" or \"Partner of FS01\" would",
+            "Die Spalte „{0}“ trennt keine Server, weil keine Zelle einen Cluster oder Partner nennt, wie etwa „Cluster SQLCL01“ oder „Partner von FS01“"),
+    IGNORED_BUT_EXEMPTING(
+            "\"{0}\" ignored except for cells that exempt a server, such as \"{1}\"",
+            "„{0}“ ignoriert, außer Zellen wie „{1}“, die einen Server ausnehmen"),
     QUOTED_HEADING("\"{0}\"", "„{0}“"),
     PROPOSING_YES("{0} Yes (proposed): {1} No: {2}", "{0} Ja (vorgeschlagen): {1} Nein: {2}"),
     PROPOSING_NO("{0} Yes: {1} No (proposed): {2}", "{0} Ja: {1} Nein (vorgeschlagen): {2}"),

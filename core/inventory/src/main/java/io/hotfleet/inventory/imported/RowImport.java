@@ -14,6 +14,7 @@ import io.hotfleet.inventory.fact.SourceField;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.table.Column;
 import io.hotfleet.inventory.table.ColumnChoices;
+import io.hotfleet.inventory.table.ObjectTable;
 import io.hotfleet.inventory.table.PlainRows;
 import io.hotfleet.inventory.table.ToolExport;
 import io.hotfleet.inventory.table.ToolRows;
@@ -49,6 +50,7 @@ public final class RowImport {
     private final UpdateHistoryRows history;
     private final UnnamedRows unnamed;
     private final ColumnChoices choices;
+    private final ObjectTable table = new ObjectTable();
     private int agents;
     private Row onlyAgent;
     private FleetInvalid firstRefused;
@@ -114,7 +116,7 @@ public final class RowImport {
         boolean plain = kind == null
                 ? !WindowsUpdateRow.hasFields(row.keys())
                 : kind == RowKind.AGENT && !row.has("resourceName") && !row.has("status");
-        if (plain && plainRows.read(row)) {
+        if (plain && plainRows.read(row, table)) {
             return;
         }
         if (kind == RowKind.AGENT) {
@@ -141,10 +143,17 @@ public final class RowImport {
             if (chosen >= 0) {
                 fields.put(ToolRows.CHOSEN_NAME, headings.get(chosen));
             }
+            long before = inventory.machineNames().count();
             tools.row(
                     tool.get(),
                     key -> fields.containsKey(key) ? Objects.toString(row.text(fields.get(key)), "") : "",
                     row.place());
+            // One line can hold all objects, so it does not show whether this one was skipped.
+            inventory
+                    .machineInLine(row.place().line())
+                    .filter(unused -> inventory.machineNames().count() > before)
+                    .ifPresent(machine ->
+                            table.add(machine, row, field -> tool.get().reads(Headings.key(field))));
         }
         return tool.isPresent();
     }
@@ -255,6 +264,7 @@ public final class RowImport {
         if (inventory.tally().refusedAll()) {
             throw firstRefused;
         }
+        table.review(choices, inventory);
         tools.finish();
         inventory.noteRejectedCells();
         history.finish();

@@ -42,9 +42,9 @@ public final class ColumnFindings {
         headings.add(Headings.key(heading));
     }
 
-    /// @param position -1 takes the machine out of the order
-    public void position(String machine, int position) {
-        positions.merge(machine, position, Math::min);
+    /// By machine; -1 takes it out of the order.
+    public Map<String, Integer> positions() {
+        return positions;
     }
 
     /// @param label empty if the machines only name each other

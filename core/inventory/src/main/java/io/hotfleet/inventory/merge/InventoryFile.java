@@ -133,12 +133,23 @@ public final class InventoryFile {
 
     /// The members of each cluster and group of a table.
     public List<Set<String>> keptApart() {
-        Map<String, Set<String>> nodes = machines.stream()
+        return Stream.concat(nodesByCluster().values().stream(), columns.groups.values().stream())
+                .toList();
+    }
+
+    /// The same for its failover clusters alone.
+    public List<Set<String>> clusterNodes() {
+        return Stream.concat(
+                        nodesByCluster().values().stream(),
+                        columns.clusters.keySet().stream().map(columns.groups::get))
+                .toList();
+    }
+
+    private Map<String, Set<String>> nodesByCluster() {
+        return machines.stream()
                 .filter(machine -> machine.cluster() != null)
                 .collect(Collectors.groupingBy(
                         MachineRecord::cluster, Collectors.mapping(MachineRecord::name, Collectors.toSet())));
-        return Stream.concat(nodes.values().stream(), columns.groups.values().stream())
-                .toList();
     }
 
     public String name() {

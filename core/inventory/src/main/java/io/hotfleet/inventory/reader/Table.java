@@ -27,7 +27,6 @@ import io.hotfleet.inventory.table.NameCell;
 import io.hotfleet.inventory.table.OtherRows;
 import io.hotfleet.inventory.table.ToolExport;
 import io.hotfleet.inventory.table.ToolRows;
-import io.hotfleet.inventory.table.UnreadWindowParts;
 import io.hotfleet.inventory.table.UpdateResults;
 import io.hotfleet.inventory.windows.FileName;
 import java.util.ArrayList;
@@ -298,7 +297,8 @@ final class Table implements AutoCloseable {
                     .filter(machine -> !review.leavesOut(machine, line))
                     .ifPresent(machine -> review.row(machine, line, null));
         });
-        review.finish(UnreadWindowParts.ofExport(layout, indexes.values(), choices, inventory), (index, cell) -> false);
+        review.checkWindowsOfExport();
+        review.finish();
         rows.finish();
     }
 

@@ -4,6 +4,7 @@ import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnQuestion.Proposal;
 import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
 import io.hotfleet.domain.fleet.ColumnUse;
+import io.hotfleet.inventory.document.Cells;
 import io.hotfleet.inventory.document.PlainText;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -33,9 +34,10 @@ final class ColumnCells {
     /// Lists all its machines if it is complete, and otherwise enough for an example.
     private static final class Rows {
         final List<String> machines = new ArrayList<>(1);
-        final Set<Object> slots = new HashSet<>(2);
+        final Set<GroupWindow> slots = new HashSet<>(2);
         boolean complete;
         int count;
+        int firstLine;
     }
 
     /// @param read whether the column already has a meaning
@@ -49,8 +51,8 @@ final class ColumnCells {
         this.keepsAll = keepsAll;
     }
 
-    /// @param slot equal for the rows with the same patch group and window
-    void add(String cell, String machine, Object slot) {
+    void add(Cells.Line line, String machine, GroupWindow slot) {
+        String cell = line.cell(index);
         if (cell.isEmpty()) {
             return;
         }
@@ -63,6 +65,7 @@ final class ColumnCells {
             }
             rows = new Rows();
             rows.complete = complete;
+            rows.firstLine = line.number();
             cells.put(cell, rows);
         }
         counted++;
@@ -97,8 +100,12 @@ final class ColumnCells {
         return cells.containsKey(cell) ? cells.get(cell).machines : List.of();
     }
 
-    Set<Object> slots(String cell) {
+    Set<GroupWindow> slots(String cell) {
         return Objects.requireNonNull(cells.get(cell)).slots;
+    }
+
+    int firstLine(String cell) {
+        return Objects.requireNonNull(cells.get(cell)).firstLine;
     }
 
     int rows(String cell) {

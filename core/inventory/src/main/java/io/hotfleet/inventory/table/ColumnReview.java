@@ -3,37 +3,33 @@ package io.hotfleet.inventory.table;
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.diagnostic.DiagnosticGroups;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
 import io.hotfleet.domain.fleet.ColumnUse;
+import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.fleet.Window;
-import io.hotfleet.domain.message.CommonText;
-import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.ColumnText;
+import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.document.Headings;
-import io.hotfleet.inventory.document.Location;
-import io.hotfleet.inventory.document.PlainText;
-import io.hotfleet.inventory.document.Value;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.table.Column.Other;
 import io.hotfleet.inventory.table.PartnerCells.Partners;
-import io.hotfleet.inventory.table.ScheduleCells.Evidence;
-import io.hotfleet.inventory.table.ScheduleCells.Part;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -52,7 +48,7 @@ public final class ColumnReview {
     private static final Pattern FILLED_BY_PEOPLE =
             HeadingWords.beginning("annotation descr beschr note comment remark bemerk kommentar tags");
     private static final Pattern OF_RESTARTS =
-            HeadingWords.beginning("reboot neustart patch.?(order|seq) restart.?(order|seq|gr)");
+            HeadingWords.beginning("wait depends reboot neustart patch.?(order|seq) restart.?(order|seq|gr)");
     private static final Pattern OF_ZONES = HeadingWords.beginning("tz$ .*time.?zone .*zeitzone");
     private static final int REMARKS_MAX = 30;
     private static final int HEADING_CHARS_MAX = 1_000;
@@ -60,15 +56,18 @@ public final class ColumnReview {
     private final Layout layout;
     private final ColumnChoices choices;
     private final InventoryFile inventory;
-    private final Location place;
+    private final int headerLine;
+    private final Set<Integer> read;
     private final boolean ofTool;
     private final List<ColumnCells> columns = new ArrayList<>();
     private final Map<ColumnCells, ColumnUse> uses = new LinkedHashMap<>();
     private final Map<ColumnCells, Map<String, Optional<Diagnostic>>> omissions = new LinkedHashMap<>();
-    private final Map<Slot, Integer> slots = new HashMap<>();
+    private final Map<Integer, Predicate<String>> exemptions = new LinkedHashMap<>();
+    private final DiagnosticGroups exemptButUpdated = new DiagnosticGroups();
+    private final Map<List<?>, GroupWindow> slots = new HashMap<>();
     private final PartnerCells partners;
-
-    private record Slot(String group, @Nullable Window window) {}
+    private final ScheduleQuestion schedule;
+    private final RestartOrder order;
 
     /// @param read the columns that have a meaning
     public ColumnReview(
@@ -76,9 +75,17 @@ public final class ColumnReview {
         this.layout = layout;
         this.choices = choices;
         this.inventory = inventory;
-        this.place = new Location(inventory.name(), headerLine, "");
+        this.headerLine = headerLine;
+        this.read = new HashSet<>(read);
         this.ofTool = !inventory.isTable();
         this.partners = new PartnerCells(inventory::machineNames);
+        this.schedule = new ScheduleQuestion(layout, read, choices, inventory);
+        this.order = new RestartOrder(inventory, partners);
+        int groups = layout.groupIndex(choices);
+        layout.unread()
+                .filter(index -> !ofTool && index != groups)
+                .forEach(index -> exemptions.put(
+                        index, StateCells.exempts(Headings.key(layout.header().get(index)))));
         for (int index = 0; index < layout.header().size(); index++) {
             String heading = layout.header().get(index);
             Optional<ColumnUse> use = choices.takeUse(heading);
@@ -110,35 +117,85 @@ public final class ColumnReview {
             Optional<Diagnostic> reason = known.getValue().computeIfAbsent(line.cell(column.index()), cell -> inventory
                     .selection()
                     .otherCell(
-                            ExemptCells.shown(column.heading(), cell),
+                            StateCells.shown(column.heading(), cell),
                             uses.get(column) == ColumnUse.STATE && !StateCells.passes(cell)));
             if (reason.isPresent()) {
                 inventory.leaveOutRow(machine, reason.get());
+                read.add(column.index());
                 return true;
+            }
+        }
+        if (line.struck() && !ofTool) {
+            return exempt(machine, "strikethrough");
+        }
+        for (Map.Entry<Integer, Predicate<String>> rule : exemptions.entrySet()) {
+            String cell = line.cell(rule.getKey());
+            if (!cell.isEmpty() && rule.getValue().test(cell)) {
+                String heading = layout.header().get(rule.getKey());
+                if (read.add(rule.getKey()) && choices.ignores(heading)) {
+                    inventory
+                            .tally()
+                            .remark(ColumnText.IGNORED_BUT_EXEMPTING.of(
+                                    ColumnCells.shortened(heading), ColumnCells.shortened(cell)));
+                }
+                return exempt(machine, StateCells.shown(heading, cell));
             }
         }
         return false;
     }
 
+    /// Returns whether the row is left out, which needs `--leave-out`.
+    private boolean exempt(String machine, String cell) {
+        Optional<Diagnostic> reason = inventory.selection().cell(cell);
+        reason.ifPresent(why -> inventory.leaveOutRow(machine, why));
+        if (reason.isEmpty() && inventory.isStrict() && !inventory.selection().keeps(TableChoices.CELL + cell)) {
+            exemptButUpdated.add(
+                    Diagnostic.of(DiagnosticCode.EXEMPT_MACHINES_UPDATED, SetupText.EXEMPT_CELL_UPDATED.of(cell)),
+                    machine);
+        }
+        return reason.isPresent();
+    }
+
     public void row(String machine, Line line, @Nullable Window window) {
-        Integer slot =
-                slots.computeIfAbsent(new Slot(line.cell(layout.index(Other.RING)), window), unused -> slots.size());
+        String group = line.cell(layout.index(Other.RING));
+        GroupWindow slot =
+                slots.computeIfAbsent(Arrays.asList(group, window), unused -> new GroupWindow(group, window));
         for (ColumnCells column : columns) {
-            column.add(line.cell(column.index()), machine, slot);
+            column.add(line, machine, slot);
+        }
+        if (uses.containsValue(ColumnUse.ORDER)) {
+            order.row(machine, slot);
         }
     }
 
+    void checkWindow(Line line, WindowColumns.Reading reading) {
+        schedule.check(line, reading);
+    }
+
+    /// For the first rows of an export, from which no window is read.
+    public void checkWindowsOfExport() {
+        layout.sample().lines().forEach(line -> schedule.check(line, WindowColumns.NONE));
+    }
+
     /// Follows the answers, and asks the remaining questions.
-    ///
-    /// @param restricting by column, the first line whose cell restricts that row's window
-    /// @param reported whether a cell of the column with this index has its own warning
-    public void finish(Map<Integer, Integer> restricting, BiPredicate<Integer, String> reported) {
-        uses.forEach(this::follow);
+    public void finish() {
+        if (!ofTool) {
+            layout.ignoredHeadings(read, choices).forEach(inventory.tally()::unread);
+        }
+        exemptButUpdated.toList().forEach(inventory::note);
+        List<ColumnCells> ofPartners = uses.keySet().stream()
+                .filter(column -> isNotes(column) || uses.get(column) == ColumnUse.NEVER_TOGETHER)
+                .toList();
+        List<ColumnCells> ofOrder = uses.keySet().stream()
+                .filter(column -> uses.get(column) == ColumnUse.ORDER)
+                .toList();
+        ofPartners.forEach(this::keepApart);
+        order.follow(ofOrder);
         List<ColumnCells> open = new ArrayList<>(columns);
         open.removeAll(uses.keySet());
-        open.removeAll(askAboutSchedule(open, restricting));
+        open.removeAll(schedule.ask(columns, windows().toList(), headerLine, this::notesToKeep));
         for (ColumnCells column : List.copyOf(open)) {
-            question(column, cell -> reported.test(column.index(), cell)).ifPresent(question -> {
+            question(column).ifPresent(question -> {
                 inventory.ask(question);
                 open.remove(column);
             });
@@ -146,102 +203,51 @@ public final class ColumnReview {
         open.removeIf(column ->
                 is(column, Other.CLUSTER) || is(column, Other.RING) || (ofTool && !column.isHeaded(FILLED_BY_PEOPLE)));
         askAboutPartners(open);
-        uses.keySet().stream()
-                .filter(column -> isNotes(column) || uses.get(column) == ColumnUse.NEVER_TOGETHER)
-                .forEach(open::add);
-        quoteRemarks(open, reported);
+        open.addAll(ofPartners);
+        open.addAll(ofOrder);
+        quoteRemarks(open);
     }
 
-    private void follow(ColumnCells column, ColumnUse use) {
-        if (use == ColumnUse.ORDER) {
-            for (String cell : column.values()) {
-                int position = OrderCells.position(PlainText.unwrapped(cell));
-                if (position >= 0 || cell.matches("(?i)any|none|egal|beliebig")) {
-                    column.machines(cell).forEach(machine -> inventory.columns().position(machine, position));
-                } else {
-                    Message error = new Value.Scalar(at(column, place.line()), cell)
-                            .notAccepted(OrderCells.ACCEPTED)
-                            .reason();
-                    column.machines(cell)
-                            .forEach(machine ->
-                                    inventory.tally().refusedCell(machine, CommonText.EXPLAINED.of(machine, error)));
-                    inventory.note(Diagnostic.of(DiagnosticCode.CELLS_REJECTED, use.label(), error)
-                            .about(column.machines(cell)));
-                }
-            }
-        } else if (use == ColumnUse.NEVER_TOGETHER || isNotes(column)) {
-            for (Partners found : isNotes(column) ? partners.ofText(column) : partners.ofLabels(column)) {
-                inventory
-                        .columns()
-                        .partners(found.label(), found.failover() && use == ColumnUse.CLUSTER_NOTES, found.machines());
-            }
+    private void keepApart(ColumnCells column) {
+        List<Partners> found = isNotes(column) ? partners.ofText(column) : partners.ofLabels(column);
+        found.forEach(one -> inventory
+                .columns()
+                .partners(one.label(), one.failover() && uses.get(column) == ColumnUse.CLUSTER_NOTES, one.machines()));
+        if (found.isEmpty()) {
+            inventory.note(Diagnostic.of(
+                    DiagnosticCode.COLUMN_NOT_FOLLOWED, ColumnText.NO_PARTNERS_FOUND.of(column.heading())));
         }
     }
 
-    /// Returns the columns of the schedule.
-    private List<ColumnCells> askAboutSchedule(List<ColumnCells> open, Map<Integer, Integer> restricting) {
-        List<Window> windows = slots.keySet().stream()
-                .map(Slot::window)
-                .filter(Objects::nonNull)
-                .toList();
-        List<Part> parts = new ArrayList<>(ScheduleCells.parts(
-                columns.stream()
-                        .filter(column -> restricting.containsKey(column.index())
-                                || (open.contains(column)
-                                        && !column.isRead()
-                                        && layout.windowHeadings().mayBePart(column.index())))
-                        .toList(),
-                layout,
-                windows.stream().filter(window -> window.name() == null).toList()));
-        parts.removeIf(part -> ofTool && part.evidence() != Evidence.SCHEDULE);
-        Optional<Location> refusal = parts.stream()
-                .filter(part -> windows.isEmpty() && ScheduleQuestion.isSchedule(parts))
-                .findFirst()
-                .map(part -> at(part.column(), place.line()));
-        for (Map.Entry<Integer, Integer> found :
-                new TreeMap<>(restricting).reversed().entrySet()) {
-            refusal = Optional.of(
-                    new Location(place.file(), found.getValue(), layout.header().get(found.getKey())));
-            if (parts.stream().noneMatch(part -> part.column().index() == found.getKey())) {
-                columns.stream()
-                        .filter(column -> column.index() == found.getKey())
-                        .forEach(column -> parts.add(new Part(column, null, Evidence.SCHEDULE)));
-            }
-        }
-        refusal.ifPresent(inventory.columns()::refuse);
-        List<ColumnCells> ofSchedule = parts.stream().map(Part::column).toList();
-        if (!parts.isEmpty()) {
-            // Ignoring a remark about a day must not lose the clusters that other remarks name.
-            List<String> notes = ofSchedule.stream()
-                    .filter(column -> !partners.ofText(column).isEmpty())
-                    .map(column ->
-                            uses.getOrDefault(column, ColumnUse.PARTNER_NOTES).of(column.heading()))
-                    .toList();
-            Stream<String> declined = ofSchedule.stream()
-                    .map(column -> restricting.containsKey(column.index())
-                            ? ColumnUse.IGNORE.of(column.heading())
-                            : column.declined());
-            new ScheduleQuestion(layout, choices, inventory, !ofTool)
-                    .of(
-                            parts,
-                            refusal.isPresent(),
-                            Stream.concat(declined, notes.stream()).toList())
-                    .ifPresent(inventory::ask);
-        }
-        return ofSchedule;
+    /// Ignoring a remark about a day must not lose the clusters that other remarks name.
+    private Stream<String> notesToKeep(ColumnCells column) {
+        return partners.ofText(column).isEmpty()
+                ? Stream.empty()
+                : Stream.of(uses.getOrDefault(column, ColumnUse.PARTNER_NOTES).of(column.heading()));
     }
 
-    private Optional<ColumnQuestion> question(ColumnCells column, Predicate<String> reported) {
+    private Stream<Window> windows() {
+        return slots.values().stream().flatMap(GroupWindow::window);
+    }
+
+    /// Whether the cell has its own warning.
+    private boolean isReported(ColumnCells column, String cell) {
+        return exemptions.getOrDefault(column.index(), unused -> false).test(cell)
+                || (!ofTool && UpdateResults.isResult(cell) && layout.index(UpdateResults.KB_COLUMN) >= 0);
+    }
+
+    private Optional<ColumnQuestion> question(ColumnCells column) {
         if (column.isRead()) {
             return is(column, Other.CLUSTER) && !layout.isChosen(Other.CLUSTER)
                     ? GuestClusters.question(column, layout.header())
                     : Optional.empty();
         }
         Optional<ColumnQuestion> state = StateCells.question(
-                column, reported.or(cell -> inventory.selection().keeps(StateCells.entry(column, cell))));
+                column,
+                cell -> isReported(column, cell) || inventory.selection().keeps(StateCells.entry(column, cell)));
         if (ofTool) {
             return state.filter(unused -> StateCells.showsLifeCycle(column))
-                    .or(() -> OrderCells.question(column).filter(unused -> column.isHeaded(OF_RESTARTS)));
+                    .or(() -> order.question(column).filter(unused -> column.isHeaded(OF_RESTARTS)));
         }
         if (isZoneOfWindows(column)) {
             return Optional.of(column.question(Topic.ZONE, column.examples(cell -> true), Other.ZONE.label(), true));
@@ -252,19 +258,17 @@ public final class ColumnReview {
         boolean noOrder = choices.isOff(Other.RING) && ColumnChoices.namesPatchGroups(column.heading());
         return SystemCells.question(column, layout)
                 .or(() -> state)
-                .or(() -> noOrder ? Optional.empty() : OrderCells.question(column));
+                .or(() -> noOrder ? Optional.empty() : order.question(column));
     }
 
     private boolean isZoneOfWindows(ColumnCells column) {
-        boolean namesZones = column.most(UnreadWindowParts.ZONE.asPredicate().or(cell -> column.isHeaded(OF_ZONES)));
+        boolean namesZones = column.most(WindowCells.ZONE.asPredicate().or(cell -> column.isHeaded(OF_ZONES)));
         return namesZones
                 && layout.index(Other.ZONE) < 0
                 && !choices.isOff(Other.ZONE)
                 && !column.isHeaded(HeadingWords.OF_OTHER_WORK)
                 && !column.any(cell -> Character.isDigit(cell.charAt(0)))
-                && slots.keySet().stream()
-                        .map(Slot::window)
-                        .anyMatch(window -> window != null && window.name() == null && window.zone() == null);
+                && windows().anyMatch(window -> window.name() == null && window.zone() == null);
     }
 
     /// Columns that name clusters come first, and then a column is asked about only if it keeps further servers apart.
@@ -321,17 +325,17 @@ public final class ColumnReview {
                 true);
     }
 
-    private void quoteRemarks(List<ColumnCells> withText, BiPredicate<Integer, String> reported) {
+    private void quoteRemarks(List<ColumnCells> withText) {
         List<String> quotes = new ArrayList<>();
         Set<String> machines = new LinkedHashSet<>();
         for (ColumnCells column : withText) {
-            Stream.concat(Remarks.restricting(column, partners::namesServer), withoutPartner(column))
-                    .distinct()
-                    .filter(cell -> !reported.test(column.index(), cell))
-                    .forEach(cell -> {
-                        quotes.add(quotes.size() < REMARKS_MAX ? column.heading() + " " + column.example(cell) : "");
-                        machines.addAll(column.machines(cell));
-                    });
+            Stream<String> cells = uses.get(column) == ColumnUse.ORDER
+                    ? order.notFollowed(column)
+                    : Stream.concat(Remarks.restricting(column, partners::namesServer), withoutPartner(column));
+            cells.distinct().filter(cell -> !isReported(column, cell)).forEach(cell -> {
+                quotes.add(quotes.size() < REMARKS_MAX ? column.heading() + " " + column.example(cell) : "");
+                machines.addAll(column.machines(cell));
+            });
         }
         if (!quotes.isEmpty()) {
             inventory.note(Diagnostic.of(DiagnosticCode.REMARKS_NOT_FOLLOWED, ChangeWords.names(quotes, REMARKS_MAX))
@@ -365,9 +369,5 @@ public final class ColumnReview {
 
     private boolean is(ColumnCells column, Column meaning) {
         return layout.index(meaning) == column.index();
-    }
-
-    private Location at(ColumnCells column, int line) {
-        return new Location(place.file(), line, column.heading());
     }
 }

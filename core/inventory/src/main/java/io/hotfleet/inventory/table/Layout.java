@@ -221,6 +221,11 @@ public final class Layout {
         return whole;
     }
 
+    /// The column of patch groups, even if it names no rings.
+    int groupIndex(ColumnChoices choices) {
+        return indexes.getOrDefault(Column.Other.RING, choices.patchGroupsIn(header));
+    }
+
     Sample sample() {
         return sample;
     }

@@ -4,7 +4,6 @@ import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.diagnostic.DiagnosticGroups;
 import io.hotfleet.domain.eligibility.Fact;
-import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.ColumnText;
 import io.hotfleet.domain.message.InputText;
@@ -44,7 +43,6 @@ public final class MachineRows {
     private final InventoryFile inventory;
     private final FactCells facts;
     private final OtherRows otherRows;
-    private final ExemptCells exemptCells;
     private final ColumnReview review;
     private final NameColumn names;
     private final int nameIndex;
@@ -74,7 +72,6 @@ public final class MachineRows {
         Optional<UpdateResults> results = UpdateResults.ofMachines(layout);
         Set<Integer> read = new HashSet<>(layout.indexes().values());
         results.ifPresent(columns -> columns.indexes().forEach(read::add));
-        layout.ignoredHeadings(read, choices).forEach(inventory.tally()::unread);
         this.layout = layout;
         this.windows = new WindowColumns(layout, inventory);
         this.inventory = inventory;
@@ -85,8 +82,7 @@ public final class MachineRows {
         this.clusterIndex = layout.index(Column.Other.CLUSTER);
 
         this.ringIndex = layout.index(Column.Other.RING);
-        this.groupIndex = ringIndex >= 0 ? ringIndex : choices.patchGroupsIn(layout.header());
-        this.exemptCells = new ExemptCells(layout, groupIndex);
+        this.groupIndex = layout.groupIndex(choices);
         this.coresIndex = layout.index(new Column.OfFact(Fact.CORES));
         this.widthMax = canShift ? layout.header().size() : Integer.MAX_VALUE;
         this.otherRows = new OtherRows(nameIndex, layout.indexes().values());
@@ -100,19 +96,19 @@ public final class MachineRows {
         }
         inventory.tally().read();
         String name = names.machine(line);
-        if (isLeftOut(name, line.cell(groupIndex)) || review.leavesOut(name, line) || isExempt(name, line)) {
+        if (isLeftOut(name, line.cell(groupIndex)) || review.leavesOut(name, line)) {
             lose(line);
             return;
         }
         FactCells.Result result;
         String cluster;
-        Window window;
+        WindowColumns.Reading reading;
         try {
             requireWidth(line);
             requireName(name, line);
             result = facts.read(line);
             cluster = result.exclusion() == null ? cluster(line) : null;
-            window = result.exclusion() == null ? windows.read(name, line) : null;
+            reading = result.exclusion() == null ? windows.read(name, line) : WindowColumns.NONE;
         } catch (FleetInvalid e) {
             // An unread column may be what the row lacks.
             review.row(name, line, null);
@@ -120,8 +116,10 @@ public final class MachineRows {
             lose(line);
             return;
         }
+        Window window = reading.window();
         if (result.exclusion() == null) {
             review.row(name, line, window);
+            review.checkWindow(line, reading);
         }
         if ((layout.listsOtherThings() || names.listsInstances())
                 && !seen.add(List.of(
@@ -179,31 +177,14 @@ public final class MachineRows {
         return ofGroup.isPresent();
     }
 
-    private boolean isExempt(String name, Line line) {
-        String cell = exemptCells.in(line).orElse(null);
-        if (cell == null) {
-            return false;
-        }
-        Optional<Diagnostic> reason = inventory.selection().cell(cell);
-        reason.ifPresent(why -> inventory.leaveOutRow(name, why));
-        if (reason.isEmpty() && inventory.isStrict() && !inventory.selection().keeps(TableChoices.CELL + cell)) {
-            grouped.add(
-                    Diagnostic.of(DiagnosticCode.EXEMPT_MACHINES_UPDATED, SetupText.EXEMPT_CELL_UPDATED.of(cell)),
-                    name);
-        }
-        return reason.isPresent();
-    }
-
     /// @throws FleetInvalid if a lenient reading has rejected every row
     public void finish() {
         if (!lostNodes.isEmpty()) {
             inventory.rejectLoneNodes(lostNodes);
         }
         names.question().ifPresent(inventory::ask);
-        review.finish(
-                windows.finish(),
-                (index, cell) -> exemptCells.exempts(index, cell)
-                        || (UpdateResults.isResult(cell) && layout.index(UpdateResults.KB_COLUMN) >= 0));
+        windows.finish();
+        review.finish();
         if (inventory.tally().refusedAll() && !inventory.isStrict()) {
             throw new FleetInvalid(inventory.tally().firstRefused().orElseThrow(), "")
                     .asking(inventory.columns().questions());

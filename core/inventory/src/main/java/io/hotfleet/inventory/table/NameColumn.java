@@ -58,7 +58,7 @@ final class NameColumn {
             if (hostFirst) {
                 return NameCell.of(instance.group(1));
             }
-            undecided.add(cell, NameCell.of(cell), "");
+            undecided.add(line, NameCell.of(cell), GroupWindow.ANY);
         }
         return NameCell.of(cell);
     }

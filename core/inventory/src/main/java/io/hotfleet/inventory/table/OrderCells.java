@@ -69,16 +69,21 @@ public final class OrderCells {
                 .filter(cell -> position(cell) >= 0)
                 .sorted(Comparator.comparingInt(OrderCells::position))
                 .toList();
-        List<Object> slots = turns.stream()
-                .flatMap(cell -> column.slots(cell).stream().map(slot -> List.of(slot, position(cell))))
-                .distinct()
-                .map(List::getFirst)
-                .toList();
+        boolean separates = turns.stream().anyMatch(early -> turns.stream()
+                .anyMatch(late -> position(early) < position(late) && meet(column.slots(early), column.slots(late))));
         boolean likely = headed || column.all(cell -> cell.length() > 1 && Character.isLetter(cell.charAt(0)));
-        return Set.copyOf(slots).size() == slots.size()
+        return !separates
                 ? Optional.empty()
                 : Optional.of(column.question(
                         Topic.ORDER, ColumnCells.listed(turns.stream(), " → "), ColumnUse.ORDER.label(), likely));
+    }
+
+    private static boolean meet(Set<GroupWindow> some, Set<GroupWindow> others) {
+        return some.stream().anyMatch(slot -> others.stream().anyMatch(slot::meets));
+    }
+
+    static boolean isStep(String cell) {
+        return STEP.matcher(cell).matches();
     }
 
     /// Such as 1, 2, 3 or 10, 20, 30, but not the numbers of the rows.
@@ -88,7 +93,7 @@ public final class OrderCells {
                 || column.values().size() > TURNS_MAX
                 || column.isHeaded(OF_QUANTITIES)
                 || column.isHeaded(HeadingWords.OF_PLACES)
-                || !column.most(STEP.asMatchPredicate())) {
+                || !column.most(OrderCells::isStep)) {
             return false;
         }
         int[] numbers = column.values().stream()

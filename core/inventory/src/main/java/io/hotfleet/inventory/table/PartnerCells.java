@@ -146,7 +146,15 @@ final class PartnerCells {
     }
 
     boolean namesServer(String text) {
-        return SEPARATOR.splitAsStream(text).anyMatch(word -> !servers(word).isEmpty());
+        return !serversIn(text).isEmpty();
+    }
+
+    List<String> serversIn(String text) {
+        return SEPARATOR
+                .splitAsStream(text)
+                .flatMap(word -> servers(word).stream())
+                .distinct()
+                .toList();
     }
 
     static boolean isLabel(String cell) {
@@ -155,11 +163,7 @@ final class PartnerCells {
 
     /// Returns whether the cell names the server of another row.
     private boolean addPairs(Map<String, Partners> found, ColumnCells column, String cell) {
-        List<String> named = SEPARATOR
-                .splitAsStream(cell)
-                .flatMap(word -> servers(word).stream())
-                .distinct()
-                .toList();
+        List<String> named = serversIn(cell);
         boolean any = false;
         for (String machine : named.isEmpty() ? List.<String>of() : column.machines(cell)) {
             Set<String> members = new TreeSet<>(named);

@@ -2,6 +2,7 @@ package io.hotfleet.inventory.table;
 
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.document.Location;
@@ -33,7 +34,6 @@ public final class PlainRows {
     private final Map<Shape, List<String>> added = new HashMap<>();
     private final Set<Diagnostic> suggested = new HashSet<>();
     private boolean anyRead;
-    private boolean windowPartsSeen;
 
     public PlainRows(InventoryFile inventory, ColumnChoices choices) {
         this.inventory = inventory;
@@ -43,7 +43,7 @@ public final class PlainRows {
     /// False if the object has no fact, or has a cluster or a window, which only tables and fleet files may state.
     ///
     /// @throws FleetInvalid if it has facts, but no valid name
-    public boolean read(Row row) {
+    public boolean read(Row row, ObjectTable table) {
         List<String> headings = row.keys().stream().sorted().toList();
         Line line = line(row, headings);
         Layout layout = new Layout(headings, List.of(line), choices);
@@ -57,12 +57,6 @@ public final class PlainRows {
                 || layout.index(Column.Other.WINDOW) >= 0) {
             return false;
         }
-        if (!windowPartsSeen && layout.windowHeadings().hasWindow()) {
-            windowPartsSeen = true;
-            ColumnReview review = new ColumnReview(layout, line.number(), List.of(), choices, inventory);
-            review.row(line.cell(layout.index(Column.Other.NAME)), line, null);
-            review.finish(UnreadWindowParts.ofExport(layout, List.of(), choices, inventory), (index, cell) -> true);
-        }
         String name = NameCell.of(line.cell(layout.index(Column.Other.NAME)));
         if (name.isEmpty() || name.equalsIgnoreCase("localhost")) {
             name = anyRead ? null : FileName.machine(inventory.name());
@@ -74,7 +68,14 @@ public final class PlainRows {
                             "has no machine name: add the field ComputerName, or name the file <machine>.systeminfo.txt");
         }
         record(name, layout, line, row.place());
-        layout.unreadHeadings().forEach(inventory.tally()::unread);
+        inventory
+                .machineInLine(line.number())
+                .filter(name::equals)
+                .ifPresent(machine ->
+                        table.add(machine, row, field -> layout.unreadHeadings().noneMatch(field::equals)));
+        layout.unreadHeadings()
+                .filter(field -> choices.use(field).orElse(ColumnUse.IGNORE) == ColumnUse.IGNORE)
+                .forEach(inventory.tally()::unread);
         layout.suggestions().stream().filter(suggested::add).forEach(inventory::note);
         return true;
     }

@@ -5,6 +5,7 @@ import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.table.Column.Other;
+import java.time.LocalTime;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,10 +56,17 @@ final class ScheduleCells {
     private static final Pattern OF_PATCHING =
             Pattern.compile("^(?!.*(last|letzt)).*(patch|reboot|maint)\\S* (day|night|time|slot|week)");
     private static final Pattern ONE_DAY_OR_WEEK =
-            Pattern.compile("(?i)(week|woche|wk) ?[1-5]|(\\S+ )?" + UnreadWindowParts.DAY + "( [0-9].*)?");
+            Pattern.compile("(?i)(week|woche|wk) ?[1-5]|(\\S+ )?" + WindowCells.DAY + "( [0-9].*)?");
     private static final Predicate<String> MONTHS = matching(
             "((jan|feb|m[aä]r|apr|ma[iy]|ju[nl]|aug|sep|o[ck]t|nov|de[cz])(uary?|ruary?|ch|z|il|[eiy]|ust|t|t?ember|ober)?\\b[,/; ]*){2,12}");
     private static final Pattern OF_SERVICE = HeadingWords.beginning("service betrieb operating working utc.offset");
+
+    private static final Pattern OF_USE =
+            HeadingWords.beginning("gesch(ä|ae)fts nutzung arbeitszeit produktionszeit usage");
+    static final Pattern FORBIDDING = Pattern.compile(
+            "^(no|not|do not|don t|never|kein\\w*|nicht|nie) (?!before|after|later|earlier|vor|nach)|black ?out|freeze|sperr|avoid|forbid|verbot|exclu");
+    private static final int WORKING_DAYS = 5;
+    private static final int WORKING_MINUTES_MIN = 7 * 60;
 
     /// How much a column alone says.
     enum Evidence {
@@ -107,8 +115,8 @@ final class ScheduleCells {
     }
 
     private void judgeText(ColumnCells column) {
-        Predicate<String> hasDay = cell -> UnreadWindowParts.DAY.matcher(cell).find()
-                && !TIMESTAMP.matcher(cell).find();
+        Predicate<String> hasDay = cell ->
+                WindowCells.DAY.matcher(cell).find() && !TIMESTAMP.matcher(cell).find();
         if (ONE_DAY_OR_WEEK.matcher(column.heading()).matches()
                 && !column.values().isEmpty()) {
             // A calendar, with a mark or the hours under each day or week.
@@ -130,7 +138,7 @@ final class ScheduleCells {
             add(column, Other.WINDOW_LENGTH, Evidence.COMPLEMENT);
         } else if (column.most(OFFSET)) {
             add(column, Other.WINDOW_OFFSET, Evidence.HINT);
-        } else if (column.most(UnreadWindowParts.ZONE.asPredicate())) {
+        } else if (column.most(WindowCells.ZONE.asPredicate())) {
             add(column, Other.ZONE, Evidence.COMPLEMENT);
         } else if (column.most(CRON.or(FOREIGN_DAY.and(TIMESTAMP.asPredicate().negate())))) {
             add(column, null, Evidence.SCHEDULE);
@@ -157,6 +165,22 @@ final class ScheduleCells {
         } else if (has(Other.WINDOW_DAY) && column.most(cell -> cell.matches("[0-2]?[0-9] ?- ?[0-2]?[0-9]"))) {
             add(column, Other.WINDOW_START, Evidence.HINT);
         }
+    }
+
+    /// Whether the column has the hours in which people use the servers, such as `Mon-Fri 08:00-18:00`.
+    static boolean isOfUse(ColumnCells column) {
+        return column.isHeaded(OF_USE)
+                || column.most(cell -> WindowCells.parsed(cell)
+                        .filter(ScheduleCells::isWorkingWeek)
+                        .isPresent());
+    }
+
+    private static boolean isWorkingWeek(Window window) {
+        long days = window.resolve().rules().stream()
+                .filter(rule -> rule.start().isBefore(LocalTime.NOON) && rule.minutes() >= WORKING_MINUTES_MIN)
+                .filter(rule -> rule.start().plusMinutes(rule.minutes()).isAfter(LocalTime.NOON))
+                .count();
+        return days >= WORKING_DAYS;
     }
 
     private Other meaningOfTime(ColumnCells column) {
@@ -261,8 +285,7 @@ final class ScheduleCells {
 
     private static boolean isDays(String cell) {
         try {
-            return (UnreadWindowParts.DAY.matcher(cell).find()
-                            || cell.matches("\\p{L}{2,5}|(?i)weekdays|wochen.*|patch.*"))
+            return (WindowCells.DAY.matcher(cell).find() || cell.matches("\\p{L}{2,5}|(?i)weekdays|wochen.*|patch.*"))
                     && !ScheduleDays.parse(cell).isEmpty();
         } catch (IllegalArgumentException noDays) {
             return false;

@@ -1,29 +1,195 @@
 package io.hotfleet.inventory.table;
 
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnQuestion.Proposal;
 import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
+import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.inventory.document.Cells.Line;
+import io.hotfleet.inventory.document.Headings;
+import io.hotfleet.inventory.document.Location;
+import io.hotfleet.inventory.fact.ValueSpellings;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.table.Column.Other;
 import io.hotfleet.inventory.table.ScheduleCells.Evidence;
 import io.hotfleet.inventory.table.ScheduleCells.Part;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// Makes one question of the unread parts of a schedule. Their meanings are offered only if the first rows can be read
-/// with them.
+/// Asks about the unread columns that may restrict a window. Ignoring one would restart servers outside their agreed
+/// hours, so a strict reading fails until the question is answered.
 ///
-/// @param canRead false for the export of a tool, whose reader takes no window
-record ScheduleQuestion(Layout layout, ColumnChoices choices, InventoryFile inventory, boolean canRead) {
+/// The parts of a schedule share one question, and their meanings are offered only if the first rows can be read with
+/// them. Hours of use, forbidden hours and a second window each have their own, and are never proposed as the window.
+final class ScheduleQuestion {
+
+    private final Layout layout;
+    private final ColumnChoices choices;
+    private final InventoryFile inventory;
+    private final WindowHeadings headings;
+    private final int[] suspects;
+    /// The columns of which only the heading suggests a window.
+    private final Set<Integer> named = new TreeSet<>();
+    /// By column, the first line whose cell restricts that row's window.
+    private final NavigableMap<Integer, Integer> restricting = new TreeMap<>();
+
+    ScheduleQuestion(Layout layout, Collection<Integer> read, ColumnChoices choices, InventoryFile inventory) {
+        this.layout = layout;
+        this.choices = choices;
+        this.inventory = inventory;
+        // The reader of a tool's export takes no window at all.
+        this.headings = inventory.isTable()
+                ? layout.windowHeadings()
+                : new WindowHeadings(layout.header(), layout.sample(), choices);
+        this.suspects = headings.suspects(IntStream.range(0, layout.header().size())
+                        .filter(index -> !read.contains(index) || isOnlyGroup(index)))
+                .toArray();
+    }
+
+    /// A patch group such as "Week 3" may complete the window beside it.
+    private boolean isOnlyGroup(int index) {
+        return index == layout.index(Other.RING)
+                && Collections.frequency(layout.indexes().values(), index) == 1;
+    }
+
+    void check(Line line, WindowColumns.Reading reading) {
+        for (int index : suspects) {
+            String cell = line.cell(index);
+            boolean ofGroup = inventory.isTable() && index == layout.index(Other.RING);
+            if (restricting.containsKey(index) || saysNothing(index, cell) || (ofGroup && reading.window() == null)) {
+                continue;
+            }
+            boolean isNamed = !ofGroup && headings.namesWindow(index);
+            if (isNamed ? statesSchedule(index, cell) : narrows(cell, reading.window(), reading.daysAssumed())) {
+                restricting.put(index, line.number());
+            } else if (isNamed) {
+                named.add(index);
+            }
+        }
+    }
+
+    /// Configuration Manager also exports the windows that are disabled.
+    private boolean saysNothing(int index, String cell) {
+        return cell.isEmpty()
+                || MachineRows.isDash(cell)
+                || (layout.sample().keys().get(index).equals("isenabled")
+                        && Boolean.TRUE.equals(ValueSpellings.flag(cell)));
+    }
+
+    /// Returns the columns that it has asked about.
+    ///
+    /// @param windows those that were read
+    /// @param kept the choices that must accompany a no for this column
+    List<ColumnCells> ask(
+            List<ColumnCells> columns,
+            List<Window> windows,
+            int headerLine,
+            Function<ColumnCells, Stream<String>> kept) {
+        named.removeAll(restricting.keySet());
+        named.forEach(index -> inventory.note(Diagnostic.of(
+                DiagnosticCode.WINDOW_COLUMN_UNREAD, layout.header().get(index))));
+        List<Part> all = parts(columns, windows);
+        boolean refused = !restricting.isEmpty() || (windows.isEmpty() && isSchedule(all));
+        if (refused) {
+            int index = restricting.isEmpty() ? all.getFirst().column().index() : restricting.firstKey();
+            inventory
+                    .columns()
+                    .refuse(new Location(
+                            inventory.name(),
+                            restricting.getOrDefault(index, headerLine),
+                            layout.header().get(index)));
+        }
+        List<ColumnCells> apart = otherHours(all, !windows.isEmpty());
+        List<Part> parts = apart.isEmpty()
+                ? all
+                : parts(
+                        columns.stream()
+                                .filter(column -> !apart.contains(column))
+                                .toList(),
+                        windows);
+        List<ColumnCells> joined = parts.stream().map(Part::column).toList();
+        if (!parts.isEmpty()) {
+            of(parts, refused, declined(joined, kept)).ifPresent(inventory::ask);
+        }
+        for (ColumnCells column : apart) {
+            boolean harmless = ScheduleCells.isOfUse(column)
+                    && !column.isHeaded(ScheduleCells.FORBIDDING)
+                    && (!windows.isEmpty() || isSchedule(parts));
+            inventory.ask(new ColumnQuestion(
+                    Topic.OTHER_HOURS,
+                    List.of(column.heading()),
+                    example(column),
+                    List.of(Other.WINDOW.label() + "=" + column.heading()),
+                    declined(List.of(column), kept),
+                    harmless ? Proposal.NO : Proposal.NONE));
+        }
+        return Stream.concat(joined.stream(), apart.stream()).toList();
+    }
+
+    private List<Part> parts(List<ColumnCells> columns, List<Window> windows) {
+        Predicate<ColumnCells> open = column -> !column.isRead()
+                && choices.use(column.heading()).isEmpty()
+                && layout.windowHeadings().mayBePart(column.index());
+        List<Part> parts = new ArrayList<>(ScheduleCells.parts(
+                columns.stream().filter(open.or(this::restricts)).toList(),
+                layout,
+                windows.stream().filter(window -> window.name() == null).toList()));
+        parts.removeIf(part -> !inventory.isTable() && part.evidence() != Evidence.SCHEDULE);
+        for (ColumnCells column : columns) {
+            if (restricts(column)
+                    && parts.stream().noneMatch(part -> part.column().equals(column))) {
+                parts.add(new Part(column, null, Evidence.SCHEDULE));
+            }
+        }
+        return parts;
+    }
+
+    private List<ColumnCells> otherHours(List<Part> parts, boolean hasWindows) {
+        List<ColumnCells> columns = parts.stream()
+                .map(Part::column)
+                .filter(column -> inventory.isTable() && !column.isRead())
+                .toList();
+        Predicate<ColumnCells> closed =
+                column -> column.isHeaded(ScheduleCells.FORBIDDING) || ScheduleCells.isOfUse(column);
+        List<ColumnCells> whole = columns.stream()
+                .filter(closed.negate())
+                .filter(column -> column.most(cell -> WindowCells.parsed(cell).isPresent()))
+                .toList();
+        boolean rivals = whole.size() > 1 || (hasWindows && layout.index(Other.WINDOW) >= 0);
+        return columns.stream()
+                .filter(closed.or(column -> rivals && whole.contains(column)))
+                .toList();
+    }
+
+    private List<String> declined(List<ColumnCells> columns, Function<ColumnCells, Stream<String>> kept) {
+        Stream<String> ended = columns.stream()
+                .map(column -> restricts(column) ? ColumnUse.IGNORE.of(column.heading()) : column.declined());
+        return Stream.concat(ended, columns.stream().flatMap(kept)).toList();
+    }
+
+    private boolean restricts(ColumnCells column) {
+        return restricting.containsKey(column.index());
+    }
 
     /// Whether the parts are a schedule by themselves.
-    static boolean isSchedule(List<Part> parts) {
+    private static boolean isSchedule(List<Part> parts) {
         return parts.stream().anyMatch(part -> part.evidence() == Evidence.SCHEDULE)
                 || (parts.size() > 1 && parts.stream().anyMatch(part -> part.meaning() == Other.WINDOW_START));
     }
@@ -32,13 +198,13 @@ record ScheduleQuestion(Layout layout, ColumnChoices choices, InventoryFile inve
     ///
     /// @param refused whether the table cannot be planned without an answer
     /// @param no the choices that leave the windows as they are
-    Optional<ColumnQuestion> of(List<Part> parts, boolean refused, List<String> no) {
+    private Optional<ColumnQuestion> of(List<Part> parts, boolean refused, List<String> no) {
         List<String> yes = parts.stream()
                 .flatMap(part -> Stream.ofNullable(part.meaning())
                         .map(meaning -> meaning.label() + "=" + part.column().heading()))
                 .toList();
         Map<String, Window> before = windows(layout);
-        Map<String, Window> after = canRead
+        Map<String, Window> after = inventory.isTable()
                         && yes.size() == parts.size()
                         && choices.mappings().size() + yes.size() <= ColumnChoices.CHOICES_MAX
                 ? windows(new Layout(layout.header(), layout.sample().lines(), choices.with(yes)))
@@ -71,8 +237,7 @@ record ScheduleQuestion(Layout layout, ColumnChoices choices, InventoryFile inve
 
     private static String example(ColumnCells column) {
         return column.values().stream()
-                .max(Comparator.comparing(
-                        cell -> UnreadWindowParts.DAY.matcher(cell).find()))
+                .max(Comparator.comparing(cell -> WindowCells.DAY.matcher(cell).find()))
                 .map(column::example)
                 .orElse(column.heading());
     }
@@ -82,11 +247,32 @@ record ScheduleQuestion(Layout layout, ColumnChoices choices, InventoryFile inve
         Map<String, Window> windows = new LinkedHashMap<>();
         for (Line line : layout.sample().lines()) {
             String machine = line.cell(layout.index(Other.NAME));
-            Window window = columns.read(machine, line);
+            Window window = columns.read(machine, line).window();
             if (window != null && window.name() == null) {
                 windows.put(machine, window);
             }
         }
         return windows;
+    }
+
+    /// A zone alone is a fact about the server, and a date under "Start time" or "Update time" usually a past event.
+    private boolean statesSchedule(int index, String cell) {
+        String key = Headings.key(layout.header().get(index));
+        return !key.matches("timezone|zeitzone")
+                && (key.matches(".*(window|fenster|maint|wartung|schedule).*")
+                        || !WindowCells.DATE.matcher(cell).find());
+    }
+
+    private static boolean narrows(String cell, @Nullable Window window, boolean daysAssumed) {
+        boolean hasDay = WindowCells.DAY.matcher(cell).find();
+        boolean someWeeks = WindowCells.SOME_WEEKS.matcher(cell).find();
+        if (window == null) {
+            return someWeeks || (hasDay && WindowCells.TIMES.matcher(cell).find());
+        }
+        return window.name() == null
+                && ((hasDay && daysAssumed)
+                        || (window.zone() == null
+                                && WindowCells.ZONE.matcher(cell).find())
+                        || (someWeeks && !window.resolve().isMonthly()));
     }
 }

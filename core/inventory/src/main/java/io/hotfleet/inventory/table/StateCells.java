@@ -1,26 +1,33 @@
 package io.hotfleet.inventory.table;
 
+import io.hotfleet.domain.apply.SetupProposal.PatchGroup;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnQuestion.Proposal;
 import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
 import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.inventory.document.Headings;
+import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.fact.ValueSpellings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 /// A column that says whether its servers are in service. Only the states that are known to mean so pass.
 
 final class StateCells {
     private static final Pattern HEADING = HeadingWords.beginning(
             ".*status statut .*state$ .*zustand estado stato$ [ée]tat$ lifecycle life$ lebenszyklus disposition");
-    private static final Pattern FLAG_HEADING =
-            Pattern.compile("^(is )?(a[ck]tive?|enabled|live|in (service|use|betrieb)|operational)$");
+    private static final Pattern FLAG_HEADING = Pattern.compile(
+            "^(is )?(a[ck]tive?|enabled|live|in (service|use|betrieb)|operational|managed|patchable|rebootable)$"
+                    + "|^(can|may|darf|ok to|safe to|included? in) (be )?(auto )?(patch|reboot|restart|neu ?start)\\w*$"
+                    + "|^(patch|reboot|restart|neustart)\\w* (ok|permitted|möglich|zulässig)$");
     private static final Pattern OF_OTHER_STATES = HeadingWords.beginning(
             "patch update hotpatch complian konform reboot restart approv health protect secur tpm$ smb rdp$ onboard"
                     + " provinc ticket change config consolid heartbeat replic migrat upgrad join");
@@ -40,9 +47,54 @@ final class StateCells {
 
     private static final Pattern EXEMPT =
             Pattern.compile("manu[ae]ll?|excluded?|exempt|onhold|no(auto)?(reboot|restart|patch)");
+    private static final Pattern OF_PATCHERS = Pattern.compile("(patch|updat)\\w* (by|durch|von|owner)");
+    private static final Pattern OUTSIDER =
+            Pattern.compile("vendor|supplier|(third|3rd)party|extern(al)?|hersteller|lieferant");
     private static final Pattern OF_ORIGINS = HeadingWords.beginning("source discover start dhcp ip$");
 
+    private static final int SHOWN_CHARS_MAX = 200;
+    private static final int BEGINNING_CHARS = 3;
+    private static final Pattern ALLOWING_HEADING =
+            Pattern.compile("(auto(matic|matisch(e[rs]?)?)?)?(patch(ing|en)?|reboot|restart|neustart)"
+                    + "(allowed|enabled|erlaubt|method|type|policy|behaviou?r)?"
+                    + "|auto(matic|matische)?updates?|allow(reboot|restart|patching)|inscope");
+    private static final Pattern EXCLUDING_HEADING = Pattern.compile(
+            "(patch(ing)?)?(excluded?|exclusion|exempt)(frompatching)?|(donot|no)(patch|reboot)|decommissioned|retired");
+    private static final Pattern VERDICT = Pattern.compile(
+            "(?iu)(decom(med|missioned)?|retired|disposed|out of scope|stillgelegt|ausgemustert|außer betrieb"
+                    + "|vendor.(managed|patched)|no patching|manual patching|patch(ed)? manually|manuell patchen"
+                    + "|(do not|don.?t|never|nicht|nie) (auto.?)?(patch(en)?|update|reboot|restart|neu ?starten))"
+                    + "\\s*($|[-–,.;:!(])");
+
     private StateCells() {}
+
+    /// The cells that need no question, because they say that a machine gets no automatic updates: `Decommissioned`, or
+    /// `No` under "Auto patch". A condition such as "Do not reboot before 22:00" is none.
+    ///
+    /// @param heading a [Headings#key]
+    @SuppressWarnings("JdkObsolete") // Only hitEnd says whether a longer text could match.
+    static Predicate<String> exempts(String heading) {
+        Matcher verdict = VERDICT.matcher("");
+        // The beginning of most cells rules a verdict out, which then need not be tried again.
+        Map<String, Boolean> possible = new HashMap<>();
+        Predicate<String> anywhere = cell -> cell.length() > BEGINNING_CHARS
+                && possible.computeIfAbsent(
+                        cell.substring(0, BEGINNING_CHARS),
+                        beginning -> verdict.reset(beginning).lookingAt() || verdict.hitEnd())
+                && verdict.reset(cell).lookingAt();
+        if (ALLOWING_HEADING.matcher(heading).matches()) {
+            return cell -> Boolean.FALSE.equals(ValueSpellings.flag(cell)) || new PatchGroup(cell, 0).seemsExempt();
+        }
+        return EXCLUDING_HEADING.matcher(heading).matches()
+                ? anywhere.or(cell -> Boolean.TRUE.equals(ValueSpellings.flag(cell)))
+                : anywhere;
+    }
+
+    /// A cell as `--keep` and `--leave-out` name it.
+    static String shown(String heading, String cell) {
+        String shown = PlainText.of(heading + ": " + cell).replaceAll("\\p{Cc}", " ");
+        return shown.substring(0, Math.min(shown.length(), SHOWN_CHARS_MAX));
+    }
 
     static boolean passes(String cell) {
         return cell.isEmpty()
@@ -66,7 +118,8 @@ final class StateCells {
             return Optional.empty();
         }
         Predicate<String> stopped = cell -> ofServer && (is(cell, NOT_IN_SERVICE) || is(cell, SWITCHED_OFF));
-        Predicate<String> out = stopped.or(cell -> is(cell, EXEMPT));
+        Predicate<String> out =
+                stopped.or(cell -> is(cell, EXEMPT) || (column.isHeaded(OF_PATCHERS) && is(cell, OUTSIDER)));
         Predicate<String> open = cell -> !passes(cell) && !settled.test(cell);
         // "State" is also part of an address.
         boolean headed = column.isHeaded(FLAG_HEADING)
@@ -103,7 +156,7 @@ final class StateCells {
     }
 
     static String entry(ColumnCells column, String cell) {
-        return TableChoices.CELL + ExemptCells.shown(column.heading(), cell);
+        return TableChoices.CELL + shown(column.heading(), cell);
     }
 
     private static boolean is(String cell, Pattern state) {

@@ -20,7 +20,20 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param cells without an entry for a column that the table lacks; a length has its unit
 @NullMarked
-record WindowCells(Map<Other, String> cells) {
+public record WindowCells(Map<Other, String> cells) {
+    public static final Pattern DAY = Pattern.compile(
+            "(?i)(?<![a-z])(?:(?:mon|tues|wednes|thurs|fri|satur|sun)days?|(?:mon|diens|donners|frei|sams|sonn)tags?|mittwochs?"
+                    + "|mon|tue|wed|thu|fri|sat|sun|weekends?|(?-i:Mo|Di|Mi|Do|Fr|Sa|So)(?=$|\\.? [0-9]))(?![a-z])");
+    static final Pattern TIMES = Pattern.compile(
+            "(?i)(?<![0-9:])[0-9]{1,2}(?::[0-9]{2}| ?[ap]m) ?(?:[-–]|to|bis) ?[0-9]{1,2}(?::[0-9]{2}| ?[ap]m)");
+    static final Pattern SOME_WEEKS = Pattern.compile(
+            "(?i)^(?:week|wk|woche)[ _-]?[1-5]\\b|^(?:(?:1st|2nd|3rd|4th|first|second|third|fourth|last)"
+                    + " week|(?:odd|even) weeks?)$|^occurs "
+                    + "|\\b(?:1st|2nd|3rd|4th|first|second|third|fourth|last|other) " + DAY
+                    + "|patch tuesday ?\\+|after patch tuesday");
+    static final Pattern ZONE = Pattern.compile(
+            "^(?:Africa|America|Asia|Australia|Europe|Pacific|US)/[A-Z]|Standard Time$|^\\(?(?:UTC|GMT)\\b|^(?-i:[ECMP][SD]?T|CES?T|MES?Z)$");
+
     /// At the start of a cell, also as the number that a workbook stores.
     static final Pattern DATE =
             Pattern.compile("^(?:[0-9]{1,4}([-/.])[0-9]{1,2}\\1[0-9]{1,4}(?:[T ]|$)|[3-6][0-9]{4}(?=\\.[0-9]+$|$))");
@@ -44,7 +57,7 @@ record WindowCells(Map<Other, String> cells) {
         return Stream.of(Other.WINDOW_DAY, Other.WINDOW_WEEK, Other.WINDOW_RECURRENCE, Other.WINDOW_OFFSET)
                         .noneMatch(cells::containsKey)
                 && !DATE.matcher(hours).find()
-                && !UnreadWindowParts.DAY.matcher(hours).find()
+                && !WindowCells.DAY.matcher(hours).find()
                 && HOURS_ONLY.matcher(time(hours)).matches()
                 && (cells.containsKey(Other.WINDOW_START) || hours.matches(".*(:|[ap]m\\b|[AP]M\\b).*"));
     }

@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +38,7 @@ final class WindowColumns {
             Map.entry(Other.WINDOW_DAY, "Saturday"),
             Map.entry(Other.WINDOW_RECURRENCE, "weekly"));
 
-    private static final Reading NONE = new Reading(null, null, false);
+    static final Reading NONE = new Reading(null, null, false);
     private static final Pattern LABEL = Pattern.compile(".+?(?: [-–|] |: | [(\\[])");
     private static final Pattern TIMING = Pattern.compile(
             "(?i)week|wk|woche|w[1-5]|odd|even|gerade|month|monat|quart|[1-5](st|nd|rd|th)|first|second|third|fourth|last|\\+");
@@ -48,15 +47,12 @@ final class WindowColumns {
     private final Layout layout;
     private final InventoryFile inventory;
     private final List<Other> parts;
-    private final UnreadWindowParts unread;
-    /// A patch group such as "Week 3" may complete the window beside it.
-    private final UnreadWindowParts ringNames;
 
     private final Map<List<String>, Reading> known = new HashMap<>();
     private final DiagnosticGroups warnings = new DiagnosticGroups();
 
-    private record Reading(
-            @Nullable Window window, @Nullable Diagnostic warning, boolean daysAssumed) {}
+    /// @param daysAssumed whether the window is daily only because the table has no column for the day
+    record Reading(@Nullable Window window, @Nullable Diagnostic warning, boolean daysAssumed) {}
 
     WindowColumns(Layout layout, InventoryFile inventory) {
         this.layout = layout;
@@ -64,34 +60,24 @@ final class WindowColumns {
         this.parts = Stream.of(Other.values())
                 .filter(part -> (part == Other.WINDOW || WindowHeadings.isPart(part)) && layout.index(part) >= 0)
                 .toList();
-        this.unread = new UnreadWindowParts(layout.header(), layout.windowHeadings(), layout.unread(), inventory);
-        int ring = layout.index(Other.RING);
-        IntStream groups =
-                IntStream.of(ring).filter(i -> i >= 0 && parts.stream().noneMatch(part -> layout.index(part) == i));
-        this.ringNames = new UnreadWindowParts(layout.header(), layout.windowHeadings(), groups, inventory);
     }
 
     /// @throws FleetInvalid only in a strict reading, because a check does not need the window
-    @Nullable
-    Window read(String machine, Line line) {
+    Reading read(String machine, Line line) {
         Reading reading = parts.isEmpty() ? NONE : remembered(line);
         if (reading.equals(NONE) && inventory.selection().isOfSetup()) {
             reading = new Reading(windowIn(line.cell(layout.index(Other.RING))).orElse(null), null, false);
         }
-        unread.check(line, reading.window(), reading.daysAssumed());
-        if (reading.window() != null) {
-            ringNames.checkValues(line, reading.window(), reading.daysAssumed());
-        }
         if (reading.warning() != null) {
             warnings.add(reading.warning(), machine);
         }
-        return reading.window();
+        return reading;
     }
 
     /// The window that follows a label in a group's name, as in `Prod A - 3rd Sat 22:00-04:00`. Empty if
     /// the label may restrict it.
     private static Optional<Window> windowIn(String cell) {
-        Matcher day = UnreadWindowParts.DAY.matcher(cell);
+        Matcher day = WindowCells.DAY.matcher(cell);
         if (!day.find()) {
             return Optional.empty();
         }
@@ -105,12 +91,8 @@ final class WindowColumns {
         }
     }
 
-    /// Returns the unread columns that restrict a window, each with its first such line.
-    Map<Integer, Integer> finish() {
+    void finish() {
         warnings.toList().forEach(inventory::note);
-        Map<Integer, Integer> restricting = new HashMap<>(unread.finish());
-        restricting.putAll(ringNames.finish());
-        return restricting;
     }
 
     private Reading remembered(Line line) {

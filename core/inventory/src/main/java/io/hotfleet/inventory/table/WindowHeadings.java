@@ -40,8 +40,8 @@ final class WindowHeadings {
     private static final Pattern OF_OTHER_WORK =
             Pattern.compile("(last|letzt|created|modified).*|.*(backup|sicherung|business|office|support|scan).*");
     /// Values that give a column away, whatever its heading is.
-    private static final Pattern SCHEDULE_VALUE = Pattern.compile("(?i)" + UnreadWindowParts.DAY + "|"
-            + UnreadWindowParts.TIMES + "|" + UnreadWindowParts.SOME_WEEKS + "|" + UnreadWindowParts.ZONE);
+    private static final Pattern SCHEDULE_VALUE = Pattern.compile(
+            "(?i)" + WindowCells.DAY + "|" + WindowCells.TIMES + "|" + WindowCells.SOME_WEEKS + "|" + WindowCells.ZONE);
     /// As in "Start time (UTC)".
     private static final Pattern WITH_ZONE = Pattern.compile(
             "(.+?)[ _]*(?:[(\\[]((?:UTC|GMT)[-+0-9:]*|(?!START)[A-Z]{1,4}T|MES?Z|\\w+/\\w+_?\\w*(?<!/[a-z]{1,20})|\\w+ Time)[)\\]]|(?<=[ _a-z])(UTC|GMT|CET|[EP]S?T|(?<=_)utc))");
@@ -108,7 +108,7 @@ final class WindowHeadings {
     private boolean fits(Other part, int index) {
         String key = keys.get(index);
         return PARTS.getOrDefault(part, SUSPECT).matcher(key).matches()
-                || (part == Other.ZONE && key.equals("zone") && any(index, UnreadWindowParts.ZONE))
+                || (part == Other.ZONE && key.equals("zone") && any(index, WindowCells.ZONE))
                 || (part == Other.WINDOW_RECURRENCE && !key.isEmpty() && any(index, Pattern.compile("^Occurs ")));
     }
 

@@ -13,7 +13,7 @@ import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.merge.CommonWindow;
-import io.hotfleet.inventory.table.UnreadWindowParts;
+import io.hotfleet.inventory.table.WindowCells;
 import io.hotfleet.rehearsal.setup.RingLayout.Group;
 import io.hotfleet.rehearsal.setup.RingLayout.Slot;
 import io.hotfleet.rehearsal.setup.RingLayout.Stage;
@@ -312,8 +312,8 @@ final class ScheduledRings {
         List<OtherRing> moved = new ArrayList<>();
         List<Message> notes = new ArrayList<>();
         members.keySet().stream()
-                .filter(group -> UnreadWindowParts.DAY.matcher(group).find()
-                        && common(group).isEmpty())
+                .filter(group ->
+                        WindowCells.DAY.matcher(group).find() && common(group).isEmpty())
                 .forEach(group -> notes.add(SetupText.GROUP_NAMES_DAY.of(group)));
         Map<String, String> ringOfGroup = new HashMap<>(Map.of(others, name(broad)));
         stages.forEach(stage ->

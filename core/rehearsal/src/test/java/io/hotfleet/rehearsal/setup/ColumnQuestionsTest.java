@@ -21,6 +21,10 @@ import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.inventory.vendor.VendorFiles;
+import io.hotfleet.report.check.CheckReport;
+import io.hotfleet.report.check.CheckSections;
+import io.hotfleet.report.check.ComplianceReport;
+import io.hotfleet.report.check.ComplianceSections;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.ArrayList;
@@ -89,7 +93,11 @@ class ColumnQuestionsTest {
         RebootGroup | 1~2~3 | order=RebootGroup
         Startreihenfolge | 10~20~last | order=Startreihenfolge
         Wave | Wave 1~Wave 2 | order=Wave
-        Priority | 1~2~2 | ignore=Priority
+        Wait for | ~srv-1~srv-2 | order=Wait for
+            Can reboot | yes~no | state=Can reboot
+            Patched by | IT~Vendor | leaveOut=cell=Patched by: Vendor
+            Sequence,Window | 1,Sat 22:00-04:00~2,Sat 22:00-03:00 | order=Sequence
+            Priority | 1~2~2 | ignore=Priority
         operational_status | Operational~Non-Operational | state=operational_status
         Statut | En production~En stock | state=Statut
         Phase | Active~Active~Zombie | state=Phase
@@ -223,8 +231,77 @@ class ColumnQuestionsTest {
                 .containsExactly(own, new Policy.Order(List.of("srv-2"), List.of("srv-1", "srv-3")));
         assertThat(read(table, live, "ignore=RebootGroup").statedPolicy().order())
                 .containsExactly(own);
-        assertThatThrownBy(() -> read(table("RebootGroup", "soon"), live)).hasMessageContainingAll("srv-1", "soon");
+        assertThatThrownBy(() -> read(table("RebootGroup", "soon"), live))
+                .hasMessageContainingAll("srv-1", "servers.csv:2", "soon");
         assertThatThrownBy(() -> read(table, live, "order=RebotGroup")).hasMessageContaining("no table has");
+    }
+
+    @Test
+    void theWindowIsFoundBesideHoursOfUse() {
+        String table = table("Geschäftszeiten,Wartung,Peak", "Mo-Fr 07:00-18:00,Mi 19-23 Uhr,Mo-Fr 8-17 Uhr");
+
+        assertThat(outcome(table)).doesNotContain("cannot be read");
+        assertThat(starts(answered(table))).isEqualTo("13T19:00");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Peak | Mon-Fri 08:00-18:00",
+                "No reboots during | Sat 20:00-23:00",
+                "Old window,New window | Sat 20:00-23:00,Sun 20:00-23:00"
+            })
+    void otherHoursAreNeverProposedAsTheWindow(String headings, String row) {
+        assertThat(outcome(table(headings, row))).contains("looks like part").doesNotContain("cannot be read");
+        assertThat(questions(table(headings, row)))
+                .isNotEmpty()
+                .flatMap(ColumnQuestion::proposed)
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Wait for, srv-2; srv-3~srv-3~", "Reboot before, ~srv-1~srv-2"})
+    void namedServersGiveTheOrder(String heading, String rows) {
+        Fleet fleet = answered(table(heading, rows));
+
+        assertThat(plan(fleet)).map(UpdatePlan.Entry::name).containsExactly("srv-3", "srv-2", "srv-1");
+        assertOneAtATime(plan(fleet));
+        assertThat(fleet.conflicts()).noneMatch(line -> line.contains("does not follow"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Seq,Window | 1,Sat 22:00-04:00~2,Sat 22:00-03:00~3,Sat 22:00-04:00 | order=Seq | and the others: srv-2
+            Wait for,Window | ,Sat 22:00-04:00~srv-1,Sat 22:00-03:00 | order=Wait for | "srv-1" (srv-2)
+            Wait for | srv-2~srv-3~srv-1 | order=Wait for | "srv-1" (srv-3)
+            Wait for | ~srv-1 and san-7 | order=Wait for | san-7" (srv-2)
+            Wait for,Cluster | ,sql~srv-1,sql | order=Wait for | "srv-1" (srv-2)
+            Notes | Payroll~Intranet | clusterNotes=Notes | keeps no servers apart
+            Lifecycle | Live~Sunset | leaveOut=auto | --keep 'cell=Lifecycle: STATE'
+            """)
+    void whatAnAnswerLeavesOpenIsReported(String headings, String rows, String answer, String warning) {
+        assertThat(read(table(headings, rows), Policy.DEFAULT, answer).conflicts())
+                .anyMatch(line -> line.contains(warning));
+    }
+
+    @Test
+    void anIgnoredColumnStillExemptsAndSaysSo() {
+        Fleet fleet = read(table("Lifecycle", "Sunset~Retired"), Policy.DEFAULT, "ignore=Lifecycle", "leaveOut=auto");
+
+        assertThat(fleet.machines()).map(Machine::name).containsExactly("srv-1");
+        assertThat(fleet.inputs().getFirst()).contains("ignored except").doesNotContain("not read");
+    }
+
+    @Test
+    void objectsAreClassifiedLikeRows() {
+        String json = """
+                [{"Name": "a1", "OS": "%1$s", "RebootOrder": 2}, {"Name": "a2", "OS": "%1$s", "RebootOrder": 1},
+                 {"Name": "a3", "OS": "%1$s", "Status": "Planned"}]""".formatted(OS);
+
+        assertThat(plan(answered(json))).map(UpdatePlan.Entry::name).containsExactly("a2", "a1");
+        assertThat(outcome(json.replace("\"Status\": \"Planned", "\"Agreed\": \"" + SATURDAY)))
+                .contains("looks like part");
     }
 
     @Test
@@ -337,6 +414,18 @@ class ColumnQuestionsTest {
         SetupProposal proposal = Setups.propose(Setups.in("UTC"), table);
         UpdatePlan plan = Setups.plan(Setups.fleet(proposal, table), YearMonth.of(2027, 1));
         String[] numbered = {"0-Pilot", "1-A", "2-B", "3-Critical"};
+        List<Source> files =
+                List.of(Setups.source("fleet.yaml", proposal.fleetFile()), Setups.source("servers.csv", table));
+        Assessments assessments = new Assessments(VendorFiles.shipped());
+        CheckReport check = assessments.check(files, false, plan.from());
+        ComplianceReport compliance = assessments.compliance(files, false, plan.from());
+
+        assertThat(List.of(
+                        CheckSections.cells(check.machines().get(4)),
+                        ComplianceSections.cells(
+                                compliance, compliance.machines().get(4))))
+                .map(List::getLast)
+                .containsOnly("3 Critical (1-A+2-B+3-Critical)");
 
         assertThat(proposal.groups()).map(SetupProposal.PatchGroup::name).containsExactly(numbered);
         assertThat(proposal.notes()).anyMatch(note -> note.is(SetupText.OWN_RINGS_COST));

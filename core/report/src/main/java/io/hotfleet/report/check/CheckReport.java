@@ -73,7 +73,8 @@ public record CheckReport(
             @JsonIgnore List<Finding> findings,
             @JsonIgnore Target target,
             @JsonIgnore boolean related,
-            @JsonInclude(JsonInclude.Include.NON_NULL) String ring) {
+            @JsonInclude(JsonInclude.Include.NON_NULL) String ring,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String patchGroup) {
         public MachineLine {
             findings = findings == null ? List.of() : findings;
             target = target == null ? Target.of(name, null) : target;
@@ -93,7 +94,7 @@ public record CheckReport(
                 List<String> gates,
                 List<String> remedies,
                 String build) {
-            this(name, cluster, product, status, gates, remedies, build, null, null, false, null);
+            this(name, cluster, product, status, gates, remedies, build, null, null, false, null, null);
         }
     }
 }

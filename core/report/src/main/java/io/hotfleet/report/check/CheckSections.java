@@ -4,6 +4,7 @@ import static io.hotfleet.report.wording.Language.tr;
 
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Remedy;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.report.check.CheckReport.MachineLine;
 import io.hotfleet.report.rehearsal.Caveats;
 import io.hotfleet.report.rehearsal.FleetSections;
@@ -171,7 +172,7 @@ public final class CheckSections {
                         status,
                         gates,
                         remedies.stream().map(WorkListSection::remedy).collect(Collectors.joining("; "))),
-                machine.ring());
+                TableFindings.label(machine.patchGroup(), machine.ring()));
     }
 
     private static String eligible(CheckReport report) {

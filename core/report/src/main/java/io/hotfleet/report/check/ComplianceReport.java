@@ -71,6 +71,7 @@ public record ComplianceReport(
             State state,
             @JsonInclude(JsonInclude.Include.NON_NULL) String why,
             @JsonInclude(JsonInclude.Include.NON_NULL) String ring,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String patchGroup,
             @JsonIgnore Message message,
             @JsonIgnore Diagnostic exclusion) {}
 }

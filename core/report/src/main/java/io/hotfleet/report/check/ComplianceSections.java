@@ -2,6 +2,7 @@ package io.hotfleet.report.check;
 
 import static io.hotfleet.report.wording.Language.tr;
 
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.message.CheckText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.report.check.ComplianceReport.Line;
@@ -149,7 +150,9 @@ public final class ComplianceSections {
                         Objects.toString(machine.kb(), ""),
                         build(machine),
                         reason(report, machine)),
-                report.hasRings() ? Objects.toString(machine.ring(), "") : null);
+                report.hasRings()
+                        ? Objects.toString(TableFindings.label(machine.patchGroup(), machine.ring()), "")
+                        : null);
     }
 
     public static List<String> requiredTitles() {

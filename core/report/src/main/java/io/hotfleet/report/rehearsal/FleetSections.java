@@ -4,6 +4,7 @@ import static io.hotfleet.report.wording.Language.tr;
 
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.eligibility.Gate;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.report.rehearsal.Report.Eligibility;
 import io.hotfleet.report.rehearsal.Report.MachineLine;
@@ -87,7 +88,7 @@ public final class FleetSections {
                                         status(machine.status(), machine.remedies()),
                                         gatesNotPassed(machine.gates(), machine.remedies()),
                                         StrategySections.triple(machine.restarts())),
-                                machine.ring()),
+                                TableFindings.label(machine.patchGroup(), machine.ring())),
                         false))
                 .toList();
         Section section = Section.of("servers", tr("Servers"), new Paragraph(tr(StrategySections.TRIPLE)));

@@ -362,7 +362,8 @@ public record Report(
             @JsonInclude(JsonInclude.Include.NON_NULL) List<PredictedInstall> installs,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> remedies,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean fixable,
-            @JsonInclude(JsonInclude.Include.NON_NULL) String ring) {
+            @JsonInclude(JsonInclude.Include.NON_NULL) String ring,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String patchGroup) {
 
         public MachineLine {
             remedies = remedies == null ? List.of() : remedies;

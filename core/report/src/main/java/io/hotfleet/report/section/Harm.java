@@ -61,6 +61,7 @@ enum Harm {
                     WINDOW_COLUMN_UNREAD,
                     CLUSTER_COLUMN_UNREAD,
                     COLUMN_QUESTION,
+                    COLUMN_NOT_FOLLOWED,
                     REMARKS_NOT_FOLLOWED,
                     NODE_NOT_UP,
                     NODE_NOT_UP_WITHOUT_VOTE,

@@ -51,7 +51,7 @@ public record WarningDigest(List<String> lines, boolean complete) {
     /// The argument in which warnings with one code must agree to share a line.
     private static String distinction(Diagnostic diagnostic) {
         return switch (diagnostic.code()) {
-            case ROWS_LEFT_OUT -> "reason";
+            case ROWS_LEFT_OUT, COLUMN_NOT_FOLLOWED -> "reason";
             case COLUMN_QUESTION -> "question";
             default -> "issue";
         };

@@ -246,6 +246,7 @@ class FixScriptTest {
                 Eligibility.decide(Facts.passing().with(Fact.ARC, "none")).gates(),
                 Target.of(name, name),
                 false,
+                null,
                 null);
         write(
                 new CheckReport(

@@ -1,0 +1,170 @@
+package io.hotfleet.inventory.table;
+
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.fleet.ColumnQuestion;
+import io.hotfleet.domain.fleet.ColumnUse;
+import io.hotfleet.domain.message.ColumnText;
+import io.hotfleet.domain.message.CommonText;
+import io.hotfleet.domain.message.Message;
+import io.hotfleet.inventory.document.Location;
+import io.hotfleet.inventory.document.PlainText;
+import io.hotfleet.inventory.document.Value;
+import io.hotfleet.inventory.merge.InventoryFile;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Turns a table's columns of restart orders into positions, and reports what these cannot express.
+///
+/// A column such as "Wait for" names servers in place of numbers. Each server then gets the position after the last
+/// one that it waits for.
+final class RestartOrder {
+
+    static final Pattern OF_DEPENDENCIES = HeadingWords.beginning(
+            "wait warte depend abh(ä|ae)ngig needs$ requires$ (needed|required).by$ prerequi predecessor vorgänger after$ nach$ before$ vor$");
+    private static final Pattern REVERSED =
+            Pattern.compile("(?<!not |nicht )\\b(before|vor)$|depend[ae]nts|depend[ae]nt (?!on|upon)|abhängige| by$");
+    private static final Pattern LIST = Pattern.compile("[,;+&/\\n]| [au]nd ");
+
+    private record Wait(String first, String then) {}
+
+    private final InventoryFile inventory;
+    private final PartnerCells names;
+    private final Map<String, GroupWindow> slotOf = new LinkedHashMap<>();
+    private final Map<String, Integer> positions;
+
+    RestartOrder(InventoryFile inventory, PartnerCells names) {
+        this.inventory = inventory;
+        this.names = names;
+        this.positions = inventory.columns().positions();
+    }
+
+    void row(String machine, GroupWindow slot) {
+        slotOf.put(machine, slot);
+    }
+
+    Optional<ColumnQuestion> question(ColumnCells column) {
+        if (!column.isHeaded(OF_DEPENDENCIES)
+                || column.isHeaded(HeadingWords.OF_OTHER_WORK)
+                || !column.any(names::namesServer)) {
+            return OrderCells.question(column);
+        }
+        String example = ColumnCells.listed(waits(column).map(wait -> wait.first() + " → " + wait.then()), "; ");
+        return Optional.of(column.question(ColumnQuestion.Topic.ORDER, example, ColumnUse.ORDER.label(), true));
+    }
+
+    void follow(List<ColumnCells> columns) {
+        columns.stream().filter(column -> !namesServers(column)).forEach(this::readNumbers);
+        List<Wait> open = new ArrayList<>(
+                columns.stream().filter(this::namesServers).flatMap(this::waits).toList());
+        // The waits of a cycle remain, and are quoted.
+        for (boolean progress = true; progress; ) {
+            Set<String> waiting = open.stream().map(Wait::then).collect(Collectors.toSet());
+            Predicate<Wait> ready = wait -> !waiting.contains(wait.first());
+            open.stream()
+                    .filter(ready)
+                    .forEach(wait ->
+                            positions.merge(wait.then(), positions.merge(wait.first(), 0, Math::max) + 1, Math::max));
+            progress = open.removeIf(ready);
+        }
+        if (!columns.stream().allMatch(this::namesServers)) {
+            warnOfOtherWindows();
+        }
+    }
+
+    /// The cells that name an unknown server, or one that the order cannot put first.
+    Stream<String> notFollowed(ColumnCells column) {
+        // A cluster takes the turn of its earliest node, so its later nodes do not wait.
+        Set<String> nodes = new HashSet<>();
+        for (Set<String> cluster : inventory.clusterNodes()) {
+            int turn = cluster.stream()
+                    .filter(positions::containsKey)
+                    .mapToInt(positions::get)
+                    .min()
+                    .orElse(0);
+            cluster.stream()
+                    .filter(node -> positions.getOrDefault(node, turn) > turn)
+                    .forEach(nodes::add);
+        }
+        Predicate<String> followed = cell -> LIST.splitAsStream(cell).allMatch(names::namesServer)
+                && waits(column, cell).allMatch(wait -> holds(wait, nodes));
+        return namesServers(column)
+                ? column.values().stream().filter(PartnerCells::isLabel).filter(followed.negate())
+                : Stream.empty();
+    }
+
+    private boolean holds(Wait wait, Set<String> nodes) {
+        return Objects.equals(slotOf.get(wait.first()), slotOf.get(wait.then()))
+                && !nodes.contains(wait.then())
+                && positions.getOrDefault(wait.first(), Integer.MAX_VALUE) < positions.getOrDefault(wait.then(), -1);
+    }
+
+    private boolean namesServers(ColumnCells column) {
+        return !column.most(OrderCells::isStep)
+                && (column.isHeaded(OF_DEPENDENCIES) || column.most(names::namesServer));
+    }
+
+    private Stream<Wait> waits(ColumnCells column) {
+        return column.values().stream().flatMap(cell -> waits(column, cell));
+    }
+
+    private Stream<Wait> waits(ColumnCells column, String cell) {
+        boolean reversed = column.isHeaded(REVERSED) || cell.matches("(?is)(before|vor) .*");
+        return names.serversIn(cell).stream().flatMap(named -> column.machines(cell).stream()
+                .map(own -> reversed ? new Wait(own, named) : new Wait(named, own)));
+    }
+
+    private void readNumbers(ColumnCells column) {
+        for (String cell : column.values()) {
+            // The digits of "after sql01" are no position.
+            int position = OrderCells.isStep(cell) || !names.namesServer(cell)
+                    ? OrderCells.position(PlainText.unwrapped(cell))
+                    : -1;
+            if (position >= 0 || cell.matches("(?i)any|none|egal|beliebig")) {
+                column.machines(cell).forEach(machine -> positions.merge(machine, position, Math::min));
+            } else {
+                Location place = new Location(inventory.name(), column.firstLine(cell), column.heading());
+                Message error = new Value.Scalar(place, cell)
+                        .notAccepted(OrderCells.ACCEPTED)
+                        .reason();
+                column.machines(cell)
+                        .forEach(machine ->
+                                inventory.tally().refusedCell(machine, CommonText.EXPLAINED.of(machine, error)));
+                inventory.note(Diagnostic.of(DiagnosticCode.CELLS_REJECTED, ColumnUse.ORDER.label(), error)
+                        .about(column.machines(cell)));
+            }
+        }
+    }
+
+    /// A window is no surprise if it has its own order and its own night.
+    private void warnOfOtherWindows() {
+        List<String> ordered = slotOf.keySet().stream()
+                .filter(machine -> positions.getOrDefault(machine, -1) >= 0)
+                .toList();
+        Map<GroupWindow, Set<Integer>> turns = ordered.stream()
+                .collect(Collectors.groupingBy(slotOf::get, Collectors.mapping(positions::get, Collectors.toSet())));
+        Set<GroupWindow> outside = new HashSet<>();
+        turns.forEach((slot, own) -> turns.forEach((other, theirs) -> {
+            boolean smaller = slot.differsOnlyInWindow(other) && own.size() <= theirs.size() && !outside.contains(slot);
+            if (smaller && (own.size() == 1 ? !own.equals(theirs) : slot.meets(other))) {
+                outside.add(slot);
+            }
+        }));
+        if (!outside.isEmpty()) {
+            inventory.note(Diagnostic.of(DiagnosticCode.COLUMN_NOT_FOLLOWED, ColumnText.ORDER_NEEDS_ONE_WINDOW.of())
+                    .about(ordered.stream()
+                            .filter(machine -> outside.contains(slotOf.get(machine)))
+                            .toList()));
+        }
+    }
+}
