@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -54,15 +53,6 @@ final class SimulateCommand implements Callable<Integer> {
             description = "the scenario, and any further files that describe its fleet; - for standard input")
     private List<String> files = List.of();
 
-    @Option(names = "--json", paramLabel = "FILE", description = "the verdict as JSON; - for standard output")
-    private @Nullable String json;
-
-    @Option(
-            names = "--html",
-            paramLabel = "FILE",
-            description = "the verdict as HTML, with each cluster's timeline; - for standard output")
-    private @Nullable String html;
-
     @Option(
             names = "--in-memory",
             description =
@@ -70,24 +60,16 @@ final class SimulateCommand implements Callable<Integer> {
     private boolean inMemory;
 
     @Mixin
-    private LanguageOption language = new LanguageOption();
-
-    @Mixin
-    private QuietOption quiet = new QuietOption();
-
-    @Mixin
-    private ColumnOption columns = new ColumnOption();
+    private SimulationOptions options = new SimulationOptions();
 
     @Mixin
     private ConnectionOptions connection = new ConnectionOptions();
 
     @Override
     public Integer call() {
-        List<InputFile> inputs = columns.files(files);
-        Map<String, OutputFile> outputs = ReportOutputs.checked(
-                new ReportOutputs.Form("application/json", json), new ReportOutputs.Form("text/html", html));
-        ReportOutputs.requireApart(outputs, inputs);
-        String lang = language.forServer();
+        List<InputFile> inputs = options.columns.files(files);
+        Map<String, OutputFile> outputs = options.outputs(inputs);
+        String lang = options.language.forServer();
         if (inMemory) {
             return runInMemory(inputs, outputs);
         }
@@ -95,14 +77,15 @@ final class SimulateCommand implements Callable<Integer> {
 
         try (Connection services = connection.open()) {
             services.awaitStart(EnumSet.copyOf(Service.keepingData()));
-            if (!quiet.on()) {
+            if (!options.quiet.on()) {
                 Messages.print("running the scenario");
             }
             JsonApi api = services.api(Service.SIMULATOR);
-            ScenarioWatch watch = new ScenarioWatch(api, new Simulator(api.client()).startScenario(inputs), quiet.on());
+            ScenarioWatch watch =
+                    new ScenarioWatch(api, new Simulator(api.client()).startScenario(inputs), options.quiet.on());
             boolean passed = watch.awaitVerdict();
             ReportOutputs.write(outputs, mediaType -> watch.verdict(mediaType, lang));
-            if (local != null && !quiet.on()) {
+            if (local != null && !options.quiet.on()) {
                 printConsoleLink(local, watch.fleet());
             }
             return passed ? 0 : 1;
@@ -116,7 +99,7 @@ final class SimulateCommand implements Callable<Integer> {
         }
         VendorData vendor = LocalVendorData.current();
         ScenarioVerdict verdict = InMemoryScenario.verdict(read(inputs, vendor), vendor.catalogue());
-        ReportOutputs.write(outputs, ScenarioDocument.of(verdict, language.language()));
+        ReportOutputs.write(outputs, ScenarioDocument.of(verdict, options.language.language()));
         return verdict.failures().isEmpty() ? 0 : 1;
     }
 
@@ -127,7 +110,7 @@ final class SimulateCommand implements Callable<Integer> {
     /// Reads the files first, so that a mistake in them does not wait for the stack.
     private StackStatus localStack(List<InputFile> inputs) {
         Scenario.of(read(inputs, LocalVendorData.current()));
-        return RunningStack.pin(false, quiet.on());
+        return RunningStack.pin(false, options.quiet.on());
     }
 
     private static void printConsoleLink(StackStatus stack, String fleet) {

@@ -61,34 +61,17 @@ final class StressCommand implements Callable<Integer> {
             description = "exit with 1 if a subject fails or was not tested; pairs and faulty updates do not count")
     private boolean fail;
 
-    @Option(names = "--json", paramLabel = "FILE", description = "the result as JSON; - for standard output")
-    private @Nullable String json;
-
-    @Option(
-            names = "--html",
-            paramLabel = "FILE",
-            description = "the result as HTML, with each subject's grid and timeline; - for standard output")
-    private @Nullable String html;
-
     @Mixin
-    private LanguageOption language = new LanguageOption();
-
-    @Mixin
-    private QuietOption quiet = new QuietOption();
-
-    @Mixin
-    private ColumnOption columns = new ColumnOption();
+    private SimulationOptions options = new SimulationOptions();
 
     @Override
     public Integer call() {
-        List<InputFile> inputs = columns.files(files);
+        List<InputFile> inputs = options.columns.files(files);
         Optional<EvidenceFolder> folder = Optional.ofNullable(out).map(EvidenceFolder::create);
-        Map<String, OutputFile> outputs = ReportOutputs.checked(
-                new ReportOutputs.Form("application/json", json), new ReportOutputs.Form("text/html", html));
-        ReportOutputs.requireApart(outputs, inputs);
-        Language chosen = language.language();
+        Map<String, OutputFile> outputs = options.outputs(inputs);
+        Language chosen = options.language.language();
         VendorData vendor = LocalVendorData.current();
-        ProgressLine progress = new ProgressLine(quiet.on());
+        ProgressLine progress = new ProgressLine(options.quiet.on());
         StressReport report = FleetStress.run(
                 new Assessments(vendor).fleet(LocalFiles.sources(inputs), false),
                 Optional.ofNullable(month),
@@ -97,7 +80,7 @@ final class StressCommand implements Callable<Integer> {
         Messages.clear();
         int written = folder.map(evidence -> evidence.write(report, inputs)).orElse(0);
         ReportOutputs.write(outputs, new StressSections(report).document(chosen));
-        if (written > 0 && !quiet.on()) {
+        if (written > 0 && !options.quiet.on()) {
             Messages.print(
                     "wrote the scenarios to %s; replay one with 'hotfleet simulate FILE --in-memory'".formatted(out));
         }

@@ -90,7 +90,7 @@ public final class ApplyText {
             lines.add("\nRings:");
             result.rings().forEach(ring -> lines.add("  " + ring(ring)));
         }
-        WarningDigest digest = WarningDigest.of(warnings, result.diagnostics());
+        WarningDigest digest = WarningDigest.afterAlerts(result.warnings(), result.diagnostics());
         if (!warnings.isEmpty()) {
             lines.add(
                     result.created()

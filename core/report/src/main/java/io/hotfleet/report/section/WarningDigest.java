@@ -4,7 +4,7 @@ import static io.hotfleet.report.wording.Language.tr;
 
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.report.wording.Language;
-import io.hotfleet.report.wording.WarningCodes;
+import io.hotfleet.report.wording.Sentence;
 import io.hotfleet.report.wording.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,6 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -30,21 +32,33 @@ public record WarningDigest(List<String> lines, boolean complete) {
     /// The arguments that say what a warning is about, in order of preference.
     private static final List<String> SUBJECTS = List.of("cluster", "group", "role", "pattern", "kb", "product");
 
-    private record Alike(Harm harm, String first, List<String> named, List<Diagnostic> others) {
-        String line() {
-            if (others.isEmpty()) {
-                return first;
-            }
-            List<String> subjects = others.stream()
-                    .flatMap(WarningDigest::subjects)
-                    .filter(subject -> !named.contains(subject))
-                    .distinct()
-                    .toList();
-            String count = Words.count(others.size());
-            return first + " "
-                    + (subjects.isEmpty()
-                            ? tr("(and %s more like this)", count)
-                            : tr("(and %s more like this: %s)", count, Words.names(subjects, SUBJECTS_MAX)));
+    /// The warnings of one kind.
+    ///
+    /// @param subjects what only those after the first are about
+    private record Alike(Harm harm, List<Sentence> sentences, List<String> subjects) {
+        static Alike of(List<Diagnostic> kind) {
+            List<String> named =
+                    WarningDigest.subjects(kind.getFirst()).limit(SUBJECTS_MAX).toList();
+            return new Alike(
+                    Harm.of(kind.getFirst()),
+                    Language.warningSentences(List.of(), kind),
+                    kind.stream()
+                            .skip(1)
+                            .flatMap(WarningDigest::subjects)
+                            .filter(subject -> !named.contains(subject))
+                            .distinct()
+                            .toList());
+        }
+
+        Sentence line() {
+            Sentence first = sentences.getFirst();
+            String count = Words.count(sentences.size() - 1);
+            String more = subjects.isEmpty()
+                    ? tr("(and %s more like this)", count)
+                    : tr("(and %s more like this: %s)", count, Words.names(subjects, SUBJECTS_MAX));
+            return sentences.size() == 1
+                    ? first
+                    : new Sentence(first.before(), first.english(), first.after() + " " + more);
         }
     }
 
@@ -59,48 +73,46 @@ public record WarningDigest(List<String> lines, boolean complete) {
 
     /// @param english the warnings, of which some may have no diagnostic
     public static WarningDigest of(List<String> english, List<Diagnostic> diagnostics) {
-        Map<String, Diagnostic> coded = WarningCodes.byEnglish(diagnostics);
-        List<String> texts = Language.warnings(english, diagnostics);
-        Map<Object, Alike> groups = new LinkedHashMap<>();
-        for (int index = 0; index < english.size(); index++) {
-            Diagnostic diagnostic = coded.get(english.get(index));
-            // Two known issues have one code, but nothing else in common.
-            Object kind = diagnostic == null
-                    ? english.get(index)
-                    : List.of(diagnostic.code(), diagnostic.arguments().getOrDefault(distinction(diagnostic), ""));
-            Harm harm = diagnostic == null ? Harm.UNRATED : Harm.of(diagnostic);
-            List<String> named = diagnostic == null
-                    ? List.of()
-                    : subjects(diagnostic).limit(SUBJECTS_MAX).toList();
-            Alike earlier = groups.putIfAbsent(kind, new Alike(harm, texts.get(index), named, new ArrayList<>()));
-            if (earlier != null && diagnostic != null) {
-                earlier.others().add(diagnostic);
-            }
-        }
+        return of(kinds(english, diagnostics, any -> true));
+    }
+
+    private static WarningDigest of(List<Alike> kinds) {
         List<String> lines = new ArrayList<>();
         int omitted = 0;
-        for (Alike group : groups.values().stream()
-                .sorted(Comparator.comparing(Alike::harm))
-                .toList()) {
+        for (Alike kind : kinds) {
             // A count would take the place of a single warning.
-            if (group.harm().isAlwaysShown() || lines.size() < LINES_MAX || groups.size() == lines.size() + 1) {
-                lines.add(group.line());
+            if (kind.harm().isAlwaysShown() || lines.size() < LINES_MAX || kinds.size() == lines.size() + 1) {
+                lines.add(kind.line().text());
             } else {
-                omitted += 1 + group.others().size();
+                omitted += kind.sentences().size();
             }
         }
-        boolean complete = lines.size() == english.size();
         if (omitted > 0) {
             lines.add(tr("Less important warnings in the details: %s.", Words.count(omitted)));
         }
-        return new WarningDigest(lines, complete);
+        return new WarningDigest(
+                lines,
+                omitted == 0 && kinds.stream().allMatch(kind -> kind.sentences().size() == 1));
+    }
+
+    private static List<Alike> kinds(
+            List<String> english, List<Diagnostic> diagnostics, Predicate<Diagnostic> included) {
+        Map<List<?>, List<Diagnostic>> coded = diagnostics.stream()
+                .filter(included)
+                .collect(Collectors.groupingBy(
+                        one -> List.of(one.code(), one.arguments().getOrDefault(distinction(one), "")),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        Stream<Alike> uncoded =
+                Language.uncoded(english, diagnostics).map(text -> new Alike(Harm.UNRATED, List.of(text), List.of()));
+        return Stream.concat(uncoded, coded.values().stream().map(Alike::of))
+                .sorted(Comparator.comparing(Alike::harm))
+                .toList();
     }
 
     /// Without the warnings that stand before the verdict.
     public static WarningDigest afterAlerts(List<String> english, List<Diagnostic> diagnostics) {
-        List<String> alerts = Diagnostic.messages(
-                diagnostics.stream().filter(Diagnostic::comesFirst).toList());
-        return of(english.stream().filter(warning -> !alerts.contains(warning)).toList(), diagnostics);
+        return of(kinds(english, diagnostics, one -> !one.comesFirst()));
     }
 
     /// The sections that follow the first screen, with their list of warnings only if that adds something.

@@ -6,6 +6,7 @@ import io.hotfleet.domain.message.Passage;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -180,15 +181,17 @@ public enum Language {
     }
 
     public static List<Sentence> warningSentences(List<String> english, List<Diagnostic> diagnostics) {
-        Language language = CHOSEN.get();
-        if (language == EN) {
-            return english.stream().map(Sentence::of).toList();
-        }
-        Map<String, Sentence> translated = new HashMap<>();
-        WarningCodes.byEnglish(diagnostics)
-                .forEach((text, diagnostic) -> translated.put(text, language.sentence(diagnostic)));
-        return english.stream()
-                .map(warning -> translated.computeIfAbsent(warning, text -> Sentence.of(language.stored(text, null))))
+        return Stream.concat(uncoded(english, diagnostics), diagnostics.stream().map(CHOSEN.get()::sentence))
+                .distinct()
                 .toList();
+    }
+
+    /// The warnings that a result has only as text. There are none if it has a diagnostic for each, however an earlier
+    /// release worded them.
+    public static Stream<Sentence> uncoded(List<String> english, List<Diagnostic> diagnostics) {
+        Set<String> coded = new HashSet<>(Diagnostic.messages(diagnostics));
+        return english.stream().distinct().count() == coded.size()
+                ? Stream.empty()
+                : english.stream().filter(text -> !coded.contains(text)).map(text -> Sentence.of(trStored(text, null)));
     }
 }

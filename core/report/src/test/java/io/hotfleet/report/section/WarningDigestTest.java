@@ -42,7 +42,7 @@ class WarningDigestTest {
                 "Excluded because Windows Server 2003 does not support hotpatching: b");
 
         assertThat(WarningDigest.of(stored, diagnostics).lines())
-                .containsExactly(stored.getFirst() + " (and 1 more like this: b)");
+                .containsExactly(diagnostics.getFirst().message() + " (and 1 more like this: b)");
         assertThat(Language.DE.render(() -> Language.warnings(stored, diagnostics)))
                 .hasSize(2)
                 .allMatch(warning -> warning.startsWith("Ausgeschlossen, weil"));
@@ -72,6 +72,9 @@ class WarningDigestTest {
         List<String> uncoded = List.of("a", "b", "c", "d", "e");
 
         assertThat(digest(issues)).isEqualTo(new WarningDigest(Diagnostic.messages(issues), true));
+        assertThat(WarningDigest.of(List.of("a", issues.getFirst().message()), issues.subList(0, 1))
+                        .lines())
+                .containsExactly("a", issues.getFirst().message());
         assertThat(WarningDigest.of(uncoded, List.of())).isEqualTo(new WarningDigest(uncoded, true));
     }
 
