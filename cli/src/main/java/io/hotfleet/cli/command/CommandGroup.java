@@ -116,19 +116,20 @@ record CommandGroup(String heading, List<Class<?>> commands) {
     }
 
     /// Replaces the flat list of commands in the top-level help.
-    static void listInHelp(CommandLine line) {
+    static void listInHelp(CommandLine line, boolean brief) {
         Map<String, IHelpSectionRenderer> sections = line.getHelpSectionMap();
         IHelpSectionRenderer flat = Objects.requireNonNull(sections.get(UsageMessageSpec.SECTION_KEY_COMMAND_LIST));
         sections.put(
                 UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
-                help -> help.commandSpec().parent() == null ? render(help) : flat.render(help));
+                help -> help.commandSpec().parent() == null ? render(help, brief) : flat.render(help));
     }
 
-    private static String render(Help help) {
+    private static String render(Help help, boolean brief) {
         Map<String, Help> visible = help.subcommands();
         StringBuilder text = new StringBuilder();
-        for (CommandGroup group :
-                Stream.concat(Stream.of(FIRST), GROUPS.stream()).toList()) {
+        for (CommandGroup group : brief
+                ? List.of(FIRST)
+                : Stream.concat(Stream.of(FIRST), GROUPS.stream()).toList()) {
             text.append("%n%s:%n".formatted(group.heading()));
             for (Class<?> command : group.commands()) {
                 Help described = visible.get(name(command));
@@ -137,6 +138,9 @@ record CommandGroup(String heading, List<Class<?>> commands) {
                     text.append("  %-12s %s%n".formatted(name(command), firstSentence(described)));
                 }
             }
+        }
+        if (brief) {
+            return text + "%nRun 'hotfleet help' to list all commands.%n".formatted();
         }
         return Installation.isAt(Home.current().checkout())
                 ? text.toString()

@@ -1,6 +1,7 @@
 package io.hotfleet.cli.command;
 
 import io.hotfleet.assessment.UnknownMachine;
+import io.hotfleet.cli.output.DetailsOption;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.terminal.CommandLines;
@@ -33,13 +34,15 @@ public final class CommandLineFactory {
                 return of(List.of(command)).execute(args);
             }
         }
-        return create().execute(args);
+        CommandLine all = create();
+        CommandGroup.listInHelp(all, DetailsOption.isTerminal());
+        return all.execute(args);
     }
 
     private static CommandLine of(List<Class<?>> commands) {
         CommandLine line = new CommandLine(new HotfleetCommand());
         commands.forEach(line::addSubcommand);
-        CommandGroup.listInHelp(line);
+        CommandGroup.listInHelp(line, false);
         IExecutionExceptionHandler usual = CommandLines.configure(line).getExecutionExceptionHandler();
         return line.setExecutionExceptionHandler((problem, command, parsed) -> {
             if (problem instanceof FleetInvalid invalid) {

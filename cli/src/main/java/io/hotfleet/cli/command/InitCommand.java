@@ -1,5 +1,6 @@
 package io.hotfleet.cli.command;
 
+import io.hotfleet.cli.output.DetailsOption;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.cli.vendor.LocalVendorData;
 import io.hotfleet.domain.InvalidInput;
@@ -56,6 +57,9 @@ final class InitCommand implements Runnable {
     @Mixin
     private ColumnOption columns = new ColumnOption();
 
+    @Mixin
+    private DetailsOption details = new DetailsOption();
+
     @Override
     public void run() {
         OutputFile output = OutputFile.of(file);
@@ -64,7 +68,7 @@ final class InitCommand implements Runnable {
         }
         Pace chosen = pace();
         if (setup != null) {
-            setup.write(output, file, columns, chosen);
+            setup.write(output, file, columns, chosen, details.foldsMessages());
             return;
         }
         output.write(chosen == Pace.PROMPT ? promptExample() : example());

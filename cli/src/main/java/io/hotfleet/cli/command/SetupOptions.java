@@ -6,6 +6,7 @@ import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.ShellCommand;
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.apply.SetupProposal;
+import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.diagnostic.Severity;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
@@ -21,6 +22,7 @@ import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.setup.FleetText;
 import io.hotfleet.rehearsal.setup.FleetSetup;
+import io.hotfleet.report.section.WarningDigest;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.terminal.Messages;
 import java.io.ByteArrayInputStream;
@@ -101,9 +103,16 @@ final class SetupOptions {
             description = "whether hotpatching is enabled in Azure for these servers")
     private @Nullable String hotpatching;
 
-    private final Set<List<String>> printed = new HashSet<>();
+    /// The notes that only confirm or explain the result.
+    private static final List<SetupText> DETAILS =
+            List.of(SetupText.PILOTS_ARE, SetupText.SCHEDULE_KEPT, SetupText.OWN_RINGS_COST);
 
-    void write(OutputFile output, String name, ColumnOption columns, Pace pace) {
+    private final Set<List<String>> printed = new HashSet<>();
+    private boolean folded;
+
+    /// @param folded whether to print only the result, and what can do harm
+    void write(OutputFile output, String name, ColumnOption columns, Pace pace, boolean folded) {
+        this.folded = folded;
         SetupProposal proposal = propose(columns, pace, List.of());
         if (leaveOutDoubtful && !proposal.doubts().isEmpty()) {
             proposal = propose(
@@ -143,10 +152,6 @@ final class SetupOptions {
         FleetText heading = new FleetText();
         heading.comment(command);
         output.write(new ByteArrayInputStream((heading + proposal.fleetFile()).getBytes(StandardCharsets.UTF_8)));
-        proposal.diagnostics().stream()
-                .filter(warning -> warning.code() != DiagnosticCode.COLUMN_QUESTION)
-                .forEach(warning ->
-                        Messages.print((warning.severity() == Severity.INFO ? "" : "warning: ") + warning.message()));
         if (!proposal.groups().isEmpty()) {
             Messages.print(proposal.groups().stream()
                     .map(group -> "%s (%d)".formatted(group.name(), group.machines()))
@@ -158,22 +163,36 @@ final class SetupOptions {
             Messages.print(
                     "warning: no test server is named, so production servers may get an update first; add --test NAMES, or --column ring=HEADING for a column such as Environment");
         }
-        Messages.print(
-                proposal.controllers().isEmpty()
-                        ? "found no two domain controllers; if you have some, list them under neverTogether"
-                        : "domain controllers kept apart: " + ChangeWords.names(proposal.controllers()));
-        for (String text : proposal.windows()) {
+        warnings(proposal).forEach(Messages::print);
+        if (proposal.controllers().isEmpty()) {
+            Messages.print("found no two domain controllers; if you have some, list them under neverTogether");
+        } else if (!folded) {
+            Messages.print("domain controllers kept apart: " + ChangeWords.names(proposal.controllers()));
+        }
+        for (String text : folded ? List.<String>of() : proposal.windows()) {
             MaintenanceWindow schedule = Window.parse(text).resolve();
             Messages.print(
                     text + ". " + ChangeWords.openings(schedule, Instant.now()).text(Locale.ENGLISH, schedule.zone()));
         }
         if (hotpatching == null) {
             Messages.print(
-                    "unless your files say whether hotpatching is enabled in Azure, run init again with --hotpatching yes or no; a server for which that is unknown gets no update in hotpatch months");
+                    folded
+                            ? "unless your files say so, add --hotpatching yes or no; otherwise hotpatch months bring no update"
+                            : "unless your files say whether hotpatching is enabled in Azure, run init again with --hotpatching yes or no; a server for which that is unknown gets no update in hotpatch months");
         }
         ZoneId local = ZoneId.of(ScheduleText.zone(zone));
-        proposal.notes().forEach(note -> Messages.print(note.text(Locale.ENGLISH, local)));
-        PaceLines.print(proposal.paces(), pace);
+        proposal.notes().stream()
+                .filter(note -> !folded || DETAILS.stream().noneMatch(note::is))
+                .forEach(note -> Messages.print(note.text(Locale.ENGLISH, local)));
+        // The prompt pace restarts pilots outside the windows of the tables.
+        PaceLines.print(
+                proposal.paces().stream()
+                        .filter(option -> !folded || (pace == Pace.PROMPT && option.pace() == pace))
+                        .toList(),
+                pace);
+        if (folded) {
+            Messages.print("--all --force adds details and paces");
+        }
         if (!proposal.questions().isEmpty()) {
             Messages.print(
                     "warning: the questions above are open; run init again with --force, and with their options or --accept-proposals");
@@ -181,11 +200,24 @@ final class SetupOptions {
         Messages.print((output.standardOutput() ? "" : "wrote " + name + "; ") + "next, run: " + command);
     }
 
+    private Stream<String> warnings(SetupProposal proposal) {
+        List<Diagnostic> all = proposal.diagnostics().stream()
+                .filter(warning -> warning.code() != DiagnosticCode.COLUMN_QUESTION)
+                .toList();
+        return folded
+                ? WarningDigest.harmful(all).stream().map(line -> "warning: " + line)
+                : all.stream()
+                        .map(warning -> (warning.severity() == Severity.INFO ? "" : "warning: ") + warning.message());
+    }
+
     /// Prints a question before anything that may follow from it, and returns whether its proposed answer is given.
     private boolean ask(ColumnQuestion question) {
         boolean accepted = acceptProposals && !question.proposed().isEmpty();
         if (printed.add(question.headings())) {
-            Messages.print((accepted ? "answered as proposed: " : "question: ") + question.withOptions());
+            String text = accepted && folded
+                    ? String.join(", ", question.proposed())
+                    : question.withOptions().toString();
+            Messages.print((accepted ? "answered as proposed: " : "question: ") + text);
         }
         return accepted;
     }

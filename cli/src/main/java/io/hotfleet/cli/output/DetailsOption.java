@@ -1,5 +1,6 @@
 package io.hotfleet.cli.output;
 
+import io.hotfleet.stack.terminal.Messages;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -17,6 +18,11 @@ public final class DetailsOption {
         Map<String, OutputFile> changed = new LinkedHashMap<>(outputs);
         changed.computeIfPresent(TEXT, (mediaType, unused) -> text());
         return changed;
+    }
+
+    /// The same for a command that reports on standard error.
+    public boolean foldsMessages() {
+        return !all && Messages.onTerminal();
     }
 
     /// Standard output, for a text.

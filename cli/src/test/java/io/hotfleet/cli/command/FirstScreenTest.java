@@ -7,12 +7,14 @@ import io.hotfleet.report.section.Fold;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 /// What `check`, `rehearse` and `plan` say first about 80 servers, of which 38 can never be hotpatched.
 class FirstScreenTest {
@@ -52,6 +54,77 @@ class FirstScreenTest {
                 .isNotEqualTo(text);
         assertThat(Fold.firstScreen(text).lines().count()).isLessThanOrEqualTo(45);
         assertThat(text(command, (options + " --all").split(" ", -1))).isEqualTo(text);
+    }
+
+    @Test
+    void checkOfAMixedFleetFitsIntoFiftyLines() {
+        String text =
+                run("check", InProcess.example("mixed.yaml"), "--at=2027-01-01").out();
+
+        assertThat(Fold.firstScreen(text).lines())
+                .hasSizeLessThanOrEqualTo(50)
+                .element(2)
+                .asString()
+                .contains("of 151 servers");
+        assertThat(text).contains("VBS_NOT_RUNNING");
+    }
+
+    @Test
+    void initOfAnUntidyWorkbookPrintsAtMost250WordsBesideTheQuotedRemarks() {
+        List<String> lines = initOnTerminal("--pace=careful");
+
+        assertThat(lines.stream()
+                        .filter(line -> !line.contains("These remarks"))
+                        .flatMap(line -> Stream.of(line.split(" ", -1))))
+                .hasSizeLessThanOrEqualTo(250);
+        assertThat(String.join("\n", lines))
+                .contains("0-Pilot (6)", "NF-SCADA01", "Not in payroll week", "(NF-BKP01)", "next, run")
+                .doesNotContain("Next openings", "NF-WEB01");
+        assertThat(initOnTerminal("--all")).anyMatch(line -> line.contains("Next openings"));
+        assertThat(initOnTerminal("--pace=prompt")).anyMatch(line -> line.contains("also updated and restarted"));
+    }
+
+    private static List<String> initOnTerminal(String option) {
+        synchronized (InProcess.class) {
+            System.setProperty("hotfleet.terminal", "true");
+            try {
+                return run(
+                                "init",
+                                "-",
+                                "--from=src/test/resources/untidy-servers.xlsx",
+                                "--zone=Europe/Berlin",
+                                "--accept-proposals",
+                                "--keep=product=windows-server-2022",
+                                option)
+                        .err();
+            } finally {
+                System.clearProperty("hotfleet.terminal");
+            }
+        }
+    }
+
+    @Test
+    void helpOnATerminalListsOnlyTheFirstCommands() {
+        CommandLine line = CommandLineFactory.create();
+        CommandGroup.listInHelp(line, true);
+
+        assertThat(line.getUsageMessage())
+                .contains("  init ", "'hotfleet help' to list all")
+                .doesNotContain("  backup ");
+        assertThat(run("help").out()).contains("  backup ");
+    }
+
+    @Test
+    void aPlansPageHasItsNightsBeforeOneLineForEachKindOfWarning() {
+        assertThat(text("plan", "--month=2027-01", "--html=-"))
+                .containsSubsequence(
+                        "id=\"timeline\"",
+                        "id=\"nights\"",
+                        "id=\"warnings\"",
+                        "more like this",
+                        "<details class=\"more\">",
+                        "has no pilot",
+                        "id=\"servers\"");
     }
 
     @Test

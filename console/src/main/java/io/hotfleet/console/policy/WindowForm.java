@@ -49,6 +49,10 @@ record WindowForm(String version, String day, String days, String start, String 
                 fields.text("text"));
     }
 
+    WindowForm proposing(@Nullable String schedule) {
+        return schedule == null ? this : new WindowForm(version, day, days, start, hours, zone, schedule);
+    }
+
     /// Empty for any time.
     Optional<Window> window() {
         if (!text.isEmpty()) {

@@ -95,16 +95,20 @@ class WindowResource {
     @GET
     @Path(UNIT)
     public TemplateInstance show(
-            @PathParam("fleet") String fleet, @PathParam("kind") String kind, @PathParam("name") String name) {
+            @PathParam("fleet") String fleet,
+            @PathParam("kind") String kind,
+            @PathParam("name") String name,
+            @RestQuery @Nullable String text) {
         if (kind.equals("clusters")) {
             try (RestResponse<ClusterView> cluster = policies.cluster(fleet, name)) {
                 return page(
                         fleet,
                         name,
                         WindowForm.of(
-                                cluster.getEntity().window(),
-                                version(cluster),
-                                openings(fleet).policy().zoneId()),
+                                        cluster.getEntity().window(),
+                                        version(cluster),
+                                        openings(fleet).policy().zoneId())
+                                .proposing(text),
                         Rejection.NONE);
             }
         }
@@ -113,9 +117,10 @@ class WindowResource {
                     fleet,
                     name,
                     WindowForm.of(
-                            window.getEntity(),
-                            version(window),
-                            openings(fleet).policy().zoneId()),
+                                    window.getEntity(),
+                                    version(window),
+                                    openings(fleet).policy().zoneId())
+                            .proposing(text),
                     Rejection.NONE);
         }
     }

@@ -17,6 +17,7 @@ import io.hotfleet.report.rehearsal.Report;
 import io.hotfleet.report.rehearsal.WorkListSection;
 import io.hotfleet.report.section.Chart;
 import io.hotfleet.report.section.Section;
+import io.hotfleet.report.section.WarningDigest;
 import io.hotfleet.report.wording.Language;
 import io.hotfleet.report.wording.Resources;
 import io.hotfleet.report.wording.Words;
@@ -27,6 +28,7 @@ import io.quarkus.qute.ReflectionValueResolver;
 import io.quarkus.qute.Template;
 import io.quarkus.qute.TemplateInstance;
 import io.quarkus.qute.Variant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -42,7 +44,8 @@ public final class HtmlReport {
 
     public static String render(Report report) {
         String title = tr("Rehearsal of %s, %s", report.fleet(), Words.period(report.from(), report.to()));
-        List<Section> details = Outline.of(report);
+        List<Section> details = new ArrayList<>(WarningDigest.onPage(
+                Outline.of(report), report.warnings(), report.diagnostics(), report.servers() > 0));
         if (report.servers() == 0) {
             return page(title, Headline.of(report), List.of(), List.of(), details);
         }
@@ -80,7 +83,8 @@ public final class HtmlReport {
                 CheckSections.headline(report),
                 tiles,
                 List.of(),
-                CheckSections.pageOutline(report));
+                WarningDigest.onPage(
+                        CheckSections.pageOutline(report), report.warnings(), report.diagnostics(), false));
     }
 
     static String render(ComplianceReport report) {
@@ -89,7 +93,8 @@ public final class HtmlReport {
                 ComplianceSections.verdict(report),
                 List.of(),
                 List.of(),
-                ComplianceSections.pageOutline(report));
+                WarningDigest.onPage(
+                        ComplianceSections.pageOutline(report), report.warnings(), report.diagnostics(), false));
     }
 
     public static String page(

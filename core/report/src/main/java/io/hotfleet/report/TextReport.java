@@ -126,6 +126,7 @@ public final class TextReport {
                 paragraph("", heading.text() + ":");
             }
             case Section.Picture unused -> {}
+            case Section.Folded unused -> {}
             case Section.Bars unused -> {}
             case Table table -> table(table.narrow());
         }

@@ -160,6 +160,18 @@ public enum ActionKind {
             "fleet resume {fleet}",
             "POST resume",
             "resume"),
+    CHANGE_MACHINE_WINDOW(
+            ActionText.LABEL_CHANGE_WINDOW,
+            ActionText.WHEN_CHANGE_WINDOW,
+            "apply FILES --fleet {fleet} --dry-run",
+            "PUT machines/{unit}/window",
+            "windows/machines/{unit}?text={window}"),
+    CHANGE_CLUSTER_WINDOW(
+            ActionText.LABEL_CHANGE_WINDOW,
+            ActionText.WHEN_CHANGE_WINDOW,
+            "apply FILES --fleet {fleet} --dry-run",
+            "PUT clusters/{unit}/window",
+            "windows/clusters/{unit}?text={window}"),
     SHOW_HOLDS(ActionText.LABEL_SHOW_HOLDS, ActionText.WHEN_SHOW_HOLDS, "hold list {fleet}", "GET holds", "holds"),
     SHOW_BLOCKS(ActionText.LABEL_SHOW_BLOCKS, ActionText.WHEN_SHOW_BLOCKS, "release list", "GET blocks", "blocks");
 

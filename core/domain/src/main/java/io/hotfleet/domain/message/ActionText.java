@@ -71,6 +71,10 @@ public enum ActionText implements MessageCode {
     WHEN_RESUME_FLEET(
             "When machines may be updated again, resume the fleet",
             "Sobald Computer wieder aktualisiert werden dürfen, setzen Sie die Flotte fort"),
+    LABEL_CHANGE_WINDOW("Change the window", "Wartungsfenster ändern"),
+    WHEN_CHANGE_WINDOW(
+            "Change the window, and preview the effect",
+            "Ändern Sie das Wartungsfenster, und prüfen Sie die Auswirkung"),
     LABEL_SHOW_HOLDS("Show holds", "Sperren anzeigen"),
     WHEN_SHOW_HOLDS("List the holds", "Zeigen Sie die Sperren an"),
     LABEL_SHOW_BLOCKS("Show blocks", "Blockierungen anzeigen"),

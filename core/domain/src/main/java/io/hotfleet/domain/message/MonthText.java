@@ -5,6 +5,7 @@ public enum MonthText implements MessageCode {
     RELEASES_ARE_LOST(
             "The windows and soaks cannot carry every release through {0|ring|rings} {1} before the next Patch Tuesday replaces it",
             "Mit diesen Wartungsfenstern und Wartezeiten durchläuft nicht jedes Update {0|den Ring|die Ringe} {1}, bevor der nächste Patch Tuesday es ersetzt"),
+    FIRST_LOST_IN("{0} (first at risk: {1})", "{0} (erstmals gefährdet: {1})"),
     WORKING_LAYOUT("This layout works: {0}", "Diese Aufteilung funktioniert: {0}"),
     NO_LAYOUT(
             "Other windows and shorter soaks are not enough. Use fewer rings, smaller groups or a shorter order",

@@ -329,11 +329,13 @@ public final class ColumnReview {
         List<String> quotes = new ArrayList<>();
         Set<String> machines = new LinkedHashSet<>();
         for (ColumnCells column : withText) {
+            int earlier = quotes.size();
             Stream<String> cells = uses.get(column) == ColumnUse.ORDER
                     ? order.notFollowed(column)
                     : Stream.concat(Remarks.restricting(column, partners::namesServer), withoutPartner(column));
             cells.distinct().filter(cell -> !isReported(column, cell)).forEach(cell -> {
-                quotes.add(quotes.size() < REMARKS_MAX ? column.heading() + " " + column.example(cell) : "");
+                String heading = quotes.size() == earlier ? column.heading() + " " : "";
+                quotes.add(quotes.size() < REMARKS_MAX ? heading + column.example(cell) : "");
                 machines.addAll(column.machines(cell));
             });
         }

@@ -135,7 +135,8 @@ public final class RunAhead {
             diagnostics.addFirst(Diagnostic.of(DiagnosticCode.PLAN_INCOMPLETE, Minutes.instant(until)));
         }
         LostReleases.of(end.topology(), start.plan().definition())
-                .ifPresent(lost -> diagnostics.addFirst(lost.diagnostic(end.topology())));
+                .ifPresent(
+                        lost -> diagnostics.addFirst(lost.from(start.minute()).diagnostic(end.topology())));
         UpdatePlan.Totals totals = new UpdatePlan.Totals(
                 (int) end.topology().machines().count(),
                 agents.done().size(),

@@ -185,7 +185,9 @@ public final class Problems {
     public List<Problem> list(LiveView in, List<Rollout> rollouts) {
         List<Problem> all = new ArrayList<>(missingMonths(in));
         LostReleases.of(in.topology(), in.plan().definition())
-                .ifPresent(lost -> all.add(Problem.of(ProblemKind.POLICY, "", lost.cause(), lost.remedy())));
+                .map(lost -> lost.from(in.minute()))
+                .ifPresent(lost -> all.add(Problem.of(ProblemKind.POLICY, "", lost.cause(), lost.remedy())
+                        .offering(lost.actions())));
         groups.values().forEach(group -> all.add(group.sum(in)));
         // No unit has the number 0, so this reads only what concerns the whole fleet.
         Restraints restraints = in.state().restraints().restraints(List.of(0)).get();

@@ -2,6 +2,8 @@ package io.hotfleet.planner.ring;
 
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.fleet.Action;
+import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
@@ -10,10 +12,16 @@ import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.MonthText;
 import io.hotfleet.domain.time.Durations;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.topology.Topology;
+import io.hotfleet.planner.unit.Unit;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.YearMonth;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -24,6 +32,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,8 +43,12 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param remedy a layout that can
 /// @param units the numbers of those that the release does not reach
+/// @param actions the first step of a remedy that changes only the windows of a few units
+/// @param loses whether the release of a month is lost
 @NullMarked
-public record LostReleases(Message cause, Message remedy, List<Integer> units) {
+public record LostReleases(
+        Message cause, Message remedy, List<Integer> units, List<Action> actions, Predicate<YearMonth> loses) {
+    private static final int MONTHS_AHEAD_MAX = 12 * 12;
 
     private static final int NAMES_MAX = 10;
     private static final int SECONDS_A_MINUTE = 60;
@@ -51,6 +65,18 @@ public record LostReleases(Message cause, Message remedy, List<Integer> units) {
             KNOWN.put(topology, known);
         }
         return known.result();
+    }
+
+    /// With the first month from this minute on whose release is lost.
+    public LostReleases from(long minute) {
+        Message dated = Stream.iterate(
+                        YearMonth.from(Minutes.instant(minute).atZone(ZoneOffset.UTC)), month -> month.plusMonths(1))
+                .limit(MONTHS_AHEAD_MAX)
+                .filter(loses)
+                .findFirst()
+                .map(month -> MonthText.FIRST_LOST_IN.of(cause, month))
+                .orElse(cause);
+        return new LostReleases(dated, remedy, units, actions, loses);
     }
 
     public List<String> machines(Topology topology) {
@@ -107,11 +133,7 @@ public record LostReleases(Message cause, Message remedy, List<Integer> units) {
 
     private static Set<Cohort> lost(
             Topology topology, FleetDefinition fleet, List<List<Cohort>> rings, MonthWalk.Interval month) {
-        MonthWalk walk = MonthWalk.begin(fleet, month, false, topology.products());
-        for (int ring = 0; ring < rings.size(); ring++) {
-            walk = walk.through(ring, rings.get(ring));
-        }
-        return Set.copyOf(walk.lost());
+        return MonthWalk.begin(fleet, month, false, topology.products()).lostIn(rings);
     }
 
     private static Optional<LostReleases> find(Topology topology, FleetDefinition fleet) {
@@ -130,9 +152,11 @@ public record LostReleases(Message cause, Message remedy, List<Integer> units) {
                 .sorted()
                 .map(policy::ringName)
                 .toList();
-        Message remedy = new LayoutSearch(fleet, topology.products(), rings, months)
-                .find()
-                .map(layout -> MonthText.WORKING_LAYOUT.of(Message.joined(
+        List<String> products = topology.products();
+        Optional<LayoutSearch.Layout> found = new LayoutSearch(fleet, products, rings, months)
+                .find(some -> units(some, cohorts).size() <= NAMES_MAX);
+        Map<YearMonth, Boolean> losing = new ConcurrentHashMap<>();
+        Message remedy = found.map(layout -> MonthText.WORKING_LAYOUT.of(Message.joined(
                         "; ",
                         Stream.concat(soaks(policy, layout.policy()).stream(), windows(layout, cohorts, topology))
                                 .toList())))
@@ -140,10 +164,41 @@ public record LostReleases(Message cause, Message remedy, List<Integer> units) {
         return Optional.of(new LostReleases(
                 MonthText.RELEASES_ARE_LOST.of(names.size(), String.join(", ", names)),
                 remedy,
-                lost.stream()
-                        .flatMap(cohort -> cohorts.getOrDefault(cohort, List.of()).stream())
-                        .sorted()
-                        .toList()));
+                units(lost, cohorts),
+                found.filter(layout -> layout.policy().equals(policy)
+                                && units(layout.windows().keySet(), cohorts).size() <= NAMES_MAX)
+                        .map(layout -> firstStep(layout, cohorts, topology))
+                        .orElse(List.of()),
+                // It must not refer to the topology, which is the weak key of the cache.
+                month -> losing.computeIfAbsent(month, unused -> !MonthWalk.begin(
+                                fleet, MonthWalk.Interval.of(month, FreezeCalendar.NONE), false, products)
+                        .lostIn(rings)
+                        .isEmpty())));
+    }
+
+    private static List<Integer> units(Collection<Cohort> some, Map<Cohort, List<Integer>> cohorts) {
+        return some.stream()
+                .flatMap(cohort -> cohorts.getOrDefault(cohort, List.of()).stream())
+                .sorted()
+                .toList();
+    }
+
+    private static List<Action> firstStep(
+            LayoutSearch.Layout layout, Map<Cohort, List<Integer>> cohorts, Topology topology) {
+        return cohorts.entrySet().stream()
+                .filter(entry -> layout.windows().containsKey(entry.getKey()))
+                .limit(1)
+                .map(entry -> {
+                    Unit unit = topology.unit(entry.getValue().getFirst());
+                    MaintenanceWindow window = Objects.requireNonNull(layout.window(entry.getKey()));
+                    String text = Window.of(new MaintenanceWindow(window.rules(), window.zone(), null))
+                            .text();
+                    ActionKind kind =
+                            unit.cluster() ? ActionKind.CHANGE_CLUSTER_WINDOW : ActionKind.CHANGE_MACHINE_WINDOW;
+                    return kind.with("unit", unit.name())
+                            .with("window", URLEncoder.encode(text, StandardCharsets.UTF_8));
+                })
+                .toList();
     }
 
     private static List<Message> soaks(Policy before, Policy now) {
@@ -173,15 +228,13 @@ public record LostReleases(Message cause, Message remedy, List<Integer> units) {
     private static Stream<Message> windows(
             LayoutSearch.Layout layout, Map<Cohort, List<Integer>> cohorts, Topology topology) {
         record Move(int ring, Message from, Message to) {}
-        Map<Move, List<Integer>> moves = new TreeMap<>(Comparator.comparingInt(Move::ring)
-                .thenComparing(move -> move.from().toString()));
+        Map<Move, List<Integer>> moves =
+                new TreeMap<>(Comparator.comparingInt(Move::ring).thenComparing(move -> move.from() + " " + move.to()));
         cohorts.forEach((cohort, units) -> {
             MaintenanceWindow from = cohort.window();
             if (from != null) {
                 Move move = new Move(
-                        cohort.ring(),
-                        spelled(from),
-                        spelled(layout.windows().get(cohort.ring()).apply(from)));
+                        cohort.ring(), spelled(from), spelled(layout.windows().getOrDefault(cohort, from)));
                 moves.computeIfAbsent(move, absent -> new ArrayList<>()).addAll(units);
             }
         });

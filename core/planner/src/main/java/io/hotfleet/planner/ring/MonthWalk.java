@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -100,6 +101,15 @@ record MonthWalk(
             return Minutes.NEVER;
         }
 
+        long opening(@Nullable MaintenanceWindow window) {
+            return Math.min(start(window, 0, 0), next);
+        }
+
+        boolean overlap(MaintenanceWindow one, MaintenanceWindow other) {
+            return known.computeIfAbsent(one, this::spans).stream()
+                    .anyMatch(span -> start(other, span.start(), 1) < span.end());
+        }
+
         private List<MaintenanceWindow.Span> spans(MaintenanceWindow window) {
             return Stream.iterate(window.at(release), span -> span.start() < next, span -> window.at(span.end()))
                     .toList();
@@ -114,6 +124,15 @@ record MonthWalk(
                 products.stream().collect(Collectors.toMap(product -> product, product -> month.release())),
                 Map.of(),
                 List.of());
+    }
+
+    /// @param rings the cohorts of each ring
+    Set<Cohort> lostIn(List<List<Cohort>> rings) {
+        MonthWalk walk = this;
+        for (int ring = 0; ring < rings.size(); ring++) {
+            walk = walk.through(ring, rings.get(ring));
+        }
+        return Set.copyOf(walk.lost());
     }
 
     /// The walk after the next ring and its soak.

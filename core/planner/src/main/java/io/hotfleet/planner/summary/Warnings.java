@@ -35,7 +35,8 @@ final class Warnings {
         Warnings warnings = new Warnings(plan, topology);
         // Each strategy of a rehearsal has its own pilots, and would print its own layout.
         if (plan.definition().strategy() == Strategy.HOTPATCH) {
-            LostReleases.of(topology, plan.definition()).ifPresent(lost -> warnings.add(lost.diagnostic(topology)));
+            LostReleases.of(topology, plan.definition())
+                    .ifPresent(lost -> warnings.add(lost.from(plan.start()).diagnostic(topology)));
             if (!plan.definition().live()) {
                 LostReleases.toFreezes(
                                 topology,

@@ -12,6 +12,7 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.time.Durations;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.domain.track.Standing;
 import io.hotfleet.planner.ahead.PlanScope;
@@ -20,6 +21,7 @@ import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.memory.StateCopy;
 import io.hotfleet.planner.ring.LostReleases;
 import io.hotfleet.planner.topology.MachineSpec;
+import java.time.Instant;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,7 +41,7 @@ import org.junit.jupiter.api.Test;
 class LostReleasesTest extends FleetStory {
 
     private static final Pattern STEP = Pattern.compile(
-            "(?:in ring (\\w+), )?(set|remove|change the window) \"([^\"]+?)(?:: ([^\"]+))?\"(?: to \"([^\"]+)\")?");
+            "(?:in ring (\\w+), )?(set|remove|change the window) \"([^\"]+?)(?:: ([^\"]+))?\"(?: to \"([^\"]+)\" \\(([^)]+))?");
     private static final String SATURDAY = "saturday 22:00 6 UTC";
 
     private final Map<String, MaintenanceWindow> windows = new LinkedHashMap<>();
@@ -70,6 +72,45 @@ class LostReleasesTest extends FleetStory {
         follow(warning);
         assertThat(warning()).isEmpty();
         assertThat(lostInAYear()).isEmpty();
+    }
+
+    @Test
+    void onlyTheServerThatLosesAnUpdateMovesAndItsPartnerStaysApart() {
+        likeAWorkbook();
+        LostReleases warning = warning().orElseThrow().from(fleet.context().minute());
+
+        assertThat(warning.cause().toString()).endsWith("at risk: 2025-01)");
+        assertThat(lostIn(YearMonth.of(2025, 1))).containsExactly("backup-1");
+        assertThat(warning.from(Minutes.of(Instant.parse("2025-02-01T00:00:00Z")))
+                        .cause()
+                        .toString())
+                .endsWith("at risk: 2025-10)");
+        assertThat(warning.remedy().toString())
+                .containsOnlyOnce("change")
+                .endsWith("\"patch-tuesday+8 10:00 4h UTC\" (backup-1)");
+        assertThat(warning.actions())
+                .map(action -> action.view("lab").page())
+                .containsExactly("/fleets/lab/windows/machines/backup-1?text=patch-tuesday%2B8+10%3A00+4h+UTC");
+
+        windows.put(
+                "backup-2",
+                Window.parse("patch-tuesday+8 13:00-17:00 America/New_York").resolve());
+        windows.put("backup-1", Window.parse("patch-tuesday+1 18:00-22:00 UTC").resolve());
+        warning = warning().orElseThrow();
+        assertThat(warning.remedy().toString()).endsWith("\"patch-tuesday+15 18:00 4h UTC\" (backup-1)");
+        follow(warning);
+        assertThat(warning()).isEmpty();
+        assertThat(lostInAYear()).isEmpty();
+    }
+
+    private void likeAWorkbook() {
+        windows.put("test-1", Window.parse("patch-tuesday+2 20:00-23:00 UTC").resolve());
+        windows.put("web-1", Window.parse("third saturday 22:00-02:00 UTC").resolve());
+        windows.put("web-2", Window.parse("fourth saturday 22:00-02:00 UTC").resolve());
+        windows.put("backup-1", Window.parse("third wednesday 10:00-14:00 UTC").resolve());
+        grouped.addAll(List.of("web-1", "web-2"));
+        set(
+                "'rings': [{'name': 'test', 'machines': ['test-*'], 'soakMinutes': 1440}, {'name': 'broad', 'sharePercent': 100}]");
     }
 
     @Test
@@ -191,6 +232,8 @@ class LostReleasesTest extends FleetStory {
                             .filter(unit -> unit.ring() == ring
                                     && unit.window()
                                             .equals(Window.parse(step.group(3)).resolve()))
+                            .filter(unit -> step.group(6).endsWith(" more")
+                                    || List.of(step.group(6).split(", ", -1)).contains(unit.name()))
                             .forEach(unit -> windows.put(
                                     unit.name(), Window.parse(step.group(5)).resolve()));
             }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.fleet.Action;
 import io.hotfleet.domain.fleet.ActionKind;
+import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.planner.action.Approvals;
 import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.action.MachineRequests;
@@ -20,12 +22,16 @@ import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.problem.Problems;
 import io.hotfleet.planner.progress.RolloutActions;
+import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.rollout.MachineRequest.Scope;
 import io.hotfleet.planner.rollout.MonthDecision.MonthAction;
 import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
+import io.hotfleet.planner.topology.RegisteredMachine;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.time.YearMonth;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -188,6 +194,7 @@ class ActionModelTest {
             case SKIP -> steering.skip(machines);
             case OFFER -> steering.offer(machines);
             case RESUME, RESTART -> steering.resume();
+            case CHANGE_MACHINE_WINDOW, CHANGE_CLUSTER_WINDOW -> changeWindow(fleet, action);
             case RESUME_FLEET -> new Holds(fleet).resume(false);
             default ->
                 check(
@@ -195,6 +202,21 @@ class ActionModelTest {
                         "this test knows each action that changes something",
                         action);
         }
+    }
+
+    private static void changeWindow(InMemoryLiveFleet fleet, Action action) {
+        String unit = action.names().get("unit");
+        MaintenanceWindow window = Window.parse(URLDecoder.decode(action.names().get("window"), StandardCharsets.UTF_8))
+                .resolve();
+        Membership members = new Membership(
+                fleet.model().plan(), fleet.members().extent(), fleet.members().clusters(List.of(unit)));
+        if (action.kind() == ActionKind.CHANGE_CLUSTER_WINDOW) {
+            members.change(members.cluster(unit).with(window));
+        } else {
+            RegisteredMachine machine = fleet.members().roster().machines.get(unit);
+            members.change(machine.with(machine.roles(), window.text(), machine.source()));
+        }
+        members.save(fleet.members(), fleet.holds());
     }
 
     private static MonthSteering month(InMemoryLiveFleet fleet, Action action) {

@@ -34,6 +34,8 @@ public final class CheckSections {
     /// The most machines in a table of a page.
     public static final int PAGE_ROWS_MAX = 5_000;
 
+    private static final int SCREEN_GATES_MAX = 6;
+
     private CheckSections() {}
 
     public static String title(CheckReport report) {
@@ -47,7 +49,7 @@ public final class CheckSections {
         Eligibility eligibility = report.eligibility();
         List<String> sentences = new ArrayList<>();
         CatalogueEnd.behind(report.catalogueEnds(), Instant.parse(report.at())).ifPresent(sentences::add);
-        sentences.add(eligible(report) + afterFixes(report));
+        sentences.addFirst(eligible(report) + afterFixes(report));
         Caveats.unknown(eligibility, report.servers()).ifPresent(sentences::add);
         Caveats.assumed(eligibility, report.servers()).ifPresent(sentences::add);
         int excluded = report.leftOut().size() + withOtherSystems(report);
@@ -68,8 +70,11 @@ public final class CheckSections {
 
     /// What follows the headline on a terminal.
     public static List<Section> firstScreen(CheckReport report) {
+        Section gates = gates(report);
         List<Section> sections = new ArrayList<>(List.of(
-                gates(report),
+                hasManyGates(report)
+                        ? new Section(gates.id(), gates.title(), gates.blocks().subList(0, 1))
+                        : gates,
                 WorkListSection.summary(report.workList()),
                 WarningDigest.of(report.warnings(), report.diagnostics()).section()));
         if (report.servers() > 0) {
@@ -80,10 +85,18 @@ public final class CheckSections {
 
     public static List<Section> details(CheckReport report) {
         List<Section> sections = new ArrayList<>();
+        if (hasManyGates(report)) {
+            sections.add(Section.of(
+                    "gates", tr("Failing gates"), gates(report).blocks().getLast()));
+        }
         WorkListSection.details(report.workList()).ifPresent(sections::add);
         sections.add(FleetSections.warnings(report.warnings(), report.diagnostics()));
         sections.add(FleetSections.inputs(report.inputs(), report.inputMessages()));
         return WarningDigest.of(report.warnings(), report.diagnostics()).inDetails(sections);
+    }
+
+    private static boolean hasManyGates(CheckReport report) {
+        return report.eligibility().byGate().size() > SCREEN_GATES_MAX;
     }
 
     private static String next(CheckReport report) {

@@ -11,10 +11,13 @@ import io.hotfleet.report.HtmlReport;
 import io.hotfleet.report.JsonReport;
 import io.hotfleet.report.section.CsvField;
 import io.hotfleet.report.section.Section;
+import io.hotfleet.report.section.WarningDigest;
 import io.hotfleet.report.wording.Language;
 import io.quarkus.qute.RawString;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +33,7 @@ public final class PlanReport {
     private static final String CSV_HEADER =
             "name,cluster,ring,product,action,kb,restart,start,end,zone,localStart,localEnd,night,rollout,awaitsApproval,held,reason,others,missedDeadline,lateCause,patchGroup\r\n";
 
+    private static final List<String> LAST_ON_PAGE = List.of("warnings", "servers", "nothing-due");
     private static final int TEXT_ROWS_MAX = 200;
     private static final int PAGE_ROWS_MAX = 2_000;
 
@@ -73,7 +77,9 @@ public final class PlanReport {
     }
 
     private static String page(PlanSections words) {
-        List<Section> sections = words.outline(PAGE_ROWS_MAX);
+        List<Section> sections = new ArrayList<>(WarningDigest.onPage(
+                words.outline(PAGE_ROWS_MAX), List.of(), words.plan().diagnostics(), true));
+        sections.sort(Comparator.comparingInt(section -> LAST_ON_PAGE.indexOf(section.id())));
         if (!words.plan().timed().isEmpty()) {
             sections.addFirst(Section.of(
                     "timeline", tr("Timeline"), new Section.Picture(new RawString(PlanTimeline.svg(words.plan())))));

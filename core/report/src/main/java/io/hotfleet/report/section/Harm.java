@@ -61,6 +61,7 @@ enum Harm {
                     WINDOW_COLUMN_UNREAD,
                     CLUSTER_COLUMN_UNREAD,
                     COLUMN_QUESTION,
+                    EXEMPT_MACHINES_UPDATED,
                     COLUMN_NOT_FOLLOWED,
                     REMARKS_NOT_FOLLOWED,
                     NODE_NOT_UP,
@@ -74,8 +75,12 @@ enum Harm {
                     WITNESS_ON_OWN_NODE,
                     WITNESS_HOST_NOT_SPECIFIED,
                     WITNESS_HOST_NOT_MANAGED -> UNPROTECTED;
-            case EXPORT_INCOMPLETE, EXPORT_HAS_NEXT_PAGE, EXPORT_AT_PAGE_LIMIT, PLAN_INCOMPLETE, PLAN_UNAVAILABLE ->
-                INCOMPLETE;
+            case EXPORT_INCOMPLETE,
+                    ROWS_LEFT_OUT,
+                    EXPORT_HAS_NEXT_PAGE,
+                    EXPORT_AT_PAGE_LIMIT,
+                    PLAN_INCOMPLETE,
+                    PLAN_UNAVAILABLE -> INCOMPLETE;
             case ROLE_WITHOUT_PILOT,
                     PILOTS_WITHOUT_ROLES,
                     PILOT_PREVENTED_BY_ORDER,

@@ -51,6 +51,9 @@ public record Section(String id, String title, List<Block> blocks) {
         }
     }
 
+    /// A list that only a page has, one click away.
+    public record Folded(String summary, List<Sentence> items) implements Block {}
+
     /// Something to copy into a shell, one command per line. It is never wrapped.
     public record Command(String label, String text) implements Block {}
 

@@ -65,7 +65,8 @@ public record WarningDigest(List<String> lines, boolean complete) {
     /// The argument in which warnings with one code must agree to share a line.
     private static String distinction(Diagnostic diagnostic) {
         return switch (diagnostic.code()) {
-            case ROWS_LEFT_OUT, COLUMN_NOT_FOLLOWED -> "reason";
+            case REMARKS_NOT_FOLLOWED -> "remarks";
+            case ROWS_LEFT_OUT, EXEMPT_MACHINES_UPDATED, COLUMN_NOT_FOLLOWED -> "reason";
             case COLUMN_QUESTION -> "question";
             default -> "issue";
         };
@@ -113,6 +114,36 @@ public record WarningDigest(List<String> lines, boolean complete) {
     /// Without the warnings that stand before the verdict.
     public static WarningDigest afterAlerts(List<String> english, List<Diagnostic> diagnostics) {
         return of(kinds(english, diagnostics, one -> !one.comesFirst()));
+    }
+
+    /// Only the kinds that are never folded away.
+    public static List<String> harmful(List<Diagnostic> diagnostics) {
+        return of(kinds(List.of(), diagnostics, one -> Harm.of(one).isAlwaysShown()))
+                .lines();
+    }
+
+    /// The sections of a page, with one line for each kind of warning and the others folded below.
+    ///
+    /// @param alerted whether the verdict has the warnings that come first
+    public static List<Section> onPage(
+            List<Section> sections, List<String> english, List<Diagnostic> diagnostics, boolean alerted) {
+        List<Alike> kinds = kinds(english, diagnostics, one -> !alerted || !one.comesFirst());
+        List<Sentence> others = kinds.stream()
+                .flatMap(kind -> kind.sentences().stream().skip(1))
+                .toList();
+        Section ranked = Section.of(
+                        ID,
+                        tr("Warnings"),
+                        new Section.Bullets(kinds.stream().map(Alike::line).toList()))
+                .with(
+                        others.isEmpty()
+                                ? List.of()
+                                : List.of(new Section.Folded(
+                                        tr("Further warnings of these kinds: %s", Words.count(others.size())),
+                                        others)));
+        return sections.stream()
+                .map(section -> section.id().equals(ID) && !kinds.isEmpty() ? ranked : section)
+                .toList();
     }
 
     /// The sections that follow the first screen, with their list of warnings only if that adds something.

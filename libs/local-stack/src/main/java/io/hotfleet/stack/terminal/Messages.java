@@ -4,7 +4,6 @@ package io.hotfleet.stack.terminal;
 ///
 /// On a terminal the last line of progress is overwritten by what follows.
 public final class Messages {
-    private static final boolean TERMINAL = Boolean.getBoolean("hotfleet.terminal");
     private static final String CLEAR_LINE = "\r\u001b[K";
     private static boolean transientShown;
     private static boolean muted;
@@ -20,7 +19,7 @@ public final class Messages {
 
     /// Shows a line that the next one replaces; nothing where there is no terminal.
     public static synchronized void show(String text) {
-        if (TERMINAL && !muted) {
+        if (onTerminal() && !muted) {
             System.err.print(CLEAR_LINE + text);
             System.err.flush();
             transientShown = true;
@@ -28,7 +27,7 @@ public final class Messages {
     }
 
     public static boolean onTerminal() {
-        return TERMINAL;
+        return Boolean.getBoolean("hotfleet.terminal");
     }
 
     public static synchronized void clear() {

@@ -224,7 +224,8 @@ class DeclarationService implements FleetDifference.Spelling {
         }
         Topology topology = fleet.model().topology();
         List<Diagnostic> warnings = new ArrayList<>();
-        LostReleases.of(topology, fleet.plan().definition()).ifPresent(lost -> warnings.add(lost.diagnostic(topology)));
+        LostReleases.of(topology, fleet.plan().definition())
+                .ifPresent(lost -> warnings.add(lost.from(minute).diagnostic(topology)));
         warnings.add(Diagnostic.of(DiagnosticCode.PLAN_UNAVAILABLE, plans.machinesMax()));
         return new Unplanned(result.planned(fleet.nextUpdates(minute), warnings), null);
     }
