@@ -55,8 +55,8 @@ public enum ColumnText implements MessageCode {
     PROPOSING_NO("{0} Yes: {1} No (proposed): {2}", "{0} Ja: {1} Nein (vorgeschlagen): {2}"),
     PROPOSING_NEITHER("{0} Yes: {1} No: {2}", "{0} Ja: {1} Nein: {2}"),
     WRITE_THE_WINDOW(
-            "write whole windows, such as \"3rd Saturday 22:00-02:00\", in one column, and pass --column window=HEADING.",
-            "Schreiben Sie ganze Wartungsfenster wie „3. Samstag 22:00-02:00“ in eine Spalte, und geben Sie --column window=ÜBERSCHRIFT an."),
+            "write whole windows, such as \"3rd Saturday 22:00-02:00\", in one column of a CSV file or workbook, and pass --column window=HEADING.",
+            "Schreiben Sie ganze Wartungsfenster wie „3. Samstag 22:00-02:00“ in eine Spalte einer CSV-Datei oder Arbeitsmappe, und geben Sie --column window=ÜBERSCHRIFT an."),
     SYSTEM_FOUND_BY_CELLS("operating system read from \"{0}\"", "Betriebssystem aus „{0}“ gelesen");
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of strings.

@@ -8,8 +8,8 @@ public enum MonthText implements MessageCode {
     FIRST_LOST_IN("{0} (first at risk: {1})", "{0} (erstmals gefährdet: {1})"),
     WORKING_LAYOUT("This layout works: {0}", "Diese Aufteilung funktioniert: {0}"),
     NO_LAYOUT(
-            "Other windows and shorter soaks are not enough. Use fewer rings, smaller groups or a shorter order",
-            "Andere Wartungsfenster und kürzere Wartezeiten genügen nicht. Verwenden Sie weniger Ringe, kleinere Gruppen oder eine kürzere Reihenfolge"),
+            "No change of windows or soaks was found that works and keeps the same servers apart. Use earlier pilots, fewer rings, smaller groups or a shorter order",
+            "Es wurde keine Änderung der Wartungsfenster oder Wartezeiten gefunden, die genügt und dieselben Server getrennt hält. Verwenden Sie frühere Piloten, weniger Ringe, kleinere Gruppen oder eine kürzere Reihenfolge"),
     SET_IN_POLICY("set \"{0}\"", "setzen Sie „{0}“"),
     SET_IN_RING("in ring {0}, set \"{1}\"", "setzen Sie in Ring {0} „{1}“"),
     REMOVE_BATCHES(

@@ -142,6 +142,7 @@ public record WarningDigest(List<String> lines, boolean complete) {
                                         tr("Further warnings of these kinds: %s", Words.count(others.size())),
                                         others)));
         return sections.stream()
+                .filter(section -> !section.id().equals(ID) || !kinds.isEmpty() || diagnostics.isEmpty())
                 .map(section -> section.id().equals(ID) && !kinds.isEmpty() ? ranked : section)
                 .toList();
     }
