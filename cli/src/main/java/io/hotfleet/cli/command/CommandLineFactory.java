@@ -34,15 +34,17 @@ public final class CommandLineFactory {
                 return of(List.of(command)).execute(args);
             }
         }
-        CommandLine all = create();
-        CommandGroup.listInHelp(all, DetailsOption.isTerminal());
-        return all.execute(args);
+        return of(CommandGroup.all(), DetailsOption.isTerminal()).execute(args);
     }
 
     private static CommandLine of(List<Class<?>> commands) {
+        return of(commands, false);
+    }
+
+    static CommandLine of(List<Class<?>> commands, boolean briefHelp) {
         CommandLine line = new CommandLine(new HotfleetCommand());
         commands.forEach(line::addSubcommand);
-        CommandGroup.listInHelp(line, false);
+        CommandGroup.listInHelp(line, briefHelp);
         IExecutionExceptionHandler usual = CommandLines.configure(line).getExecutionExceptionHandler();
         return line.setExecutionExceptionHandler((problem, command, parsed) -> {
             if (problem instanceof FleetInvalid invalid) {

@@ -105,8 +105,7 @@ class FirstScreenTest {
 
     @Test
     void helpOnATerminalListsOnlyTheFirstCommands() {
-        CommandLine line = CommandLineFactory.create();
-        CommandGroup.listInHelp(line, true);
+        CommandLine line = CommandLineFactory.of(CommandGroup.all(), true);
 
         assertThat(line.getUsageMessage())
                 .contains("  init ", "'hotfleet help' to list all")
