@@ -22,6 +22,7 @@ import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.problem.Problems;
 import io.hotfleet.planner.progress.RolloutActions;
+import io.hotfleet.planner.registry.MachineConversions;
 import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.rollout.MachineRequest.Scope;
@@ -195,6 +196,8 @@ class ActionModelTest {
             case OFFER -> steering.offer(machines);
             case RESUME, RESTART -> steering.resume();
             case CHANGE_MACHINE_WINDOW, CHANGE_CLUSTER_WINDOW -> changeWindow(fleet, action);
+            case RECORD_CLAIMS -> recordClaims(fleet, machines);
+            case DISMISS_CLAIMS -> new MachineConversions(fleet).dismiss(machines);
             case RESUME_FLEET -> new Holds(fleet).resume(false);
             default ->
                 check(
@@ -229,5 +232,20 @@ class ActionModelTest {
 
     private static void request(InMemoryLiveFleet fleet, RequestAction action, List<String> targets, String rollout) {
         new MachineRequests(fleet.context()).submit("offered", new Scope(action, targets, rollout), 240, null, REMARK);
+    }
+
+    /// A machine with an open command is refused until that has ended.
+    private static void recordClaims(InMemoryLiveFleet fleet, List<String> machines) {
+        try {
+            new MachineConversions(fleet)
+                    .record(
+                            machines,
+                            "disk",
+                            Window.parse("saturday 22:00 6h UTC").resolve());
+        } catch (ActionRefused refused) {
+            if (refused.why() != ActionRefused.Why.MACHINE_BUSY) {
+                throw refused;
+            }
+        }
     }
 }
