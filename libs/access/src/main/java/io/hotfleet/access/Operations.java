@@ -296,8 +296,10 @@ public record Operations(List<Operation> rows) {
             DELETE /api/v1/rehearsals/{id} operator all-fleets
             GET    /api/v1/rehearsals/{id}/events viewer all-fleets
             GET    /api/v1/rehearsals/{id}/report viewer all-fleets
+            GET    /api/v1/scenarios viewer
             POST   /api/v1/scenarios operator all-fleets
             GET    /api/v1/scenarios/{fleet} viewer
+            DELETE /api/v1/scenarios/{fleet} operator
             GET    /api/v1/schemas/{name} everybody
             GET    /api/v1/simulators viewer all-fleets
             PUT    /api/v1/simulators admin all-fleets

@@ -67,20 +67,32 @@ public class SimulatorApplier {
 
     /// Deletes the scenario's earlier run, and creates its fleet. The caller holds the fleet's [ApplyLock].
     public void replaceScenario(FleetApplier applier, ScenarioScript script, @Nullable String authorization) {
-        Registry registry = new Remote(patch, attached, authorization);
+        if (!deleteScenario(applier.id(), authorization)) {
+            throw new ProblemException(
+                    ProblemType.FLEET_DIFFERS,
+                    "Fleet '%s' exists and is not a scenario, so it is not replaced. Give the scenario another name with `fleet:` in its file."
+                            .formatted(applier.id()));
+        }
         try {
-            registry.find(applier.id()).ifPresent(earlier -> {
-                if (!earlier.scenario()) {
-                    throw new ProblemException(
-                            ProblemType.FLEET_DIFFERS,
-                            "Fleet '%s' exists and is not a scenario, so it is not replaced. Give the scenario another name with `fleet:` in its file."
-                                    .formatted(applier.id()));
-                }
-                attached.detach(applier.id());
+            applier.apply(new Remote(patch, attached, authorization), nodes(applier, script));
+        } catch (CallRefused refused) {
+            throw ApplyResponses.problem(refused);
+        }
+    }
+
+    /// Deletes a scenario from all three services, if it exists. The caller holds the fleet's [ApplyLock].
+    ///
+    /// @return false if the name belongs to another kind of fleet, which stays
+    public boolean deleteScenario(FleetId id, @Nullable String authorization) {
+        try {
+            Optional<Registry.Registered> found = new Remote(patch, attached, authorization).find(id);
+            if (found.isPresent() && found.get().scenario()) {
+                attached.detach(id);
                 // patch-service passes the deletion on to licensing-service.
-                deletions.delete(applier.id());
-            });
-            applier.apply(registry, nodes(applier, script));
+                deletions.delete(id);
+                return true;
+            }
+            return found.isEmpty();
         } catch (CallRefused refused) {
             throw ApplyResponses.problem(refused);
         }

@@ -6,14 +6,18 @@ import io.hotfleet.report.scenario.ScenarioDocument;
 import io.hotfleet.report.scenario.ScenarioVerdict;
 import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetId;
+import io.hotfleet.rest.Page;
+import io.hotfleet.rest.PageRequest;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import io.hotfleet.rest.StrictForm;
+import io.hotfleet.simulator.scenario.ScenarioStore.ScenarioEntry;
 import io.hotfleet.simulator.upload.Documents;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -39,15 +43,19 @@ import org.jspecify.annotations.Nullable;
 @Path("/api/v1/scenarios")
 @Tag(name = "scenarios", description = "Run a fleet file's scenario on simulated nodes, and read its verdict")
 @RunOnVirtualThread
-@RegisterForReflection(targets = ScenarioVerdict.class, registerFullHierarchy = true)
+@RegisterForReflection(
+        targets = {ScenarioVerdict.class, ScenarioEntry.class},
+        registerFullHierarchy = true)
 class ScenarioResource {
     private final ScenarioStarter starter;
     private final ScenarioVerdicts verdicts;
+    private final ScenarioStore store;
     private final CurrentCaller caller;
 
-    ScenarioResource(ScenarioStarter starter, ScenarioVerdicts verdicts, CurrentCaller caller) {
+    ScenarioResource(ScenarioStarter starter, ScenarioVerdicts verdicts, ScenarioStore store, CurrentCaller caller) {
         this.starter = starter;
         this.verdicts = verdicts;
+        this.store = store;
         this.caller = caller;
     }
 
@@ -81,6 +89,29 @@ class ScenarioResource {
                 FleetFiles.sources(form.files, form.columns),
                 caller.get(),
                 headers.getHeaderString(HttpHeaders.AUTHORIZATION)));
+    }
+
+    @GET
+    @Produces(MediaType.APPLICATION_JSON)
+    @Operation(summary = "List running and finished scenarios by name")
+    public Page<ScenarioEntry> list(@BeanParam PageRequest page) {
+        List<ScenarioEntry> visible = store.all().stream()
+                .filter(entry -> caller.onlyFleets()
+                        .map(fleets -> fleets.contains(entry.fleet()))
+                        .orElse(true))
+                .toList();
+        return Page.within(visible, page, ScenarioEntry::fleet);
+    }
+
+    @DELETE
+    @Audited("fleet")
+    @Path("{fleet}")
+    @Produces(MediaType.APPLICATION_JSON)
+    @Operation(summary = "Cancel or delete a scenario, with its verdict and its fleet in all three services")
+    @APIResponse(responseCode = "204", description = "The scenario was deleted, or did not exist")
+    @APIResponse(responseCode = "409", description = "The fleet is not a scenario, or is being applied")
+    public void delete(@PathParam("fleet") FleetId fleet, @Context HttpHeaders headers) {
+        starter.delete(fleet, headers.getHeaderString(HttpHeaders.AUTHORIZATION));
     }
 
     @GET

@@ -13,6 +13,8 @@ import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.postgres.ApplyLock;
 import io.hotfleet.rehearsal.scenario.CheckedScenario;
 import io.hotfleet.rest.FleetId;
+import io.hotfleet.rest.ProblemException;
+import io.hotfleet.rest.ProblemType;
 import io.hotfleet.simulator.apply.SimulatorApplier;
 import io.hotfleet.simulator.fleet.AttachedFleets;
 import io.hotfleet.simulator.vendor.ServedVendorData;
@@ -21,7 +23,7 @@ import java.time.Clock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Starts a scenario. Whatever is wrong with its files is refused before its earlier run is removed.
+/// Starts or deletes a scenario. Whatever is wrong with its files is refused before its earlier run is removed.
 @ApplicationScoped
 class ScenarioStarter {
     private final ServedVendorData vendor;
@@ -78,5 +80,12 @@ class ScenarioStarter {
                             notes.changesByHand(fleet.id())));
             return fleet.id();
         });
+    }
+
+    void delete(FleetId id, @Nullable String authorization) {
+        if (!lock.holding(id, () -> applier.deleteScenario(id, authorization))) {
+            throw new ProblemException(
+                    ProblemType.FLEET_DIFFERS, "Fleet '%s' is not a scenario, so it is not deleted.".formatted(id));
+        }
     }
 }

@@ -7,6 +7,8 @@ import io.hotfleet.postgres.StoredJson;
 import io.hotfleet.report.scenario.ScenarioVerdict;
 import io.vertx.sqlclient.Row;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /// The runs and verdicts of scenarios, by the number of their fleet. They are deleted with that fleet.
@@ -18,6 +20,16 @@ class ScenarioStore {
     ScenarioStore(Statements sql, ObjectMapper json) {
         this.sql = sql;
         this.json = json.copy().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    }
+
+    record ScenarioEntry(String fleet, long run) {}
+
+    /// In the order of their names. The limit of simulated fleets bounds their number.
+    List<ScenarioEntry> all() {
+        return sql.query("select name, number from live_fleet join scenario on scenario.fleet = number").stream()
+                .map(row -> new ScenarioEntry(row.getString(0), row.getLong(1)))
+                .sorted(Comparator.comparing(ScenarioEntry::fleet))
+                .toList();
     }
 
     void insert(long fleet, ScenarioRun run) {

@@ -43,13 +43,17 @@ public sealed interface Value {
     }
 
     default FleetInvalid notOneOf(List<String> accepted) {
+        return notOneOf(accepted, LISTED_MAX);
+    }
+
+    private FleetInvalid notOneOf(List<String> accepted, int listedMax) {
         String written = this instanceof Scalar scalar ? String.valueOf(scalar.content()) : "";
-        return notAccepted(listed(accepted) + suggestion(written, accepted));
+        return notAccepted(listed(accepted, listedMax) + suggestion(written, accepted));
     }
 
     /// A long list would bury the suggestion.
-    private static String listed(Collection<String> accepted) {
-        return accepted.size() <= LISTED_MAX
+    private static String listed(Collection<String> accepted, int listedMax) {
+        return accepted.size() <= listedMax
                 ? String.join(", ", accepted)
                 : String.join(", ", accepted.stream().limit(5).toList()) + " and " + (accepted.size() - 5) + " more";
     }
@@ -80,7 +84,7 @@ public sealed interface Value {
             String field = Headings.among(fieldsAccepted, written).orElseGet(() -> synonyms.apply(written));
             if (field == null || !fieldsAccepted.contains(field)) {
                 throw value.place()
-                        .invalid("is not a field; the fields are " + listed(fieldsAccepted)
+                        .invalid("is not a field; the fields are " + listed(fieldsAccepted, LISTED_MAX)
                                 + suggestion(written, fieldsAccepted));
             }
             if (fields.put(field, value) != null) {
@@ -133,13 +137,18 @@ public sealed interface Value {
 
     /// The accepted word that the value spells. Case, spaces and punctuation do not matter.
     default String choice(List<String> accepted) {
+        return choice(accepted, LISTED_MAX);
+    }
+
+    /// @param listedMax the longest list that an error shows in full
+    default String choice(List<String> accepted, int listedMax) {
         if (this instanceof Scalar scalar && scalar.content() instanceof String text) {
             int exact = accepted.indexOf(text);
             return exact >= 0
                     ? accepted.get(exact)
-                    : Headings.among(accepted, text).orElseThrow(() -> notOneOf(accepted));
+                    : Headings.among(accepted, text).orElseThrow(() -> notOneOf(accepted, listedMax));
         }
-        throw notOneOf(accepted);
+        throw notOneOf(accepted, listedMax);
     }
 
     default int integer(int least, int most) {

@@ -238,6 +238,7 @@ record ScriptReader(Fleet fleet, Scenario scenario, Catalogue catalogue) {
     private static <E extends Enum<E>> E choice(Value value, Class<E> type) {
         List<E> constants = List.of(type.getEnumConstants());
         List<String> words = constants.stream().map(NodeView::word).toList();
-        return constants.get(words.indexOf(value.choice(words)));
+        // These words are hard to guess, so the error lists them all.
+        return constants.get(words.indexOf(value.choice(words, words.size())));
     }
 }

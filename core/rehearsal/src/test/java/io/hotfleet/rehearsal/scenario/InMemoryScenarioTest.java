@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hotfleet.inventory.Sources;
 import io.hotfleet.inventory.vendor.VendorFiles;
+import io.hotfleet.node.view.NodeView;
+import io.hotfleet.node.workflow.Fault;
 import io.hotfleet.report.scenario.ClusterTimeline.Activity;
 import io.hotfleet.report.scenario.ClusterTimeline.Period;
 import io.hotfleet.report.scenario.ScenarioVerdict;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -142,6 +145,14 @@ class InMemoryScenarioTest {
         assertThatThrownBy(() -> run(CLUSTER
                         + "events: [{at: 2026-11-11, machine: db-1, fault: hook-fails}]\nscenario: {from: 2026-11}"))
                 .hasMessageContainingAll(":3", "without --in-memory");
+    }
+
+    @Test
+    void theErrorForAnUnknownFaultListsEveryKind() {
+        assertThatThrownBy(() -> run(CLUSTER
+                        + "events: [{at: 2026-11-11, machine: db-1, fault: meteor}]\nscenario: {from: 2026-11}"))
+                .hasMessageContainingAll(
+                        Stream.of(Fault.values()).map(NodeView::word).toArray(String[]::new));
     }
 
     private static ScenarioVerdict run(String file) {

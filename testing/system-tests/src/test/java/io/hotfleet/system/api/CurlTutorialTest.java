@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Follows `docs/kubectl.md` on the local stack, without its `kubectl` commands.
 @ExtendWith(SharedStack.class)
@@ -61,6 +62,24 @@ class CurlTutorialTest {
                 .filter(request -> request.contains(apis.addresses().get(service) + "/"))
                 .map(request -> operation(document, request))
                 .toList();
+
+        assertDescribed(service, document, operations);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"scenarios.*", "stress-tests", "fleets/[^/]+", "fleets/[^/]+/nodes.*"})
+    void openApiDescribesEveryParameterAndFieldOfSimulations(String paths) {
+        JsonNode document =
+                Json.parse(apis.send("node-simulator", "GET", Apis.DOCUMENT, "").body());
+        List<JsonNode> operations = document.path("paths").properties().stream()
+                .filter(item -> item.getKey().matches("/api/v1/" + paths))
+                .flatMap(item -> item.getValue().findParents("operationId").stream())
+                .toList();
+
+        assertDescribed("node-simulator", document, operations);
+    }
+
+    private static void assertDescribed(String service, JsonNode document, List<JsonNode> operations) {
         Set<String> missing = new TreeSet<>();
         for (JsonNode operation : operations) {
             String id = operation.path("operationId").asText();

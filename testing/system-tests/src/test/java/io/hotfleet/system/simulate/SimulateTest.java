@@ -56,6 +56,14 @@ class SimulateTest {
                         .ask("GET", "scenarios/sql-night?run=" + run, null)
                         .status())
                 .isEqualTo(409);
+
+        assertThat(scenarios()).containsOnlyOnce("sql-night");
+        assertThat(deleteScenario("sql-night")).isEqualTo(204);
+        assertThat(scenarios()).doesNotContain("sql-night");
+        assertThat(List.of("licensing-service", "patch-service", "node-simulator"))
+                .allMatch(service ->
+                        api(service).ask("GET", "fleets/sql-night", null).status() == 404);
+        assertThat(deleteScenario("sql-night")).isEqualTo(204);
     }
 
     @Test
@@ -154,6 +162,8 @@ class SimulateTest {
                             .exitCode())
                     .isZero();
             assertRefused(Simulation.run(file(scenario)), "is not a scenario");
+            assertThat(scenarios()).doesNotContain("taken");
+            assertThat(deleteScenario("taken")).isEqualTo(409);
             assertThat(api("patch-service").get("fleets/taken").has("paused")).isTrue();
             api("patch-service").ask("DELETE", "fleets/taken", null);
             api("licensing-service").ask("DELETE", "fleets/taken", null);
@@ -186,6 +196,14 @@ class SimulateTest {
         try (Stream<Path> files = Files.list(Cli.ROOT.resolve("examples/scenarios"))) {
             return files.sorted().toList();
         }
+    }
+
+    private static List<String> scenarios() {
+        return api("node-simulator").get("scenarios").findValuesAsText("fleet");
+    }
+
+    private static int deleteScenario(String name) {
+        return api("node-simulator").ask("DELETE", "scenarios/" + name, null).status();
     }
 
     private static String summary(JsonNode failure) {
