@@ -10,8 +10,8 @@ public enum Setting {
     /// Your own PostgreSQL server, as `postgresql://user:password@host:port/`, instead of the embedded one.
     HOTFLEET_DATABASE_URL(""),
     /// Additional JVM options for the command and each service that it starts, such as `-Xmx1g`. By default, the
-    /// command's heap may grow to 75% of the memory, and each service has 256 MiB. Native executables get only
-    /// `-Xmx`, `-Xms`, `-Xmn` and `-D`.
+    /// command's heap may grow to 75% of the memory; [Scaling](../scale.md) gives the heaps of the services. Native
+    /// executables get only `-Xmx`, `-Xms`, `-Xmn` and `-D`.
     HOTFLEET_JAVA_OPTIONS(""),
     /// How the services are started: `jvm`, `native`, or `auto`, which uses a native executable if there is one that
     /// is not older than the jar.
