@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Clients that OpenAPI Generator makes of the services' documents, unchanged, get the answers that the README has.
+/// Clients that OpenAPI Generator makes of the services' documents, unchanged, get the answers that the manual has.
 @ExtendWith(SharedStack.class)
 @Tag("slow")
 class GeneratedClientsTest {

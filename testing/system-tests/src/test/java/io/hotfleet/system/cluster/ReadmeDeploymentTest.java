@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Runs the README's `kubectl` commands. `.ci/run` builds its images, and [ScenariosTest] runs its scenario.
+/// Runs the README's `kubectl` commands, and that of `docs/scale.md`. `.ci/run` builds the images, and
+/// [ScenariosTest] runs the scenario.
 @ExtendWith({Cluster.class, Deployed.class})
 @Tag("cluster")
 class ReadmeDeploymentTest {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the README's commands that patch a simulated node and read its state, in a shell and with curl.
+/// Runs the commands of `docs/node.md` that patch a simulated node and read its state, in a shell and with curl.
 @ExtendWith(SharedStack.class)
 class ReadmeNodeTest {
     private static final Duration LONGEST = Duration.ofMinutes(5);
@@ -29,7 +29,7 @@ class ReadmeNodeTest {
     }
 
     @Test
-    void curlReturnsTheStateThatTheReadmeShows(@TempDir Path folder) throws IOException, InterruptedException {
+    void curlReturnsTheStateThatTheManualShows(@TempDir Path folder) throws IOException, InterruptedException {
         String script = CommandBlock.NODE.script("http://127.0.0.1:8083", SharedStack.url(LiveStack.SIMULATOR));
         Path output = folder.resolve("output");
         ProcessBuilder shell = new ProcessBuilder("bash", "-ec", script)

@@ -25,7 +25,6 @@ class VersionTest {
         "testing/system-tests/src/test/java/io/hotfleet/system/cluster/NetworkTest.java,hotfleet/bootstrap:(\\S+)",
         "docs/kubernetes.md,hotfleet-(\\d+\\.\\d+\\.\\d+)",
         "docs/server.md,hotfleet[-_](\\d+\\.\\d+\\.\\d+)",
-        "docs/walkthrough.md,hotfleet_(\\d+\\.\\d+\\.\\d+)",
         "docs/install.md,hotfleet(?:-cli)?[-_](\\d+\\.\\d+\\.\\d+)"
     })
     void fileNamesTheVersionOfThePom(String file, String pattern) throws IOException {

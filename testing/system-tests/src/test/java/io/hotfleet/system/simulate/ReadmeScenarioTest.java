@@ -12,6 +12,7 @@ import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -22,7 +23,12 @@ class ReadmeScenarioTest {
     private static final Duration LONGEST = Duration.ofMinutes(5);
 
     private final List<String> block = CommandBlock.SCENARIO.lines();
-    private final List<String> verdict = block.subList(1, block.size());
+
+    /// The README ends with an ellipsis where the manual continues.
+    private final List<String> verdict = Stream.of(
+                    block.subList(1, block.size() - 1), List.of(""), CommandBlock.SCENARIO_FIGURES.lines())
+            .flatMap(List::stream)
+            .toList();
 
     @Test
     void theCommandPrintsTheVerdict() {

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// The README or a getting-started page, and the code that it shows.
+/// The README or a page of the manual, and the code that it shows.
 public enum Page {
     README("README.md"),
     INSTALL("docs/install.md"),
@@ -14,6 +14,10 @@ public enum Page {
     REHEARSE("docs/rehearse.md"),
     FIRST_ROLLOUT("docs/first-rollout.md"),
     WALKTHROUGH("docs/walkthrough.md"),
+    SCENARIOS("docs/scenarios.md"),
+    NODE("docs/node.md"),
+    SCALE("docs/scale.md"),
+    NATIVE("docs/native.md"),
     KUBERNETES("docs/kubernetes.md");
 
     private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```\\w*\n(.*?)^ *```");

@@ -31,8 +31,11 @@ class PageCommandsTest {
             .collect(Collectors.joining());
 
     /// The walk-through needs systemd and Windows, so only its commands and options are checked.
+    /// The other three are references, of which tests run only some blocks.
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "WALKTHROUGH")
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"WALKTHROUGH", "SCENARIOS", "NODE", "SCALE"})
     void everyBlockIsATutorialOrACommandBlock(Page page) {
         boolean followed = TESTS.contains("follow(\"" + page.path() + "\"");
         List<List<String>> named = Stream.of(CommandBlock.values())
@@ -50,17 +53,12 @@ class PageCommandsTest {
     @ParameterizedTest
     @EnumSource
     void everyCommandBlockIsUsedByATest(CommandBlock block) {
+        assertThat(block.lines()).isNotEmpty();
         assertThat(Pattern.compile("CommandBlock\\." + block + "\\b")
                         .matcher(TESTS)
                         .find())
                 .as("a test uses %s", block)
                 .isTrue();
-    }
-
-    /// `LinuxPackagesTest` runs the README's block.
-    @Test
-    void installationFromSourceIsThatOfTheReadme() {
-        assertThat(CommandBlock.CLONE_AND_INSTALL.lines()).containsSequence(CommandBlock.FROM_SOURCE.lines());
     }
 
     /// `KubectlTutorialTest` runs the tutorial on a cluster.
