@@ -1,10 +1,10 @@
 package io.hotfleet.cli.live;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.api.RolloutView;
 import io.hotfleet.cli.connection.JsonApi;
 import io.hotfleet.cli.connection.Responses;
+import io.hotfleet.planner.action.PreviewRequest;
 import io.hotfleet.planner.rollout.MonthDecision;
 import io.hotfleet.planner.rollout.MonthDecision.MonthAction;
 import io.hotfleet.planner.rollout.MonthDecision.MonthPart;
@@ -60,8 +60,8 @@ final class AllProducts {
             MonthDecision preview = Responses.read(response, MonthDecision.class);
             if (dryRun) {
                 Runnable asText = () -> lines(preview, "would be ").forEach(Terminal::line);
-                ObjectNode change = DryRun.change("RESUME_MONTH")
-                        .put("month", preview.month().toString());
+                PreviewRequest change =
+                        PreviewRequest.resumeMonth(preview.month().toString());
                 return action == MonthAction.RESUME
                         ? new DryRun(command, fleet, change).printAfter(response, asText)
                         : command.print(response, asText);

@@ -5,30 +5,19 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.cli.connection.Responses;
 import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.domain.fleet.FleetProblem;
+import io.hotfleet.planner.action.PreviewRequest;
 import io.hotfleet.stack.Failure;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 
 /// Requests and prints patch-service's preview of a change.
-record DryRun(LiveCommand command, FleetApi fleet, ObjectNode change) {
+record DryRun(LiveCommand command, FleetApi fleet, PreviewRequest proposal) {
     static final String DESCRIPTION = "only show what it would do to the fleet's plan";
 
     private static final int NOT_FOUND = 404;
-
-    /// The body of a request, to which the caller adds what the action needs.
-    static ObjectNode change(String action) {
-        return LiveCommand.object().put("action", action);
-    }
-
-    static DryRun of(LiveCommand command, FleetApi fleet, Map<String, Object> proposal) {
-        ObjectNode change = LiveCommand.object();
-        proposal.forEach(change::putPOJO);
-        return new DryRun(command, fleet, change);
-    }
 
     /// Returns the exit code.
     int print() {
@@ -56,6 +45,8 @@ record DryRun(LiveCommand command, FleetApi fleet, ObjectNode change) {
 
     /// Empty for an older service. The caller has already found the fleet and the rollout.
     private Optional<JsonNode> request() {
+        ObjectNode change = LiveCommand.object();
+        proposal.body().forEach(change::putPOJO);
         try {
             return Optional.of(fleet.patch().post(fleet.path("/change-preview"), change));
         } catch (Failure failure) {

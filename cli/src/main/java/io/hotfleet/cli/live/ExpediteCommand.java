@@ -8,6 +8,7 @@ import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Durations;
 import io.hotfleet.planner.action.FixSteering.FixDecision;
+import io.hotfleet.planner.action.PreviewRequest;
 import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.ring.Expedite;
@@ -107,7 +108,7 @@ final class ExpediteCommand extends RolloutCommand.Steer {
     }
 
     private int steerFix(FleetApi fleet, String fix) {
-        DryRun preview = DryRun.of(this, fleet, urgency().proposalForFix(fix));
+        DryRun preview = new DryRun(this, fleet, PreviewRequest.expediteFix(fix, urgency()));
         if (dryRun) {
             if (cancel) {
                 throw Failure.badInput("--cancel with --dry-run needs a single rollout");

@@ -13,6 +13,7 @@ import io.hotfleet.cli.connection.JsonApi;
 import io.hotfleet.cli.connection.Responses;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.domain.fleet.FleetProblem;
+import io.hotfleet.planner.action.PreviewRequest;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.Service;
@@ -135,7 +136,7 @@ public final class FleetCommand {
             FleetApi fleet = deployment.fleet(option.or(name));
 
             if (dryRun) {
-                return new DryRun(this, fleet, DryRun.change("RESUME_FLEET").put("trustBackup", trustBackup)).print();
+                return new DryRun(this, fleet, PreviewRequest.resumeFleet(trustBackup)).print();
             }
             String query = trustBackup ? "?trustBackup=true" : "";
             return print(fleet.patch().post(fleet.path("/resume") + query, null), () -> {

@@ -8,6 +8,7 @@ import io.hotfleet.domain.Names;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.planner.action.PreviewRequest;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.terminal.Messages;
@@ -148,8 +149,7 @@ public final class HoldCommand {
                     .put("from", first.toString())
                     .put("to", until);
             if (dryRun) {
-                return new DryRun(this, fleet, DryRun.change("ADD_FREEZE").set("freeze", body.put("name", name)))
-                        .print();
+                return new DryRun(this, fleet, PreviewRequest.addFreeze(body.put("name", name))).print();
             }
             JsonNode hold = fleet.patch().put(fleet.path("/holds/" + JsonApi.encode(name)), body);
             return print(hold, () -> {

@@ -1,6 +1,7 @@
 package io.hotfleet.cli.live;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotfleet.planner.action.PreviewRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -50,7 +51,7 @@ final class RecordCommand extends LiveCommand {
         if (window != null) {
             edit.putObject("window").put("schedule", window);
         }
-        DryRun preview = new DryRun(this, fleet, DryRun.change("EDIT_MACHINES").set("edit", edit));
+        DryRun preview = new DryRun(this, fleet, PreviewRequest.editMachines(edit));
         if (dryRun) {
             return preview.print();
         }

@@ -6,6 +6,7 @@ import io.hotfleet.api.UndoPreview;
 import io.hotfleet.cli.connection.JsonApi;
 import io.hotfleet.cli.connection.Responses;
 import io.hotfleet.domain.fleet.ActionKind;
+import io.hotfleet.planner.action.PreviewRequest;
 import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.rollout.MachineRequest;
@@ -209,7 +210,7 @@ public final class RolloutCommand {
 
         /// Returns the exit code.
         final int preview(FleetApi fleet, RolloutView rollout) {
-            return DryRun.of(this, fleet, action().proposal(rollout.id())).print();
+            return new DryRun(this, fleet, PreviewRequest.of(action(), rollout.id())).print();
         }
 
         /// Those in the given states; if there are none, the active ones, so that a repeated command succeeds.
@@ -384,10 +385,11 @@ public final class RolloutCommand {
                 UndoText.printKept(preview);
             }
             if (request.isDryRun()) {
-                return DryRun.of(
+                return new DryRun(
                                 this,
                                 fleet,
-                                new RolloutAction.Undo(kb, request.passFreeze() != null).proposal(rollout.id()))
+                                PreviewRequest.of(
+                                        new RolloutAction.Undo(kb, request.passFreeze() != null), rollout.id()))
                         .printAfter(received, () -> Terminal.line(UndoText.consequence(preview)));
             }
             rollout.hotpatch()

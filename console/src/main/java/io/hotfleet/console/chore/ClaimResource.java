@@ -4,6 +4,7 @@ import io.hotfleet.console.page.Address;
 import io.hotfleet.console.page.Refusal;
 import io.hotfleet.console.page.Rejection;
 import io.hotfleet.console.preview.Confirmations;
+import io.hotfleet.planner.action.PreviewRequest;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.Consumes;
@@ -17,7 +18,6 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
@@ -64,11 +64,10 @@ class ClaimResource {
                             window == null
                                     ? null
                                     : SelectionResource.window(window).asText());
-                    return confirmations.orSave(
-                            fleet, submitted, Map.of("action", "EDIT_MACHINES", "edit", edit), () -> {
-                                edits.decide(fleet, edit);
-                                return Address.seeSaved("/fleets/{fleet}/machines", fleet);
-                            });
+                    return confirmations.orSave(fleet, submitted, PreviewRequest.editMachines(edit), () -> {
+                        edits.decide(fleet, edit);
+                        return Address.seeSaved("/fleets/{fleet}/machines", fleet);
+                    });
                 },
                 error -> new ClaimPage(fleet, decision, machines, GroupResource.WITNESSES, error));
     }

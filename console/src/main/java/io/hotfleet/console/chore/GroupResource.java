@@ -10,6 +10,7 @@ import io.hotfleet.console.page.Refusal;
 import io.hotfleet.console.page.Rejection;
 import io.hotfleet.console.preview.Confirmations;
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.planner.action.PreviewRequest;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.ProblemException;
 import io.quarkus.qute.TemplateInstance;
@@ -104,10 +105,7 @@ class GroupResource {
                             .distinct()
                             .toList());
             return change(
-                    fleet,
-                    submitted,
-                    Map.of("action", "SET_GROUP", "group", group),
-                    () -> edits.putGroups(fleet, List.of(group)));
+                    fleet, submitted, PreviewRequest.setGroup(group), () -> edits.putGroups(fleet, List.of(group)));
         });
     }
 
@@ -117,11 +115,7 @@ class GroupResource {
     public Response remove(@PathParam("fleet") String fleet, MultivaluedMap<String, String> submitted) {
         return orForm(fleet, EMPTY, () -> {
             String group = required(submitted, "group");
-            return change(
-                    fleet,
-                    submitted,
-                    Map.of("action", "REMOVE_GROUP", "name", group),
-                    () -> edits.removeGroup(fleet, group));
+            return change(fleet, submitted, PreviewRequest.removeGroup(group), () -> edits.removeGroup(fleet, group));
         });
     }
 
@@ -137,7 +131,7 @@ class GroupResource {
             return change(
                     fleet,
                     submitted,
-                    Map.of("action", "SET_WITNESS", "name", cluster, "witness", witness),
+                    PreviewRequest.setWitness(cluster, witness),
                     () -> edits.witness(fleet, cluster, witness));
         });
     }
@@ -155,7 +149,7 @@ class GroupResource {
     }
 
     private Response change(
-            String fleet, MultivaluedMap<String, String> submitted, Map<String, Object> change, Runnable write) {
+            String fleet, MultivaluedMap<String, String> submitted, PreviewRequest change, Runnable write) {
         return confirmations.orSave(fleet, submitted, change, () -> {
             write.run();
             return Address.seeSaved("/fleets/{fleet}/groups", fleet);

@@ -13,6 +13,7 @@ import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.fleet.Window;
+import io.hotfleet.planner.action.PreviewRequest;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.windows.HostName;
 import io.hotfleet.windows.MachineRole;
@@ -126,9 +127,7 @@ class NewServerResource {
         Map<String, Object> machine =
                 new HashMap<>(Map.of("machine", name, "product", product.id(), "kb", "unknown", "roles", roles));
         machine.compute("window", (_, _) -> window);
-        Map<String, Object> change =
-                new HashMap<>(Map.of("action", "ADD_MACHINE", "machine", machine, "groups", groups));
-        change.compute("edit", (_, _) -> move);
+        PreviewRequest change = PreviewRequest.addMachine(machine, groups, move);
         return confirmations.orSave(fleet, submitted, change, () -> {
             register(fleet, name, form, window);
             if (move != null) {

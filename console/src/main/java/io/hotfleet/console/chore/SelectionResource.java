@@ -8,6 +8,7 @@ import io.hotfleet.console.preview.Confirmations;
 import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.Window;
+import io.hotfleet.planner.action.PreviewRequest;
 import io.hotfleet.rest.ProblemException;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -20,7 +21,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
@@ -96,7 +96,7 @@ class SelectionResource {
     }
 
     private Response move(String fleet, MultivaluedMap<String, String> submitted, Edits.MachineEdit edit) {
-        return confirmations.orSave(fleet, submitted, Map.of("action", "EDIT_MACHINES", "edit", edit), () -> {
+        return confirmations.orSave(fleet, submitted, PreviewRequest.editMachines(edit), () -> {
             edits.edit(fleet, edit);
             return Address.seeSaved("/fleets/{fleet}/machines", fleet);
         });
@@ -119,7 +119,7 @@ class SelectionResource {
     private Selection page(String fleet, String chore, List<String> machines, String value, Rejection error) {
         ChangePreview effect = chore.equals("retire") && !machines.isEmpty()
                 ? confirmations
-                        .effect(fleet, Map.of("action", "REMOVE_MACHINES", "machines", machines))
+                        .effect(fleet, PreviewRequest.removeMachines(machines))
                         .orElse(null)
                 : null;
         return new Selection(fleet, chore, machines, rings(edits.policy(fleet)), value, error, effect);

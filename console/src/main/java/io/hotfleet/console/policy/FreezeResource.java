@@ -3,6 +3,7 @@ package io.hotfleet.console.policy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.console.page.Address;
 import io.hotfleet.console.preview.Confirmations;
+import io.hotfleet.planner.action.PreviewRequest;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
@@ -13,7 +14,6 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import java.util.Map;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestResponse;
 import org.jspecify.annotations.NullMarked;
@@ -40,7 +40,7 @@ class FreezeResource {
             ObjectNode policy = current.getEntity();
             policy.withArrayProperty("freezes")
                     .removeIf(freeze -> freeze.path("name").asText().equals(name));
-            return confirmations.orSave(fleet, submitted, Map.of("action", "SET_POLICY", "policy", policy), () -> {
+            return confirmations.orSave(fleet, submitted, PreviewRequest.setPolicy(policy), () -> {
                 policies.putPolicy(fleet, current.getHeaderString(HttpHeaders.ETAG), policy);
                 return Address.seeSaved("/fleets/{fleet}/schedules", fleet);
             });

@@ -7,6 +7,7 @@ import io.hotfleet.console.preview.Confirmations;
 import io.hotfleet.domain.apply.PaceOption;
 import io.hotfleet.domain.fleet.Pace;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.planner.action.PreviewRequest;
 import io.quarkus.qute.TemplateInstance;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -21,7 +22,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestResponse;
@@ -74,7 +74,7 @@ class PaceResource {
                     .orElseThrow()
                     .policy();
             ObjectNode policy = PolicyRequest.of(json, current.getEntity(), chosen);
-            return confirmations.orSave(fleet, submitted, Map.of("action", "SET_POLICY", "policy", policy), () -> {
+            return confirmations.orSave(fleet, submitted, PreviewRequest.setPolicy(policy), () -> {
                 policies.putPolicy(fleet, current.getHeaderString(HttpHeaders.ETAG), policy);
                 return Address.seeSaved("/fleets/{fleet}/policy", fleet);
             });

@@ -11,6 +11,7 @@ import io.hotfleet.console.page.Trouble;
 import io.hotfleet.console.preview.Confirmations;
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.planner.action.PreviewRequest;
 import io.quarkus.qute.TemplateInstance;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -131,7 +132,7 @@ class PolicyResource {
         try (RestResponse<ObjectNode> current = policies.policy(fleet)) {
             ObjectNode read = current.getEntity();
             ObjectNode policy = PolicyRequest.of(json, read, form.appliedTo(json.convertValue(read, Policy.class)));
-            return confirmations.orSave(fleet, submitted, Map.of("action", "SET_POLICY", "policy", policy), () -> {
+            return confirmations.orSave(fleet, submitted, PreviewRequest.setPolicy(policy), () -> {
                 policies.putPolicy(fleet, form.version(), policy);
                 return Address.seeSaved("/fleets/{fleet}/policy", fleet);
             });

@@ -7,6 +7,7 @@ import io.hotfleet.console.page.Refusal;
 import io.hotfleet.console.page.Rejection;
 import io.hotfleet.console.preview.Confirmations;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.planner.action.PreviewRequest;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.Consumes;
@@ -19,7 +20,6 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import java.util.Map;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jboss.resteasy.reactive.RestResponse;
@@ -74,11 +74,10 @@ class SchedulesResource {
                                     .build();
                         }
                         ObjectNode body = PolicyRequest.of(json, read, policy);
-                        return confirmations.orSave(
-                                fleet, submitted, Map.of("action", "SET_POLICY", "policy", body), () -> {
-                                    policies.putPolicy(fleet, form.version(), body);
-                                    return Address.seeSaved("/fleets/{fleet}/schedules", fleet);
-                                });
+                        return confirmations.orSave(fleet, submitted, PreviewRequest.setPolicy(body), () -> {
+                            policies.putPolicy(fleet, form.version(), body);
+                            return Address.seeSaved("/fleets/{fleet}/schedules", fleet);
+                        });
                     },
                     error -> new SchedulesPage(fleet, form, openings(fleet, before), false, error));
         }

@@ -11,6 +11,7 @@ import io.hotfleet.console.page.Rejection;
 import io.hotfleet.console.preview.Confirmations;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.Window;
+import io.hotfleet.planner.action.PreviewRequest;
 import io.hotfleet.rest.Page;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -26,9 +27,7 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestQuery;
@@ -161,9 +160,7 @@ class WindowResource {
             Optional<Window> wanted,
             WindowForm form,
             MultivaluedMap<String, String> submitted) {
-        Map<String, Object> change = new HashMap<>(
-                Map.of("action", kind.equals("clusters") ? "SET_CLUSTER_WINDOW" : "SET_MACHINE_WINDOW", "name", name));
-        wanted.ifPresent(window -> change.put("window", window));
+        PreviewRequest change = PreviewRequest.setWindow(kind.equals("clusters"), name, wanted.orElse(null));
         return confirmations.orSave(fleet, submitted, change, () -> {
             wanted.ifPresentOrElse(
                     window -> policies.putWindow(fleet, kind, name, form.version(), window),

@@ -3,6 +3,7 @@ package io.hotfleet.console.preview;
 import io.hotfleet.console.session.Viewer;
 import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.domain.message.ChangeText;
+import io.hotfleet.planner.action.PreviewRequest;
 import io.hotfleet.rest.client.CallRefused;
 import io.hotfleet.rest.client.ServiceUnavailable;
 import io.quarkus.qute.TemplateInstance;
@@ -34,14 +35,10 @@ public class Confirmations {
     record ChangePage(String fleet, ChangePreview effect, Map<String, List<String>> fields)
             implements TemplateInstance {}
 
-    /// @param change the body of patch-service's preview
     /// @param save also runs at once if the viewer may not make the change, and reports that
     /// @throws CallRefused if the change is invalid
     public Response orSave(
-            String fleet,
-            MultivaluedMap<String, String> submitted,
-            Map<String, Object> change,
-            Supplier<Response> save) {
+            String fleet, MultivaluedMap<String, String> submitted, PreviewRequest change, Supplier<Response> save) {
         if (submitted.containsKey("confirmed") || !viewer.operates()) {
             return save.get();
         }
@@ -56,9 +53,9 @@ public class Confirmations {
     /// Empty if patch-service is too old for previews, or lacks what the change names. A preview that fails says so.
     ///
     /// @throws CallRefused if the change is invalid
-    public Optional<ChangePreview> effect(String fleet, Map<String, Object> change) {
+    public Optional<ChangePreview> effect(String fleet, PreviewRequest change) {
         try {
-            return Optional.of(previews.preview(fleet, change));
+            return Optional.of(previews.preview(fleet, change.body()));
         } catch (ServiceUnavailable away) {
             return Optional.of(unavailable());
         } catch (CallRefused refused) {

@@ -2,6 +2,7 @@ package io.hotfleet.console.preview;
 
 import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.planner.action.PreviewRequest;
 import io.hotfleet.rest.client.CallRefused;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -13,7 +14,6 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
-import java.util.Map;
 
 /// The effect of an action on a fleet, a rollout or a machine. `effect.js` puts it on the action's page.
 @Path(
@@ -34,19 +34,18 @@ class EffectResource {
     public TemplateInstance show(
             @PathParam("fleet") String fleet, @PathParam("action") String action, @Context UriInfo address) {
         ActionForm form = new ActionForm(address.getQueryParameters());
-        Map<String, Object> change =
+        PreviewRequest change =
                 switch (action) {
-                    case "resume-fleet" -> Map.of("action", "RESUME_FLEET");
-                    case "resume-month" -> Map.of("action", "RESUME_MONTH", "month", form.required("month"));
-                    case "remove-machines" ->
-                        Map.of("action", "REMOVE_MACHINES", "machines", List.of(form.required("machine")));
-                    case "expedite-fix" -> form.urgency().proposalForFix(form.required("fix"));
-                    default -> form.action(action).proposal(form.required("rollout"));
+                    case "resume-fleet" -> PreviewRequest.resumeFleet(null);
+                    case "resume-month" -> PreviewRequest.resumeMonth(form.required("month"));
+                    case "remove-machines" -> PreviewRequest.removeMachines(List.of(form.required("machine")));
+                    case "expedite-fix" -> PreviewRequest.expediteFix(form.required("fix"), form.urgency());
+                    default -> PreviewRequest.of(form.action(action), form.required("rollout"));
                 };
         return new EffectPage(fleet, effect(fleet, change), !action.equals("resume-month") && !action.equals("undo"));
     }
 
-    private ChangePreview effect(String fleet, Map<String, Object> change) {
+    private ChangePreview effect(String fleet, PreviewRequest change) {
         try {
             return confirmations.effect(fleet, change).orElseGet(Confirmations::unavailable);
         } catch (CallRefused refused) {

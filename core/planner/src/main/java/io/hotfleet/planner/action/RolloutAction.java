@@ -2,7 +2,6 @@ package io.hotfleet.planner.action;
 
 import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.planner.rollout.Rollout;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -30,16 +29,6 @@ public sealed interface RolloutAction
     /// The note in the decision log. An action that leaves the rollout's state as it is names itself there.
     default @Nullable String note(@Nullable String reason) {
         return reason;
-    }
-
-    /// The body of a request to preview it.
-    default Map<String, Object> proposal(String rollout) {
-        Map<String, Object> body = new HashMap<>(Map.of("action", kind().name(), "rollout", rollout));
-        parameters().forEach((name, values) -> body.put(name, values.getFirst()));
-        if (this instanceof Undo undo && undo.kb != null) {
-            body.put("kb", undo.kb);
-        }
-        return body;
     }
 
     static String explained(String action, @Nullable String reason) {

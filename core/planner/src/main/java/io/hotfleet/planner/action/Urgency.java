@@ -13,7 +13,6 @@ import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.state.LiveView;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,13 +51,6 @@ public record Urgency(int soakMinutes, int restartMinutes, boolean passFreeze) i
     @Override
     public String note(@Nullable String reason) {
         return RolloutAction.explained("expedite " + options(), reason);
-    }
-
-    /// The body of a request to preview it for a CVE or a month.
-    public Map<String, Object> proposalForFix(String fix) {
-        Map<String, Object> body = new HashMap<>(Map.of("action", ActionKind.EXPEDITE_FIX.name(), "fix", fix));
-        parameters().forEach((name, values) -> body.put(name, values.getFirst()));
-        return body;
     }
 
     /// The protections that it removes.
