@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 /// An abbreviation such as EST means the region's clock in every season. Those that commonly name two different
 /// clocks are left out: CST, IST, BST, MST (Denver or Phoenix) and AEST (Sydney or Brisbane).
 @NullMarked
-final class ZoneNames {
+public final class ZoneNames {
     private static final String COMMON = """
             America/New_York=EST,EDT,EST/EDT
             America/Chicago=CDT,CST/CDT
@@ -47,9 +47,14 @@ final class ZoneNames {
     private static final Instant OFFSETS_AS_OF = Instant.parse("2026-01-01T00:00:00Z");
     private static final Map<String, String> IDS = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
+    private static final Map<String, String> CITIES = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
     static {
         ZoneId.getAvailableZoneIds().forEach(id -> IDS.put(id, id));
         WindowsZones.IANA.forEach(IDS::putIfAbsent);
+        WindowsZones.IANA.values().stream()
+                .filter(id -> id.contains("/") && !id.startsWith("Etc"))
+                .forEach(id -> CITIES.put(id.substring(id.lastIndexOf('/') + 1).replace('_', ' '), id));
         for (String region : List.of("Pacific", "Mountain", "Central", "Eastern")) {
             Stream.of(region, region + " Time", region + " Daylight Time", "US " + region, region.charAt(0) + "T")
                     .forEach(name -> IDS.put(name, WindowsZones.toIana(region + " Standard Time")));
@@ -60,6 +65,11 @@ final class ZoneNames {
     }
 
     private ZoneNames() {}
+
+    /// Only for the large cities after which zones are named.
+    public static Optional<String> ofCity(String city) {
+        return Optional.ofNullable(CITIES.get(city));
+    }
 
     /// Any other text is returned as it is.
     static String toId(String written) {

@@ -30,6 +30,7 @@ final class ColumnCells {
     private final Map<String, Rows> cells = new LinkedHashMap<>();
     private final boolean keepsAll;
     private int counted;
+    private int empty;
 
     /// Lists all its machines if it is complete, and otherwise enough for an example.
     private static final class Rows {
@@ -54,6 +55,7 @@ final class ColumnCells {
     void add(Cells.Line line, String machine, GroupWindow slot) {
         String cell = line.cell(index);
         if (cell.isEmpty()) {
+            empty++;
             return;
         }
         Rows rows = cells.get(cell);
@@ -110,6 +112,11 @@ final class ColumnCells {
 
     int rows(String cell) {
         return Objects.requireNonNull(cells.get(cell)).count;
+    }
+
+    /// Whether it singles out a few servers.
+    boolean isSparse() {
+        return cells.size() < DISTINCT_MAX && empty > 2 * counted;
     }
 
     boolean any(Predicate<String> test) {

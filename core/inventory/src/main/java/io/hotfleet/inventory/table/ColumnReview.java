@@ -10,6 +10,7 @@ import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
 import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.fleet.Window;
+import io.hotfleet.domain.fleet.ZoneNames;
 import io.hotfleet.domain.message.ColumnText;
 import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.inventory.document.Cells.Line;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -45,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A tool's export has many columns about the tool's own work, so only those that people fill in are asked about.
 public final class ColumnReview {
-    private static final Pattern FILLED_BY_PEOPLE =
+    static final Pattern FILLED_BY_PEOPLE =
             HeadingWords.beginning("annotation descr beschr note comment remark bemerk kommentar tags");
     private static final Pattern OF_RESTARTS =
             HeadingWords.beginning("wait depends reboot neustart patch.?(order|seq) restart.?(order|seq|gr)");
@@ -249,8 +251,19 @@ public final class ColumnReview {
             return state.filter(unused -> StateCells.showsLifeCycle(column))
                     .or(() -> order.question(column).filter(unused -> column.isHeaded(OF_RESTARTS)));
         }
-        if (isZoneOfWindows(column)) {
-            return Optional.of(column.question(Topic.ZONE, column.examples(cell -> true), Other.ZONE.label(), true));
+        boolean namesZones = column.most(WindowCells.ZONE.asPredicate().or(cell -> column.isHeaded(OF_ZONES)));
+        if ((namesZones || spansZones(column)) && mayBeZoneOfWindows(column)) {
+            boolean isLocal = layout.index(Other.WINDOW) >= 0
+                    && layout.header()
+                            .get(layout.index(Other.WINDOW))
+                            .matches("(?is).*(\\(lo[ck]al\\)|local time|ortszeit).*");
+            return Optional.of(new ColumnQuestion(
+                    Topic.ZONE,
+                    List.of(column.heading()),
+                    column.examples(cell -> true),
+                    List.of(Other.ZONE.label() + "=" + column.heading()),
+                    List.of(column.declined()),
+                    namesZones || isLocal ? ColumnQuestion.Proposal.YES : ColumnQuestion.Proposal.NONE));
         }
         if (hasLabels(column) && !StateCells.showsLifeCycle(column)) {
             return Optional.empty();
@@ -261,10 +274,18 @@ public final class ColumnReview {
                 .or(() -> noOrder ? Optional.empty() : order.question(column));
     }
 
-    private boolean isZoneOfWindows(ColumnCells column) {
-        boolean namesZones = column.most(WindowCells.ZONE.asPredicate().or(cell -> column.isHeaded(OF_ZONES)));
-        return namesZones
-                && layout.index(Other.ZONE) < 0
+    /// Whether it names cities whose clocks differ.
+    private static boolean spansZones(ColumnCells column) {
+        return column.values().stream()
+                        .flatMap(cell -> ZoneNames.ofCity(cell).stream())
+                        .map(id -> TimeZone.getTimeZone(id).getRawOffset())
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    private boolean mayBeZoneOfWindows(ColumnCells column) {
+        return layout.index(Other.ZONE) < 0
                 && !choices.isOff(Other.ZONE)
                 && !column.isHeaded(HeadingWords.OF_OTHER_WORK)
                 && !column.any(cell -> Character.isDigit(cell.charAt(0)))

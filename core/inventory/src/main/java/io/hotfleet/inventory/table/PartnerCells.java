@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class PartnerCells {
     private static final Pattern HEADING = HeadingWords.beginning(
             ".*cluster fail.?over availability.?(group|set) high.?avail always.?on load.?balanc redundan hochverf anti.?affin"
-                    + " ha$ ag$ dag$ nlb$ lb$ wsfc pair paar farm .*partner peer buddy");
+                    + " ha$ ag$ dag$ nlb$ lb$ vip$ wsfc pair paar farm .*partner peer buddy");
     private static final Pattern CLUSTER_HEADING =
             Pattern.compile("^((windows|sql|ms|failover|wsfc) ?)*(cluster|wsfc)( ?name)?$");
 

@@ -1,5 +1,7 @@
 package io.hotfleet.inventory.table;
 
+import io.hotfleet.domain.fleet.Window;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -18,7 +20,9 @@ final class Remarks {
                     + " first zuerst zuletzt until during während except avoid manual manually manuell call ask notify anrufen absprache"
                     + " decom decommissioned retired stillgelegt approval freeze blackout downtime drain depends weekend weekends wochenende monatsende"
                     + " monday tuesday wednesday thursday friday saturday sunday samstag sonntag");
-    private static final Set<String> ANY = Stream.of(RELATING, RESTRICTING, words("not no nicht kein keine"))
+    private static final Set<String> OF_PATCHING = words("patch patches patched patching gepatcht patcht");
+    private static final Set<String> ANY = Stream.of(
+                    RELATING, RESTRICTING, OF_PATCHING, words("not no nicht kein keine"))
             .flatMap(Set::stream)
             .collect(Collectors.toSet());
     private static final Pattern CLAUSES = Pattern.compile("[.,;] ");
@@ -33,6 +37,8 @@ final class Remarks {
                     + "|au(ß|ss)er betrieb|out of service|decom|^retired");
 
     private static final Pattern TIMESTAMP = Pattern.compile("\\p{L}+, [\\p{L}0-9., ]{1,20} 20[0-9]{2}\\b[0-9:, APM]*");
+
+    private static final long MINUTES_COMPARED = Duration.ofDays(62).toMinutes();
 
     private Remarks() {}
 
@@ -56,22 +62,42 @@ final class Remarks {
 
     /// The cells of the column that may restrict their servers.
     static Stream<String> restricting(ColumnCells column, Predicate<String> namesServer) {
-        if (column.isHeaded(HeadingWords.OF_OTHER_WORK)
-                || column.isHeaded(HeadingWords.OF_PLACES)
-                || ColumnChoices.namesPatchGroups(column.heading())) {
+        if (column.isHeaded(HeadingWords.OF_OTHER_WORK)) {
+            return column.values().stream().filter(cell -> runsInWindow(column, cell));
+        }
+        if (column.isHeaded(HeadingWords.OF_PLACES) || ColumnChoices.namesPatchGroups(column.heading())) {
             return Stream.empty();
         }
+        if (column.isSparse()
+                && column.all(cell -> !cell.matches("[0-9.]{5}")
+                        && WindowCells.DATE.matcher(cell).find())) {
+            return column.values().stream();
+        }
+        boolean isFreeText = column.isHeaded(ColumnReview.FILLED_BY_PEOPLE);
         Predicate<String> restricts = column.isHeaded(RESTRICTING_HEADING)
                         && !column.all(cell -> OrderCells.position(cell) >= 0 && cell.length() < 3)
                 ? cell -> !MachineRows.namesNoCluster(cell)
                 : cell -> mayMatter(cell)
                         && !TIMESTAMP.matcher(cell).matches()
-                        && restricts(withoutPartners(cell, namesServer));
+                        && restricts(withoutPartners(cell, namesServer), isFreeText);
         return column.values().stream().filter(restricts);
     }
 
-    private static boolean restricts(String text) {
-        return hasWord(text, RESTRICTING::contains)
+    /// Whether the cell has the hours of other work, such as a backup, during which its server may restart.
+    private static boolean runsInWindow(ColumnCells column, String cell) {
+        return WindowCells.TIMES.matcher(cell).find()
+                && WindowCells.parsed(cell).or(() -> WindowCells.parsed("daily " + cell)).stream()
+                        .anyMatch(work -> column.slots(cell).stream()
+                                .flatMap(GroupWindow::window)
+                                .filter(window -> window.name() == null)
+                                .map(Window::resolve)
+                                .anyMatch(window -> window.overlaps(
+                                        work.orIn(window.zone().getId()).resolve(), 0, MINUTES_COMPARED)));
+    }
+
+    private static boolean restricts(String text, boolean isFreeText) {
+        return (isFreeText && hasWord(text, OF_PATCHING::contains))
+                || hasWord(text, RESTRICTING::contains)
                 || NEGATED.matcher(text).find()
                 || APART.matcher(text).find();
     }

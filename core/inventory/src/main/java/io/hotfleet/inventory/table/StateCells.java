@@ -46,7 +46,7 @@ final class StateCells {
             "ina[ck]ti(ve?|f|vo)|offline|down|shutdown|poweredoff|suspended|(vm)?(stopped|(stopped)?deallocated)|abgeschaltet");
 
     private static final Pattern EXEMPT =
-            Pattern.compile("manu[ae]ll?|excluded?|exempt|onhold|no(auto)?(reboot|restart|patch)");
+            Pattern.compile("manu[ae]ll?|excluded?|exempt|skip|frozen|onhold|no(auto)?(reboot|restart|patch)");
     private static final Pattern OF_PATCHERS = Pattern.compile("(patch|updat)\\w* (by|durch|von|owner)");
     private static final Pattern OUTSIDER =
             Pattern.compile("vendor|supplier|(third|3rd)party|extern(al)?|hersteller|lieferant");

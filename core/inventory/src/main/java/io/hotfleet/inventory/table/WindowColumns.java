@@ -4,6 +4,7 @@ import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.diagnostic.DiagnosticGroups;
 import io.hotfleet.domain.fleet.Window;
+import io.hotfleet.domain.fleet.ZoneNames;
 import io.hotfleet.domain.message.WindowText;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.document.Cells.Line;
@@ -206,7 +207,8 @@ final class WindowColumns {
                 return WindowEntry.zone(value(line, part, named));
             }
         }
-        String cell = cell(line, Other.ZONE);
+        String written = cell(line, Other.ZONE);
+        String cell = ZoneNames.ofCity(written).orElse(written);
         boolean isFlag = !cell.isEmpty() && Headings.key(heading(Other.ZONE)).matches("is(gmt|utc)");
         Boolean inUtc = isFlag ? ValueSpellings.flag(cell) : null;
         if (inUtc != null) {

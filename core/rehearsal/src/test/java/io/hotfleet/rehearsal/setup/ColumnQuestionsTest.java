@@ -106,6 +106,8 @@ class ColumnQuestionsTest {
         Cluster / HA Pair | SQL farm~SQL farm~- | neverTogether=Cluster / HA Pair
         Side | Active~Passive | neverTogether=Side
         Patch status | Done~Excluded | leaveOut=cell=Patch status: Excluded
+            Jan | x~skip | leaveOut=cell=Jan: skip
+            VIP | 10.0.0.50~10.0.0.50~ | neverTogether=VIP
         Clustered | Yes~Yes~N | neverTogether=Clustered
         SQL cluster | CL1~CL1~ | cluster=SQL cluster
         Other half | srv-2~srv-1~ | neverTogether=Other half
@@ -171,6 +173,40 @@ class ColumnQuestionsTest {
         assertThat(Diagnostic.messages(
                         read(table(heading, "~" + cell), Policy.DEFAULT).diagnostics()))
                 .anyMatch(text -> text.contains(cell + "\" (srv-2)"));
+    }
+
+    @Test
+    void sitesWithDifferentClocksAreAskedAbout() {
+        String rows = "Sat 10:00-14:00,%s~Sat 10:00-14:00,%s";
+
+        String local = table("Agreed (local),Site", rows.formatted("London", "New York"));
+        assertThat(questions(local, "window=Agreed (local)"))
+                .flatMap(ColumnQuestion::proposed)
+                .containsExactly("zone=Site");
+        assertThat(starts(read(local, Policy.DEFAULT, "window=Agreed (local)", "zone=Site")))
+                .isEqualTo("16T10:00 16T15:00");
+        assertThat(questions(table("Window,Site", rows.formatted("London", "New York"))))
+                .singleElement()
+                .satisfies(question -> assertThat(question.proposed()).isEmpty());
+        assertThat(questions(table("Window,Site", rows.formatted("Berlin", "Paris"))))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Notes, Vendor patches this one, true",
+        "Compliance, Fully patched, false",
+        "Q7, 28.01.2027, true",
+        "Warranty, 28.01.2027, false",
+        "Backup, daily 22:00-23:30, true",
+        "Backup, daily 18:00-20:00, false"
+    })
+    void whatSinglesOutAServerIsQuoted(String heading, String cell, boolean quoted) {
+        String table = table("Window," + heading, (SATURDAY + ",~").repeat(3) + SATURDAY + "," + cell);
+
+        assertThat(read(table, Policy.DEFAULT).conflicts().stream()
+                        .anyMatch(line -> line.contains(cell + "\" (srv-4)")))
+                .isEqualTo(quoted);
     }
 
     @Test
