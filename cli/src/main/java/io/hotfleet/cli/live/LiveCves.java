@@ -6,11 +6,15 @@ import io.hotfleet.assessment.compliance.CveCompliance;
 import io.hotfleet.cli.connection.Connection;
 import io.hotfleet.cli.connection.ConnectionOptions;
 import io.hotfleet.cli.vendor.DeployedVendorData;
+import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.vendor.VendorFiles;
+import io.hotfleet.planner.machine.Node;
 import io.hotfleet.publication.PublicationImport;
+import io.hotfleet.report.check.ComplianceReport;
 import io.hotfleet.report.check.CveReport;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Answers `compliance --cve` with the data of a deployment.
 public final class LiveCves {
@@ -20,16 +24,15 @@ public final class LiveCves {
         try (Connection open = connection.open()) {
             open.awaitStart();
             FleetApi fleet = new Deployment(open).fleet(name);
+            Catalogue catalogue = read(open).catalogue();
             CveCompliance compliance = new CveCompliance(
-                    cve,
-                    fleet.get("/inventory?limit=1", MachinePage.class).at(),
-                    read(open).catalogue());
+                    cve, fleet.get("/inventory?limit=1", MachinePage.class).at(), catalogue);
             fleet.list("/inventory", MachineRow.class)
                     .items()
                     .forEach(row -> compliance.addLive(
                             row.machine(),
                             row.product(),
-                            row.kb(),
+                            updateInEffect(row, catalogue),
                             row.security().missing(),
                             row.security().dotNet()));
             return compliance.report(fleet.name(), List.of(), List.of());
@@ -46,5 +49,11 @@ public final class LiveCves {
         return VendorFiles.shippedDocument()
                 .overlaid(new DeployedVendorData(open::client).read(PublicationImport.SECTIONS))
                 .data();
+    }
+
+    private static @Nullable String updateInEffect(MachineRow row, Catalogue catalogue) {
+        boolean isDoubtful = row.compliance().equals(ComplianceReport.State.UNKNOWN.name())
+                && new Node.Memory(row.vbs(), 0, 0, 0).doubts(catalogue, row.product(), row.kb());
+        return isDoubtful ? null : row.kb();
     }
 }

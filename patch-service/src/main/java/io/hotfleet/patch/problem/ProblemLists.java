@@ -102,7 +102,8 @@ public final class ProblemLists {
             }
         }
         all.removeIf(one -> ExploitedProblems.isAcknowledged(one, in));
-        all.replaceAll(one -> ExploitedProblems.withExpedites(one, rollouts, in.minute()));
+        all.replaceAll(
+                one -> ExploitedProblems.withExpedites(one, rollouts, in.known().topology(), in.minute()));
         all.removeIf(one -> one.kind() == ProblemKind.NO_AGENT && LiveFleetTables.isSimulated(in.sql(), in.fleet()));
         if (all.stream().anyMatch(one -> one.since() == Minutes.NEVER)) {
             Map<String, Long> noticed =

@@ -35,7 +35,7 @@ record ServiceProblems(DataDisk disk) implements ProblemSource {
                                 .in(rollout.key().id())
                                 .offering(RolloutActions.of(context, rollout, rollouts)
                                         .only(ActionKind.EXPEDITE))
-                                .despiteExpedites(List.of(rollout), in.minute())));
+                                .despiteExpedites(List.of(rollout), in.known().topology(), in.minute())));
             }
         }
         return found;

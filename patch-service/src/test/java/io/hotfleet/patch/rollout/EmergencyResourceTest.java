@@ -50,7 +50,7 @@ class EmergencyResourceTest extends LiveTest {
         exploit(CVES.getFirst());
         JsonNode problem = problems("EXPLOITED").getFirst();
         assertThat(problem.get("machines").findValuesAsText("machine")).containsExactly("a", "b");
-        assertThat(problem.toString()).contains(CVES.getFirst(), "2026-12 --all-products");
+        assertThat(problem.toString()).contains(CVES.getFirst() + " --all-products");
 
         post("/months/2026-12/acknowledge?reason=unused").ok();
         assertThat(problems("EXPLOITED")).isEmpty();

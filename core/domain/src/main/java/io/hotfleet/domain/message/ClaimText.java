@@ -6,8 +6,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public enum ClaimText implements MessageCode {
     TITLE_CLUSTER_CLAIMED(
-            "{0} {0|machine reports|machines report} a cluster that is not on record",
-            "{0} {0|Computer meldet|Computer melden} einen Cluster, der nicht eingetragen ist"),
+            "{0} {0|machine reports|machines report} a cluster membership that is not on record",
+            "{0} {0|Computer meldet|Computer melden} eine Clustermitgliedschaft, die nicht eingetragen ist"),
     CAUSE_CLUSTER_CLAIMED(
             "Their agents name the failover cluster {0}. Stand-alone machines that name it restart one at a time, but Hotfleet does not count their votes or wait for the declared nodes.",
             "Ihre Agenten nennen den Failovercluster {0}. Eigenständige Server, die ihn nennen, starten nacheinander neu, aber Hotfleet zählt weder ihre Stimmen, noch wartet es auf die eingetragenen Knoten."),
@@ -39,8 +39,8 @@ public enum ClaimText implements MessageCode {
             "VBS no longer runs, so it is unknown whether the installed hotpatch is in effect.",
             "VBS läuft nicht mehr; daher ist unbekannt, ob der installierte Hotpatch wirkt."),
     DO_RESTORE_VBS(
-            "Get VBS running again, or install the month's cumulative update.",
-            "Bringen Sie VBS wieder zum Laufen, oder installieren Sie das kumulative Update des Monats."),
+            "Get VBS running again, or install the month's cumulative update by hand. Otherwise the next month's update ends this.",
+            "Bringen Sie VBS wieder zum Laufen, oder installieren Sie das kumulative Update des Monats von Hand. Andernfalls endet dies mit dem Update des nächsten Monats."),
     LABEL_RECORD_CLAIMS("Record", "Eintragen"),
     WHEN_RECORD_CLAIMS("If the machines are right", "Wenn die Angabe der Computer stimmt"),
     LABEL_DISMISS_CLAIMS("Dismiss", "Verwerfen"),

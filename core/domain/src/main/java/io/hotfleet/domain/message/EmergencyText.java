@@ -58,8 +58,11 @@ public enum EmergencyText implements MessageCode {
             "The updates of {0} fix {1}, which CISA lists as exploited.",
             "Die Updates für {0} beheben {1}; die CISA führt dies als aktiv ausgenutzt."),
     DO_EXPEDITE_FIX(
-            "Expedite the month, or acknowledge that its usual schedule is soon enough.",
-            "Beschleunigen Sie den Monat, oder bestätigen Sie, dass der übliche Zeitplan genügt."),
+            "Expedite the fix, or acknowledge that its usual schedule is soon enough.",
+            "Beschleunigen Sie die Korrektur, oder bestätigen Sie, dass der übliche Zeitplan genügt."),
+    DO_EXPEDITE_AGAIN(
+            "The present expedite does not cover {0}. State its options again, because a new one can replace it.",
+            "Die bisherige Beschleunigung gilt nicht für {0}. Geben Sie ihre Optionen erneut an, denn eine neue kann sie ersetzen."),
     DO_ALLOW_RESTARTS(
             "It is expedited already. Machines that need a restart wait for their window, and for the end of any freeze. To restart them sooner, expedite it again with --pass-freeze --allow-restarts; options that you omit are revoked.",
             "Die Beschleunigung gilt bereits. Server, die einen Neustart brauchen, warten auf ihr Wartungsfenster und auf das Ende jeder Sperrzeit. Sollen sie früher neu starten, beschleunigen Sie erneut mit --pass-freeze --allow-restarts; weggelassene Optionen werden widerrufen."),

@@ -4,10 +4,12 @@ import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.Vulnerabilities;
 import io.hotfleet.domain.time.Minutes;
 import java.time.YearMonth;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
@@ -45,6 +47,22 @@ public record SecurityFixes(FleetPlan plan, long minute) {
             }
         }));
         return cves;
+    }
+
+    /// What to expedite for a month's exploited CVEs: one of them if its fixes contain all others, or else the month.
+    /// The month also covers its later releases and the products that are not affected.
+    public String narrowestFor(YearMonth month, Collection<String> products) {
+        SortedSet<String> candidates = exploitedIn(month, products);
+        for (String product : products) {
+            Map<String, Release> fixes = exploited(product);
+            Optional<Release> last = fixes.values().stream()
+                    .filter(fix -> fix.month().equals(month))
+                    .max(Comparator.comparing(Release::releaseDate));
+            candidates.removeIf(cve -> !Optional.ofNullable(fixes.get(cve))
+                    .map(Release::releaseDate)
+                    .equals(last.map(Release::releaseDate)));
+        }
+        return candidates.isEmpty() ? month.toString() : candidates.first();
     }
 
     /// False if what the machine has is unknown.

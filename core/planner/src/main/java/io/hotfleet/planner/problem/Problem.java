@@ -1,5 +1,6 @@
 package io.hotfleet.planner.problem;
 
+import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.fleet.Action;
 import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.Audience;
@@ -13,6 +14,7 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
+import io.hotfleet.planner.topology.Topology;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -118,7 +120,7 @@ public record Problem(
     /// Repeating an expedite replaces its options, so the plain command would revoke those that widen it.
     ///
     /// @param rollouts those that the problem would have an operator expedite
-    public Problem despiteExpedites(List<Rollout> rollouts, long minute) {
+    public Problem despiteExpedites(List<Rollout> rollouts, Topology topology, long minute) {
         List<Expedite> expedites = rollouts.stream()
                 .map(rollout -> rollout.rings().expedites())
                 .filter(Objects::nonNull)
@@ -126,6 +128,14 @@ public record Problem(
         boolean restarts = expedites.stream().anyMatch(expedite -> expedite.restartsUntil() > minute);
         if (!restarts && expedites.stream().allMatch(expedite -> expedite.freezesBefore() == 0)) {
             return this;
+        }
+        List<String> omitted = names().stream()
+                .filter(name -> topology.find(name)
+                        .filter(member -> expedites.stream().noneMatch(one -> one.isFor(member.number())))
+                        .isPresent())
+                .toList();
+        if (!omitted.isEmpty() || (count == 0 && expedites.stream().allMatch(one -> one.ofAllMachines() == null))) {
+            return omitted.isEmpty() ? this : noting(EmergencyText.DO_EXPEDITE_AGAIN.of(ChangeWords.names(omitted)));
         }
         Message advice = (restarts ? EmergencyText.DO_AWAIT_EXPEDITE : EmergencyText.DO_ALLOW_RESTARTS).of();
         return new Problem(

@@ -25,10 +25,11 @@ public record AppliedValues(Map<String, Integer> checksums) {
     static final String RING = "ring";
     static final String WINDOW = "window";
     static final String WITNESS = "witness";
+    static final String CLUSTER = "cluster";
     static final String MEMBERS = "machines";
 
     /// What an id of a conflict looks like.
-    public static final String ID_SYNTAX = "(policy|machine|ring|window|witness|machines):\\P{C}{1,255}";
+    public static final String ID_SYNTAX = "(policy|machine|ring|window|witness|machines|cluster):\\P{C}{1,255}";
 
     /// Earlier releases stored one checksum for the rings with all their assigned machines.
     private static final String RINGS = POLICY + " " + PolicySetting.RINGS.key();
@@ -65,6 +66,7 @@ public record AppliedValues(Map<String, Integer> checksums) {
         });
         roster.clusters.forEach((name, cluster) -> {
             put.accept(WINDOW + " " + name, cluster.windowText());
+            cluster.nodes().forEach(node -> put.accept(CLUSTER + " " + node, name));
             put.accept(WITNESS + " " + name, cluster.witness() + cluster.witnessHost());
         });
         roster.groups.forEach((name, group) -> put.accept(MEMBERS + " " + name, new TreeSet<>(group.machines())));
@@ -88,6 +90,19 @@ public record AppliedValues(Map<String, Integer> checksums) {
                     all.put(key, sum);
                 }
             });
+        }
+        return new AppliedValues(all);
+    }
+
+    /// Earlier releases stored clusters without their nodes, which could not change then.
+    AppliedValues withNodesOf(Roster live) {
+        Map<String, Integer> all = new HashMap<>(checksums);
+        if (all.keySet().stream().noneMatch(key -> key.startsWith(CLUSTER + " "))) {
+            live.clusters.values().stream()
+                    .filter(cluster -> checksums.containsKey(WITNESS + " " + cluster.name()))
+                    .forEach(cluster -> cluster.nodes()
+                            .forEach(node ->
+                                    all.put(CLUSTER + " " + node, cluster.name().hashCode())));
         }
         return new AppliedValues(all);
     }

@@ -37,7 +37,7 @@ public record DeclarationReview(ResultingFleet fleet, Roster roster, List<FleetH
                 fleet,
                 roster,
                 List.copyOf(in.holds().all()),
-                stored.map(values -> values.withNewerSettings(live))
+                stored.map(values -> values.withNewerSettings(live).withNodesOf(roster))
                         .orElseGet(() -> AppliedValues.of(
                                 in.members()
                                         .declared()

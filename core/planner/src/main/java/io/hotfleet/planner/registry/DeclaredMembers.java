@@ -171,7 +171,14 @@ final class DeclaredMembers {
             FleetDeclaration.Machine stated, @Nullable RegisteredCluster listing, Map<Integer, Node> nodes) {
         MachineSpec spec = stated.spec();
         String name = spec.name();
-        if (listing != null && spec.cluster() == null && !removesNodesOf(listing)) {
+        if (listing != null && declared.keeps(AppliedValues.CLUSTER, name)) {
+            if (spec.cluster() != null && !live.clusters.containsKey(spec.cluster())) {
+                throw new InvalidInput(
+                        "/keepEdits", "remove %s from the new cluster %s in the files".formatted(name, spec.cluster()));
+            }
+            spec = new MachineSpec(name, spec.told(), spec.roles(), listing.name(), null, spec.source());
+            undeclaredClusters.remove(listing.name());
+        } else if (listing != null && spec.cluster() == null && !removesNodesOf(listing)) {
             if (!declared.isPartial() || statedClusters.contains(listing.name())) {
                 changes.compare(Subject.MACHINE, Action.KEEP, name, "cluster", listing.name(), null);
             }

@@ -53,6 +53,12 @@ public record Expedite(List<ExpediteGrant> grants, int sparedFrom) {
         return only(grant -> grant.scope() == null || grant.scope().covered().get(machine));
     }
 
+    /// Whether an operator's decision has included the machine.
+    public boolean isFor(int machine) {
+        return grants.stream()
+                .anyMatch(grant -> grant.scope() == null || grant.scope().includes(machine));
+    }
+
     /// Whether the machine need not wait for its ring, its batch or its pilots.
     public boolean releases(int machine) {
         return scopes().anyMatch(scope -> scope.released().get(machine));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.catalog.ExploitedCve;
 import io.hotfleet.domain.catalog.FixedCves;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.Vulnerabilities;
@@ -12,17 +13,22 @@ import io.hotfleet.domain.fleet.FleetProblem.Text;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.PolicySetting;
+import io.hotfleet.domain.message.EmergencyText;
+import io.hotfleet.domain.message.Message;
 import io.hotfleet.planner.action.FixSteering;
 import io.hotfleet.planner.action.FixSteering.FixDecision;
 import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.ahead.ChangeTrial;
 import io.hotfleet.planner.ahead.FleetChange;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
+import io.hotfleet.planner.policy.SecurityFixes;
 import io.hotfleet.planner.policy.Strategy;
 import io.hotfleet.planner.problem.Problem;
+import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.problem.Problems;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
@@ -308,5 +314,48 @@ class FixSteeringTest extends FleetStory {
         return texts.stream()
                 .map(text -> text.words().text(Locale.ENGLISH, ZoneOffset.UTC))
                 .toList();
+    }
+
+    @Test
+    void theProblemOffersACveOnlyIfItsFixContainsTheMonthsOthers() {
+        String other = "CVE-2099-0002";
+        release("2025-02-12", Release.Kind.OUT_OF_BAND, FIX);
+        create();
+        servers("s", 1);
+        settle(Duration.ofDays(1));
+        older("old-1", null);
+        FixedCves regular = new FixedCves(PRODUCT, HOTPATCH, List.of(CVE));
+
+        assertThat(narrowest(regular)).isEqualTo(CVE);
+        assertThat(narrowest(regular, new FixedCves(PRODUCT, FIX, List.of(other))))
+                .isEqualTo(other);
+        assertThat(narrowest(regular, new FixedCves(OLDER, OLDER_UPDATE, List.of(other))))
+                .isEqualTo("2025-02");
+    }
+
+    @Test
+    void aMachineThatTheExpediteOmitsIsNotCalledExpedited() {
+        createWithOneBehind("web-1");
+        fix(CVE).expedite(WITH_RESTARTS);
+        Problem exploited = Problem.of(
+                ProblemKind.EXPLOITED, "2025-01", Message.english("cause"), EmergencyText.DO_EXPEDITE_FIX.of());
+
+        assertThat(Stream.of("web-1", "web-2").map(name -> exploited
+                        .on(name, 0)
+                        .despiteExpedites(fleet.rollouts(), fleet.model().topology(), fleet.minute())
+                        .remedy()
+                        .toString()))
+                .satisfiesExactly(
+                        covered -> assertThat(covered).contains("expedited already"),
+                        omitted -> assertThat(omitted).contains("does not cover web-2"));
+    }
+
+    private String narrowest(FixedCves... fixes) {
+        List<ExploitedCve> exploited = Stream.of(fixes)
+                .map(fix -> new ExploitedCve(fix.cves().getFirst(), LocalDate.parse("2025-02-12"), null))
+                .toList();
+        fleet.setCatalogue(Catalogue.of(releases).with(new Vulnerabilities(List.of(fixes), exploited)));
+        return new SecurityFixes(fleet.model().plan(), fleet.minute())
+                .narrowestFor(YearMonth.of(2025, 2), List.of(PRODUCT, OLDER));
     }
 }

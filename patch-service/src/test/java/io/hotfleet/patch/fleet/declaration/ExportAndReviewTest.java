@@ -301,6 +301,24 @@ class ExportAndReviewTest {
     }
 
     @Test
+    void aMoveThatWasRecordedElsewhereCanBeKept() {
+        String table = "name,product,cluster\na,@,x\nb,@,x\nc,@,%s\nd,@,y\ne,@,y\n".replace("@", "windows-server-2025");
+        live.apply(false, table.formatted("x"));
+        AppliedValues written = live.applied;
+        assertThat(live.apply(false, table.formatted("y")).review().conflicts()).isEmpty();
+        live.applied = written;
+
+        live.keepEdits = List.of("cluster:c");
+        live.apply(false, table.formatted("x"));
+        assertThat(units()).containsExactly("x", "x", "y", "y", "y");
+        live.keepEdits = List.of();
+
+        assertThat(live.apply(false, table.formatted("x")).review().conflicts())
+                .map(Review.Conflict::id)
+                .containsExactly("cluster:c");
+    }
+
+    @Test
     void aNewClusterNeedsAWindowIfThoseOfItsNodesDiffer() {
         live.apply(
                 false, "servers: [{name: a, window: saturday 22:00 6h UTC}, {name: b, window: sunday 22:00 6h UTC}]");
