@@ -3,7 +3,6 @@ package io.hotfleet.planner.round;
 import io.hotfleet.domain.ring.RingUnit;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.decision.WindowCache;
-import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.progress.HealthGate;
 import io.hotfleet.planner.progress.RolloutCounts;
 import io.hotfleet.planner.progress.TraitCount;
@@ -197,11 +196,12 @@ record PilotWaits(
                         .thenComparing(one -> awaitsOwnPilot(one))
                         .thenComparing(Unit::name))
                 .orElseThrow();
-        for (Member member : unit.members()) {
-            if (machines(rollout, trait, Part.SPARE).get(member.number())) {
-                ahead.add(member.number());
-                counts.of(rollout).traits().standIn(member.number());
-            }
+        int[] standIns = spare(rollout, trait)
+                .filter(machine -> reader.in().topology().unitNumberOf(machine) == unit.number())
+                .toArray();
+        for (int machine : standIns) {
+            ahead.add(machine);
+            counts.of(rollout).traits().standIn(machine);
         }
     }
 

@@ -120,4 +120,22 @@ class ExtraWindowsTest extends FleetStory {
         settle(Duration.ofHours(71));
         assertThat(work()).containsExactly(byBatch.getFirst() + " " + CUMULATIVE + " restart");
     }
+
+    @Test
+    void aMissedBaselineCostsTheNextBatchNoHotpatchEvening() {
+        window = MaintenanceWindow.parse("saturday 22:00 6 UTC");
+        create(
+                "'hotpatchSchedule': 'mon-fri 18:00-23:00 UTC'",
+                "'rings': [{'name': 'broad', 'sharePercent': 100, 'batchPercent': 50, 'batchSoakMinutes': 30}]");
+        installed = OLD;
+        servers("behind", 1);
+        installed = BASELINE;
+        window = MaintenanceWindow.parse("sunday 22:00 6 UTC");
+        servers("s", 1);
+
+        workWithout(Duration.ofHours(11), unused -> {});
+
+        assertThat(fleet.model().topology().batchOf(number("s-1"))).isOne();
+        assertThat(List.of(node("behind-1").kb(), node("s-1").kb())).containsExactly(OLD, HOTPATCH);
+    }
 }

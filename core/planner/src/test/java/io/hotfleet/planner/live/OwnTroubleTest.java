@@ -6,11 +6,13 @@ import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.AgentModes;
 import io.hotfleet.planner.action.Urgency;
+import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.machine.RestartCause;
+import io.hotfleet.planner.topology.ClusterSpec;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -298,6 +300,32 @@ class OwnTroubleTest extends FleetStory {
         workWithout(DAY, this::fail, "broken-1");
         assertThat(status(FEBRUARY)).isEqualTo("FINISHED");
         assertThat(counts(FEBRUARY).failed()).isOne();
+    }
+
+    @Test
+    void theLastOfARoleDoesNotStandInWithItsCluster() {
+        create(
+                AUTO,
+                "'rings': [{'name': 'pilot', 'sharePercent': 1, 'soakMinutes': 4320}, {'name': 'broad', 'sharePercent': 100}]");
+        roles = List.of("web");
+        servers("web", 2);
+        settle();
+        String pilot = ring(0).getFirst();
+        String other = ring(1).getFirst();
+        fleet.register(
+                new ClusterSpec("a", true, null, null, List.of("a-web", "a-db"), List.of(), null, Quorum.Mode.DEFAULT));
+        register("a", List.of("a-web"));
+        cluster("b", 2);
+        roles = List.of("db");
+        register("a", List.of("a-db"));
+        fleet.remove(number(other));
+        settle();
+        assertThat(ring(0)).containsExactly(pilot);
+
+        workWithout(DAY, this::fail, pilot);
+
+        assertThat(node("a-web").kb()).isEqualTo(HOTPATCH);
+        assertThat(node("a-db").kb()).isEqualTo(BASELINE);
     }
 
     @Test

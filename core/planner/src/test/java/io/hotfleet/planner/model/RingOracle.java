@@ -236,7 +236,7 @@ final class RingOracle {
         // A hotpatch with hours of its own waits only for the hotpatches of the batch before.
         boolean passesRestarts = update.isHotpatch() && hadHotpatchHours;
         List<Machine> before = batch(machine.ring, batch - 1).stream()
-                .filter(other -> !passesRestarts || other.verdict != Machine.Verdict.NOT_ELIGIBLE)
+                .filter(other -> !passesRestarts || !neededRestartFor(other, update))
                 .toList();
         Predicate<Machine> soaked =
                 other -> !update.awaits(other) && (!other.has.equals(update) || other.installedAt + soak <= world.now);
@@ -251,6 +251,12 @@ final class RingOracle {
                 "no batch is passed without a trial",
                 machine,
                 update);
+    }
+
+    /// For the cumulative update, or for the hotpatch's baseline.
+    private static boolean neededRestartFor(Machine machine, Update hotpatch) {
+        return machine.verdict == Machine.Verdict.NOT_ELIGIBLE
+                || machine.had.getOrDefault(hotpatch.baseline, 0L) >= hotpatch.appears;
     }
 
     /// Whether it may be waiting for its role's pilot, or for its window while the hotpatch is expedited.
