@@ -2,10 +2,13 @@ package io.hotfleet.api;
 
 import io.hotfleet.domain.apply.FleetPause;
 import io.hotfleet.domain.fleet.FleetProblem;
+import io.hotfleet.domain.fleet.Freeze;
+import io.hotfleet.domain.fleet.Protection;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.planner.progress.MachineState;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// @param restarts of all present machines since they were registered
 /// @param problems the most urgent first, each with its first few machines
 /// @param scenario whether the fleet is a scenario, whose verdict node-simulator has
+/// @param protection all unknown in the response of an earlier version
+/// @param freezes those that are in force
 public record FleetMap(
         @Schema(ref = "FleetId") String fleet,
         Instant at,
@@ -34,9 +39,15 @@ public record FleetMap(
         boolean selfTestFailed,
         int failingMessageTargets,
         List<FleetProblem> problems,
-        boolean scenario) {
+        boolean scenario,
+        ProtectionTotals protection,
+        List<Freeze> freezes) {
 
     public FleetMap {
+        protection = protection == null
+                ? new ProtectionTotals(Map.of(Protection.UNKNOWN.name(), machines), null)
+                : protection;
+        freezes = freezes == null ? List.of() : freezes;
         problems = problems == null ? List.of() : problems;
     }
 
@@ -55,7 +66,9 @@ public record FleetMap(
                 selfTestFailed,
                 failingMessageTargets,
                 problems,
-                scenario);
+                scenario,
+                protection,
+                freezes);
     }
 
     /// @param complete whether every machine has a tile; otherwise only the first ones that are in trouble have

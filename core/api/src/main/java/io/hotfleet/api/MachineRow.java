@@ -5,6 +5,7 @@ import io.hotfleet.domain.eligibility.Answer;
 import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.domain.eligibility.Status;
+import io.hotfleet.domain.fleet.Protection;
 import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.report.check.ComplianceReport;
 import java.time.Instant;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param agent null until its agent has reported on itself, which those before 0.3.0 do not
 /// @param security unlike `compliance`, it includes .NET and every other product
 /// @param window null in the response of an earlier version
+/// @param overdue whether it lacks a Windows update after its deadline
 public record MachineRow(
         String machine,
         @Nullable String cluster,
@@ -58,11 +60,14 @@ public record MachineRow(
         @Nullable AgentCondition condition,
         MachineSecurity security,
         @Nullable MachineWindow window,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String patchGroup) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String patchGroup,
+        @Schema(implementation = Protection.class) String protection,
+        boolean overdue) {
     public static final String BASELINE_DUE = "BASELINE_DUE";
     public static final String CUMULATIVE_ONLY = "CUMULATIVE_ONLY";
 
     public MachineRow {
+        protection = protection == null ? Protection.UNKNOWN.name() : protection;
         concerns = concerns == null ? List.of() : concerns;
         security = security == null ? MachineSecurity.UNKNOWN : security;
     }

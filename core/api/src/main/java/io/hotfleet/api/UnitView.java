@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param heldCode the stable code of `held`
 /// @param incidents with the rollout's releases, also those that a retry repaired
 /// @param windows those that are open or begin within five weeks; null where it may be updated at any time
+/// @param patchGroup that of its first machine; absent unless its ring has another name
 public record UnitView(
         String unit,
         boolean cluster,
@@ -33,7 +34,8 @@ public record UnitView(
         @Schema(implementation = WaitCode.class) @Nullable String heldCode,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Message message,
         List<IncidentView> incidents,
-        @Nullable List<Occurrence> windows) {
+        @Nullable List<Occurrence> windows,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String patchGroup) {
     public @Nullable Message why() {
         return Message.besideOptional(held, message);
     }

@@ -132,6 +132,7 @@ public record Operations(List<Operation> rows) {
             POST   /api/v1/fleets/{fleet}/machines/{machine}/agent/accept operator
             PUT    /api/v1/fleets/{fleet}/machines/{machine}/offered-updates node
             GET    /api/v1/fleets/{fleet}/map viewer
+            GET    /api/v1/fleets/{fleet}/map/outlook viewer
             GET    /api/v1/fleets/{fleet}/problems viewer
             GET    /api/v1/fleets/{fleet}/months/{month}/preview operator
             POST   /api/v1/fleets/{fleet}/months/{month}/approve operator

@@ -41,7 +41,8 @@ public record ApplyRequest(
             @Nullable YearMonth from,
             List<String> faulty,
             List<Release> releases,
-            @Nullable HotpatchModel model) {}
+            @Nullable HotpatchModel model,
+            boolean practice) {}
 
     /// @param defaultSeed used if the form has none
     public static ApplyRequest of(

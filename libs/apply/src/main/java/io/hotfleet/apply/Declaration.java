@@ -35,10 +35,13 @@ public record Declaration(
     /// @param until the end of a scenario; null for a fleet whose clock runs by itself
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Simulation(
-            Instant at, List<Release> releases, @Nullable Instant until) {
+            Instant at,
+            List<Release> releases,
+            @Nullable Instant until,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean practice) {
 
         public Simulation(Instant at, List<Release> releases) {
-            this(at, releases, null);
+            this(at, releases, null, false);
         }
     }
 
@@ -49,7 +52,7 @@ public record Declaration(
                 seed,
                 policy,
                 assumptions,
-                new Simulation(free.at(), free.releases(), end),
+                new Simulation(free.at(), free.releases(), end, false),
                 members,
                 partial,
                 keepEdits);
@@ -57,6 +60,19 @@ public record Declaration(
 
     Declaration keeping(List<String> edits) {
         return new Declaration(seed, policy, assumptions, simulation, members, partial, edits);
+    }
+
+    /// The same simulated fleet with a clock that waits for every decision.
+    Declaration forPractice() {
+        Simulation free = Objects.requireNonNull(simulation);
+        return new Declaration(
+                seed,
+                policy,
+                assumptions,
+                new Simulation(free.at(), free.releases(), null, true),
+                members,
+                partial,
+                keepEdits);
     }
 
     public record Members(List<StatedCluster> clusters, List<Machines> machines, List<Group> groups) {}

@@ -237,7 +237,7 @@ public record DeclaredFleet(
                 simulatedFrom == null
                         ? null
                         : new Declaration.Simulation(
-                                simulatedFrom, releases, scenario == null ? null : scenario.lastMinute()),
+                                simulatedFrom, releases, scenario == null ? null : scenario.lastMinute(), false),
                 new Declaration.Members(
                         fleet.clusters().stream()
                                 .map(Declaration.StatedCluster::of)

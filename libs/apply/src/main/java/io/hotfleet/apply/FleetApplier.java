@@ -113,6 +113,9 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
         Declaration declaration = declared.declaration(
                         seed, simulation == null ? List.of() : simulation.releases(), live == null)
                 .keeping(request.keepEdits());
+        if (simulation != null && simulation.practice()) {
+            declaration = declaration.forPractice();
+        }
         Optional<Runnable> attach = nodes.plan(declared, seed, live == null);
         DeclarationResult result;
         if (request.dryRun()) {

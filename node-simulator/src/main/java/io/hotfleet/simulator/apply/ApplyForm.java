@@ -74,6 +74,10 @@ public final class ApplyForm {
     @RestForm
     public @Nullable List<String> keepEdits;
 
+    @RestForm
+    @Schema(implementation = boolean.class, description = "A new simulated fleet's clock waits for every decision.")
+    public @Nullable String practice;
+
     /// @param rehearsals finds a stored rehearsal by its id
     ApplyRequest request(Function<String, RehearsalRequest> rehearsals) {
         String id = ApplyRequest.given(rehearsal);
@@ -93,11 +97,16 @@ public final class ApplyForm {
                     month.isEmpty() ? null : terms.period().from(),
                     faultyKbs,
                     overlay,
-                    chosen == null ? null : Spelling.choice(HotpatchModel.class, chosen, "model"));
-        } else if (!month.isEmpty() || !faultyKbs.isEmpty() || releases != null || chosen != null) {
+                    chosen == null ? null : Spelling.choice(HotpatchModel.class, chosen, "model"),
+                    ApplyRequest.flag("practice", practice));
+        } else if (!month.isEmpty()
+                || !faultyKbs.isEmpty()
+                || releases != null
+                || chosen != null
+                || ApplyRequest.flag("practice", practice)) {
             throw ProblemException.invalid(
                     "/simulate",
-                    "must be true, because from, faulty, model and releases apply only to simulated nodes");
+                    "must be true, because from, faulty, model, practice and releases apply only to simulated nodes");
         }
 
         return rehearsed == null

@@ -7,6 +7,7 @@ import io.hotfleet.domain.Names;
 import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.domain.eligibility.Status;
+import io.hotfleet.domain.fleet.Protection;
 import io.hotfleet.report.check.ComplianceReport;
 import io.hotfleet.rest.Parameters;
 import io.hotfleet.rest.openapi.ParameterOrder;
@@ -134,6 +135,17 @@ final class MachineQuery {
     @Nullable
     String restartPending;
 
+    @QueryParam("protection")
+    @Parameter(extensions = @Extension(name = ParameterOrder.ADDED, value = "3"))
+    @Nullable
+    Protection protection;
+
+    @QueryParam("overdue")
+    @Parameter(extensions = @Extension(name = ParameterOrder.ADDED, value = "3"))
+    @Schema(enumeration = {"true", "false"})
+    @Nullable
+    String overdue;
+
     enum MachineColumn {
         NAME,
         STATUS,
@@ -157,6 +169,7 @@ final class MachineQuery {
 
     Predicate<MachineRow> filter() {
         Parameters.oneOf("track", track, List.of("on", "off", UNKNOWN, "none"));
+        Parameters.oneOf("overdue", overdue, List.of("true", "false"));
         Parameters.oneOf("failed", failed, List.of("true", "false"));
         Parameters.oneOf("unhealthy", unhealthy, List.of("true", "false"));
         Parameters.oneOf("baselineDue", baselineDue, List.of("true", "false"));
@@ -179,6 +192,8 @@ final class MachineQuery {
                 && (missing == null || row.security().missing().stream().anyMatch(missing::equalsIgnoreCase))
                 && is(restartPending, String.valueOf(row.security().restartPending()))
                 && is(contact, row.contact())
+                && is(protection, row.protection())
+                && is(overdue, String.valueOf(row.overdue()))
                 && is(baselineDue, String.valueOf(row.baselineDue()))
                 && (agent == null || AgentCounts.traits(row).contains(agent))
                 && is(unhealthy, String.valueOf(row.unhealthy()))

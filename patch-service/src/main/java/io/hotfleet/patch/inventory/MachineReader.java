@@ -12,6 +12,7 @@ import io.hotfleet.assessment.Explainer;
 import io.hotfleet.assessment.LiveAssessor;
 import io.hotfleet.assessment.LiveMachine;
 import io.hotfleet.assessment.compliance.LiveCompliance;
+import io.hotfleet.assessment.monthly.ProtectionAssessor;
 import io.hotfleet.domain.eligibility.Answer;
 import io.hotfleet.domain.eligibility.Eligibility;
 import io.hotfleet.domain.eligibility.Fact;
@@ -80,6 +81,7 @@ final class MachineReader {
     private final LiveAssessor assessor;
     private final DueBaselines baselines;
     private final SecurityReader security;
+    private final ProtectionAssessor protection;
     private final Map<String, AgentStatus> agents = new HashMap<>();
     private final Map<MaintenanceWindow, Window> windows = new HashMap<>();
     private final Map<Inputs, Judgement> judged = new HashMap<>();
@@ -113,6 +115,7 @@ final class MachineReader {
         this.concerns = concerns;
         this.baselines = new DueBaselines(plan, in.minute());
         this.at = Minutes.instant(in.minute());
+        this.protection = new ProtectionAssessor(at, plan.catalogue(), policy);
         this.assessor = new LiveAssessor(plan.catalogue(), at, plan.definition().policy()::missedBaseline);
     }
 
@@ -276,7 +279,11 @@ final class MachineReader {
                         Boolean.TRUE.equals(row.getBoolean("restart_pending")),
                         NodeCodec.ledger(row.getString("others"))),
                 window(unit, row.getString(1) != null),
-                patchGroups.get(row.getString(0)));
+                patchGroups.get(row.getString(0)),
+                protection
+                        .of(inputs.product(), inputs.kb(), row.getString(11) != null)
+                        .name(),
+                protection.isOverdue(inputs.product(), inputs.kb()));
     }
 
     private List<OfferedUpdate> offered(Row row, List<StoredOffer> stored) {

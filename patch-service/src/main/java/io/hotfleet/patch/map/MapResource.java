@@ -1,6 +1,7 @@
 package io.hotfleet.patch.map;
 
 import io.hotfleet.api.FleetMap;
+import io.hotfleet.api.FleetOutlook;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Parameters;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -23,8 +24,10 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 class MapResource {
     private final MapService maps;
+    private final Outlooks outlooks;
 
-    MapResource(MapService maps) {
+    MapResource(MapService maps, Outlooks outlooks) {
+        this.outlooks = outlooks;
         this.maps = maps;
     }
 
@@ -44,5 +47,14 @@ class MapResource {
                     String brief) {
         Parameters.oneOf("brief", brief, List.of("true", "false"));
         return maps.map(fleet, "true".equalsIgnoreCase(brief));
+    }
+
+    @GET
+    @Path("outlook")
+    @Operation(
+            summary = "Get a live fleet's next patch night, and the restarts saved this year",
+            description = "Not suitable for polling. The night is planned for as many machines as the map's `tonight`.")
+    public FleetOutlook getOutlook(@PathParam("fleet") FleetId fleet) {
+        return outlooks.of(fleet);
     }
 }

@@ -3,6 +3,7 @@ package io.hotfleet.patch.map;
 import io.hotfleet.api.FleetMap;
 import io.hotfleet.domain.fleet.Audience;
 import io.hotfleet.domain.fleet.FleetProblem;
+import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.Audiences;
 import io.hotfleet.patch.fleet.LiveFleetTables;
@@ -10,6 +11,7 @@ import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.fleet.StepTables;
 import io.hotfleet.patch.inventory.FailingTargets;
+import io.hotfleet.patch.inventory.ProtectionCounter;
 import io.hotfleet.patch.planner.store.HoldTables;
 import io.hotfleet.patch.planner.store.NodeTallies;
 import io.hotfleet.patch.planner.store.PauseTables;
@@ -26,6 +28,7 @@ import jakarta.inject.Singleton;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
 /// Assembles a fleet's map. Whatever grows with the fleet comes from stored counts, or is left out above a limit.
 @Singleton
@@ -54,8 +57,8 @@ record MapService(LiveFleets fleets, CensusTable censuses, Tonights tonights, Pr
         // No unit has the number 0, so these are the pause, the holds and the approvals.
         Restraints restraints =
                 new HoldTables(in.sql(), in.fleet()).restraints(List.of(0)).get();
-        NodeTallies.Sums sums = NodeTallies.read(in.sql(), in.fleet()).values().stream()
-                .reduce(NodeTallies.Sums.NONE, NodeTallies.Sums::plus);
+        Map<NodeTallies.Group, NodeTallies.Sums> tallies = NodeTallies.read(in.sql(), in.fleet());
+        NodeTallies.Sums sums = tallies.values().stream().reduce(NodeTallies.Sums.NONE, NodeTallies.Sums::plus);
         boolean tiled = !brief && sums.machines() <= TILES_MAX;
         FleetMap.Census census;
         List<Problem> problems;
@@ -95,7 +98,9 @@ record MapService(LiveFleets fleets, CensusTable censuses, Tonights tonights, Pr
                 problems.stream()
                         .map(problem -> problem.view(audience, FleetProblem.SHOWN_MAX))
                         .toList(),
-                simulated && StepTables.end(in).isPresent());
+                simulated && StepTables.end(in).isPresent(),
+                ProtectionCounter.count(tallies, plan, in.minute()),
+                FreezeCalendar.of(plan.definition().policy()).inForce(in.minute()));
         return new Reading(
                 map,
                 List.of(

@@ -1,6 +1,9 @@
 package io.hotfleet.patch.plan;
 
 import io.hotfleet.domain.apply.PaceOption;
+import io.hotfleet.domain.message.PaceText;
+import io.hotfleet.patch.fleet.LiveFleets;
+import io.hotfleet.patch.fleet.renewal.FleetRenewal;
 import io.hotfleet.rest.FleetId;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -22,8 +25,12 @@ import org.jspecify.annotations.NullMarked;
 @RegisterForReflection(targets = PaceOption.class, registerFullHierarchy = true)
 class PaceResource {
     private final LivePlans plans;
+    private final LiveFleets fleets;
+    private final FleetRenewal renewal;
 
-    PaceResource(LivePlans plans) {
+    PaceResource(LivePlans plans, LiveFleets fleets, FleetRenewal renewal) {
+        this.fleets = fleets;
+        this.renewal = renewal;
         this.plans = plans;
     }
 
@@ -33,6 +40,9 @@ class PaceResource {
             description =
                     "Plans the next three months at each pace, and changes nothing. To choose a pace, save its policy; send an absent hotpatchSchedule or extraWindows as null.")
     public List<PaceOption> listPaces(@PathParam("fleet") FleetId fleet) {
-        return plans.paces(fleet);
+        boolean entitled = renewal.catchUp(fleets, fleet);
+        return plans.paces(fleet).stream()
+                .map(option -> entitled ? option : option.noting(PaceText.PACE_ENTITLEMENTS_MISSING.of()))
+                .toList();
     }
 }

@@ -7,6 +7,7 @@ import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.patch.compatibility.ReleasedPlans;
 import io.hotfleet.patch.fleet.Audiences;
 import io.hotfleet.patch.fleet.LiveFleets;
+import io.hotfleet.patch.fleet.renewal.FleetRenewal;
 import io.hotfleet.patch.problem.ProblemLists;
 import io.hotfleet.planner.ahead.PlanScope;
 import io.hotfleet.planner.problem.ProblemKind;
@@ -31,11 +32,13 @@ import org.jspecify.annotations.Nullable;
 class PlanResource {
 
     private final LivePlans plans;
+    private final FleetRenewal renewal;
     private final LiveFleets fleets;
     private final ProblemLists problems;
     private final Audiences audiences;
 
-    PlanResource(LivePlans plans, LiveFleets fleets, ProblemLists problems, Audiences audiences) {
+    PlanResource(LivePlans plans, LiveFleets fleets, ProblemLists problems, Audiences audiences, FleetRenewal renewal) {
+        this.renewal = renewal;
         this.audiences = audiences;
         this.fleets = fleets;
         this.problems = problems;
@@ -49,6 +52,8 @@ class PlanResource {
                     "Runs the rollout engine ahead on a copy of the fleet. The plan assumes that the fleet is running, that every rollout is approved and that nothing fails."
                             + " month, such as 2027-01, is the last month to include. The default is the current month, or the next if that is done.")
     public UpdatePlan plan(@PathParam("fleet") FleetId fleet, @RestQuery @Nullable YearMonth month) {
+        // The plan itself names the machines that are held for lack of an entitlement.
+        renewal.catchUp(fleets, fleet);
         UpdatePlan plan = plans.plan(fleet, month == null ? new PlanScope.Next(true) : new PlanScope.Through(month));
         if (month != null && month.isBefore(plan.month())) {
             throw ProblemException.invalid(

@@ -8,6 +8,7 @@ import io.hotfleet.api.RolloutView;
 import io.hotfleet.api.UndoPreview;
 import io.hotfleet.api.UnitView;
 import io.hotfleet.domain.fleet.ActionKind;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.patch.fleet.Audiences;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.Fleets;
@@ -20,6 +21,7 @@ import io.hotfleet.patch.planner.store.WithdrawnCommands;
 import io.hotfleet.patch.rollout.RolloutTables.Filter;
 import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.action.Steering;
+import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.progress.RolloutActions;
@@ -165,8 +167,14 @@ class RolloutService {
             Set<Integer> started = new WithdrawnCommands(
                             in.transaction(), in.row().number())
                     .started(listed.stream().map(ListedUnit::number).toList());
-            List<UnitView> units = reader.read(listed.stream().mapToInt(ListedUnit::number)).stream()
-                    .map(unit -> UnitViews.of(new UnitProgress(reader, unit, rollout, offer), started))
+            List<UnitReader.Facts> facts = reader.read(listed.stream().mapToInt(ListedUnit::number));
+            Map<String, String> patchGroups = TableFindings.of(
+                            reader.in().policy().tables())
+                    .groupByMachine(facts.stream()
+                            .flatMap(unit -> unit.snapshot().unit().members().stream())
+                            .map(Member::name));
+            List<UnitView> units = facts.stream()
+                    .map(unit -> UnitViews.of(new UnitProgress(reader, unit, rollout, offer), started, patchGroups))
                     .toList();
             return Page.of(units, page.limit(), UnitView::unit);
         });

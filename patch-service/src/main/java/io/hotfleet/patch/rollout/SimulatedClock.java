@@ -73,6 +73,11 @@ record SimulatedClock(LiveTransaction in) {
                 && known.plan().definition().policy().onFailure() != Policy.OnFailure.UNDO;
         // Skipping from one window to the next would let deadlines pass before a person can approve or resume.
         paused |= expiry.isEmpty() && next.needsPerson(restsOnStop);
+        if (known.plan().definition().forPractice() && next.awaitsDecision()) {
+            // Only crashes and a person's requests take their course, so that no window passes.
+            boolean requestGoesOn = expiry.isPresent() && due <= minute + ClockSkip.BUSY_MINUTES;
+            paused |= minute >= crashed && !requestGoesOn;
+        }
         if (known.plan().definition().policy().holdsOnFindings()
                 && due > minute + SIGNAL_MINUTES
                 && due < Minutes.NEVER) {

@@ -16,6 +16,7 @@ import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -30,7 +31,7 @@ final class UnitViews {
     private UnitViews() {}
 
     /// @param started the units whose command has been started
-    static UnitView of(UnitProgress progress, Set<Integer> started) {
+    static UnitView of(UnitProgress progress, Set<Integer> started, Map<String, String> patchGroups) {
         UnitSnapshot snapshot = progress.facts().snapshot();
         Unit unit = snapshot.unit();
         RolloutProgress.Ring tally = progress.tally();
@@ -70,7 +71,8 @@ final class UnitViews {
                         : ahead(
                                 unit,
                                 FreezeCalendar.of(progress.reader().in().policy()),
-                                progress.reader().minute()));
+                                progress.reader().minute()),
+                patchGroups.get(unit.members().getFirst().name()));
     }
 
     private static List<Occurrence> ahead(Unit unit, FreezeCalendar freezes, long minute) {

@@ -3,6 +3,7 @@ package io.hotfleet.patch.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotfleet.domain.fleet.Protection;
 import io.hotfleet.patch.map.CensusJob;
 import io.hotfleet.patch.testing.Api;
 import io.quarkus.test.junit.QuarkusTest;
@@ -40,6 +41,8 @@ class MapTest extends OwnCatalogueTest {
         fleet.done(command);
         fleet.delete("/slots/a");
         assertThat(tiles()).containsExactly("DONE", "WAITING", "WAITING");
+        assertThat(map().at("/protection/machines")).isEqualTo(Api.tree("{\"PROTECTED\": 1, \"WAITING\": 2}"));
+        assertThat(outlook().get("restartsSaved").asInt()).isOne();
         fleet.report("a", Map.of("outcome", "RESTARTED", "cause", "STOP_ERROR"));
         assertThat(tiles()).containsExactly("UNHEALTHY", "WAITING", "WAITING");
 
@@ -49,7 +52,10 @@ class MapTest extends OwnCatalogueTest {
         assertThat(tiles()).containsExactly("RESTARTING", "NOT_UPDATED", "NOT_UPDATED");
         fleet.commands().forEach(fleet::done);
         fleet.delete("/slots/a");
-        assertThat(tiles()).containsExactly("UNHEALTHY", "NOT_UPDATED", "NOT_UPDATED");
+        assertThat(tiles()).containsOnly("NOT_UPDATED");
+        assertThat(outlook().get("restartsSaved").asInt())
+                .as("the hotpatch has cost restarts")
+                .isZero();
 
         releases.month("2025-03-11", "KB9000301", "KB9000302");
         settle(Duration.ofDays(28));
@@ -61,6 +67,7 @@ class MapTest extends OwnCatalogueTest {
         settle(Duration.ofDays(28));
         assertThat(tiles()).as("April has not been imported").containsOnly("WAITING");
         assertThat(map().at("/census/notImported")).hasSize(1);
+        assertThat(map().at("/protection/machines/NO_UPDATE").asInt()).isEqualTo(3);
     }
 
     @Test
@@ -72,6 +79,10 @@ class MapTest extends OwnCatalogueTest {
         Api.put(fleet.path("/slots/c"), Map.of("holder", "agent", "seconds", 600))
                 .ok();
         assertThat(tiles()).containsExactly("FAILED", "OFFLINE", "INSTALLING");
+        assertThat(map().at("/protection/machines/FAILED").asInt()).isOne();
+        assertThat(map().get("protection").hasNonNull("overdue"))
+                .as("no deadline is set")
+                .isFalse();
 
         clock.move(Duration.ofMinutes(10));
         assertThat(tiles()).containsExactly("FAILED", "OFFLINE", "OVERDUE");
@@ -91,6 +102,8 @@ class MapTest extends OwnCatalogueTest {
         assertThat(tonight.get("restarting").asInt()).isOne();
         assertThat(tonight.get("withoutRestart").asInt()).isEqualTo(2);
         assertThat(tonight.at("/earliest/0/name").asText()).isEqualTo("c");
+        assertThat(outlook().at("/nextNight/machines").asInt()).isEqualTo(3);
+        assertThat(outlook().at("/nextNight/restarting").asInt()).isOne();
 
         Api.call("POST", fleet.path("/pause"), null).ok();
         assertThat(map().at("/tonight/restarting").asInt(-1)).isZero();
@@ -139,12 +152,48 @@ class MapTest extends OwnCatalogueTest {
         assertThat(ring.findValuesAsText("machine")).containsExactly("m501");
     }
 
+    @Test
+    void serversAreOverdueFromTheirDeadlineUntilTheyAreUpdated() {
+        inFebruary("'policy': {'deadlineMinutes': 14400}").machines(null, ALL).entitled(ALL);
+        settle(MINUTES);
+        fleet.done(fleet.commands().getFirst());
+        assertThat(map().at("/protection/overdue").asInt(-1)).isZero();
+
+        settle(Duration.ofDays(11));
+
+        assertThat(map().at("/protection/overdue").asInt()).isEqualTo(2);
+        assertThat(Api.get(fleet.path("/inventory?overdue=true")).findValuesAsText("machine"))
+                .containsExactly("b", "c");
+    }
+
+    private JsonNode outlook() {
+        return Api.get(fleet.path("/map/outlook"));
+    }
+
+    /// The totals agree with the list that each leads to, and with the monthly report.
+    private void checkProtection() {
+        JsonNode totals = map().at("/protection/machines");
+        for (Protection state : Protection.values()) {
+            assertThat(Api.get(fleet.path("/inventory?protection=" + state)).get("items"))
+                    .hasSize(totals.path(state.name()).asInt());
+        }
+        String month = Api.get(fleet.path("/monthly-reports"))
+                .findValuesAsText("month")
+                .getLast();
+        assertThat(Api.get(fleet.path("/monthly-reports/" + month))
+                        .get("machines")
+                        .findValuesAsText("state"))
+                .filteredOn("PATCHED"::equals)
+                .hasSize(totals.path("PROTECTED").asInt());
+    }
+
     private JsonNode map() {
         return Api.get(fleet.path("/map"));
     }
 
     private List<String> tiles() {
         settle(MINUTES);
+        checkProtection();
         census.count(term, 100);
         JsonNode ring = map().at("/census/rings/0");
         assertThat(Api.get(fleet.path("/map?brief=true")).at("/census/rings/0/counts"))

@@ -171,7 +171,7 @@ class MessageTest extends LiveTest {
         fleet.report("web", Map.of("outcome", "ONLINE"));
         target("ops", "'kind': 'email', 'to': ['ops@contoso.example'], 'events': ['summary']")
                 .ok();
-        assertThat(mail()).contains("Weekly summary", "0 of 1", "Nothing needs attention");
+        assertThat(mail()).contains("Weekly summary", "Servers: 1. Waiting: 1.", "0 of 1", "Nothing needs attention");
         Api.put(fleet.path("/machines/web/agent"), """
                 {"version": "0.3.0", "mode": "REPORT_ONLY", "selfTest": {"passed": 9, "failed": 1, "skipped": 0, "failures": []}}""").ok();
 

@@ -86,6 +86,10 @@ final class ProductMonth {
                 .orElse(update.since());
     }
 
+    boolean isImported() {
+        return !regular.isEmpty();
+    }
+
     boolean isRunning() {
         return running;
     }

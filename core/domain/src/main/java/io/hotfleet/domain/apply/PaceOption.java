@@ -4,11 +4,22 @@ import io.hotfleet.domain.fleet.FleetProblem.Text;
 import io.hotfleet.domain.fleet.Pace;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.ProtectionDays;
+import io.hotfleet.domain.message.Message;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// What one pace would mean for a fleet.
 ///
 /// @param policy the fleet's policy at this pace
 /// @param days for the next month with hotpatches and the next one without, as far as they are planned
 /// @param summary the days and the added windows in sentences, which clients only display
-public record PaceOption(Pace pace, Policy policy, List<ProtectionDays> days, List<Text> summary) {}
+public record PaceOption(Pace pace, Policy policy, List<ProtectionDays> days, List<Text> summary) {
+
+    public PaceOption noting(Message caveat) {
+        return new PaceOption(
+                pace,
+                policy,
+                days,
+                Stream.concat(summary.stream(), Stream.of(Text.of(caveat))).toList());
+    }
+}

@@ -3,6 +3,7 @@ package io.hotfleet.domain.apply;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.fleet.ColumnQuestion;
+import io.hotfleet.domain.fleet.PatchNight;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.SetupText;
 import java.util.List;
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// @param diagnostics the warnings about the tables and the rings; empty without a fleet file
 /// @param paces what each would mean; empty unless the request has a pace, and in a large fleet
 /// @param questions about the columns that may change when, whether or with what a server restarts
+/// @param nights of the next month, if every server has to restart; empty without a fleet file, and in a large fleet
+/// @param hotpatchingUnknown the servers of the tables that need an answer about hotpatching
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SetupProposal(
         List<TableColumn> columns,
@@ -43,8 +46,11 @@ public record SetupProposal(
         List<Message> notes,
         List<Diagnostic> diagnostics,
         List<PaceOption> paces,
-        List<ColumnQuestion> questions) {
+        List<ColumnQuestion> questions,
+        List<PatchNight> nights,
+        long hotpatchingUnknown) {
     public SetupProposal {
+        nights = Objects.requireNonNullElse(nights, List.of());
         questions = Objects.requireNonNullElse(questions, List.of());
         omissions = Objects.requireNonNullElse(omissions, List.of());
         paces = Objects.requireNonNullElse(paces, List.of());

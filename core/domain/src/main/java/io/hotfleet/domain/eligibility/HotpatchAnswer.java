@@ -1,5 +1,6 @@
 package io.hotfleet.domain.eligibility;
 
+import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.Product;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -19,6 +20,14 @@ public enum HotpatchAnswer {
 
     private static final Set<String> PRODUCTS =
             Set.of(Product.SERVER_2025.id(), Product.SERVER_2022_AZURE_EDITION.id());
+
+    public static HotpatchAnswer parse(String answer) {
+        return switch (answer) {
+            case "yes" -> YES;
+            case "no" -> NO;
+            default -> throw new InvalidInput("/hotpatching", "must be yes or no");
+        };
+    }
 
     /// As a request sends it among the mappings of its columns.
     public String choice() {

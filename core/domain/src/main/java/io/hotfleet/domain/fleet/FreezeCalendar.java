@@ -79,6 +79,13 @@ public record FreezeCalendar(Policy policy, List<Period> periods) {
                         .of(period.why()));
     }
 
+    public List<Freeze> inForce(long minute) {
+        return periods.stream()
+                .filter(period -> period.start() <= minute && minute < period.end())
+                .map(Period::freeze)
+                .toList();
+    }
+
     public boolean covers(Period period, int ring) {
         return period.freeze().covers(policy.ringName(ring));
     }

@@ -3,10 +3,13 @@ package io.hotfleet.domain.fleet;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.Names;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +60,18 @@ public record TableFindings(Map<String, List<String>> groups, List<Turn> turns, 
         Map<String, String> byMachine = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         groups.forEach((group, machines) -> machines.forEach(machine -> byMachine.put(machine, group)));
         return byMachine;
+    }
+
+    /// The same for a few machines, which is much faster in a large fleet.
+    public Map<String, String> groupByMachine(Stream<String> machines) {
+        Map<String, String> wanted = new HashMap<>();
+        machines.forEach(name -> wanted.put(name.toLowerCase(Locale.ROOT), name));
+        Map<String, String> found = new HashMap<>();
+        groups.forEach((group, members) -> members.stream()
+                .map(name -> wanted.get(name.toLowerCase(Locale.ROOT)))
+                .filter(Objects::nonNull)
+                .forEach(name -> found.put(name, group)));
+        return found;
     }
 
     /// A turn waits for all earlier ones, because the one directly before it may have nothing due.

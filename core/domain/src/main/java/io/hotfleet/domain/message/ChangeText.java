@@ -140,6 +140,7 @@ public enum ChangeText implements MessageCode {
             "Der Zeuge dieser Cluster liegt auf einem Server, der die Flotte verlässt; seine Neustarts werden nicht mehr von ihren getrennt: {0}"),
     EFFECT_NOTHING_DUE("No update is due", "Kein Update steht an"),
     EFFECT_SAME_SETTINGS("The fleet already has these settings", "Die Flotte hat diese Einstellungen bereits"),
+    EFFECT_HELD_UNTIL("On hold until {0}: {1}.", "Gesperrt bis {0}: {1}."),
     EFFECT_NOT_PAUSED("The fleet is not paused", "Die Flotte ist nicht angehalten"),
     EFFECT_OWN_WINDOW(
             "{0} {0|machine keeps its|machines keep their} own window, which takes precedence over that of the ring ({1})",

@@ -18,16 +18,20 @@ import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.memory.StateCopy;
 import io.hotfleet.planner.registry.FleetSettings;
 import io.hotfleet.planner.registry.LostProtections;
+import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.rollout.FreezeStatus;
 import io.hotfleet.planner.rollout.RolloutId;
 import io.hotfleet.planner.state.FleetTransaction;
 import io.hotfleet.planner.state.LiveContext;
+import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -110,6 +114,7 @@ public final class ChangeTrial {
                 .map(Member::name)
                 .sorted()
                 .toList();
+        List<Message> holdEnds = endsOfNewHolds();
         UpdatePlan without = change instanceof FleetChange.ResumeFleet
                 ? RunAhead.planWithPause(unchanged, scope, outOfTime)
                 : RunAhead.plan(unchanged, scope, outOfTime);
@@ -123,6 +128,7 @@ public final class ChangeTrial {
                 true,
                 risks,
                 texts(Stream.of(
+                                holdEnds,
                                 undoFreeze,
                                 protection.in(with),
                                 undoOutlook.map(outlook -> outlook.in(with)).orElse(List.of()),
@@ -163,6 +169,20 @@ public final class ChangeTrial {
             causes.add(ChangeText.EFFECT_EXTERNAL.of());
         }
         return causes;
+    }
+
+    private List<Message> endsOfNewHolds() {
+        Set<FleetHold> earlier = Set.copyOf(unchanged.holds().all());
+        Map<Instant, List<String>> machines = new TreeMap<>();
+        for (FleetHold hold : changed.holds().all()) {
+            if (hold.until() != null && hold.machine() != null && !earlier.contains(hold)) {
+                machines.computeIfAbsent(hold.until(), unused -> new ArrayList<>())
+                        .add(hold.machine());
+            }
+        }
+        return machines.entrySet().stream()
+                .map(end -> ChangeText.EFFECT_HELD_UNTIL.of(end.getKey(), ChangeWords.names(end.getValue())))
+                .toList();
     }
 
     /// The machines whose ring, or whose ring's window, has changed, but which have a window of their own.

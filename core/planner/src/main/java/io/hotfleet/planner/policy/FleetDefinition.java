@@ -31,9 +31,11 @@ public record FleetDefinition(
         Integer rebootTimeoutSeconds) {
     /// @param at what the clock shows when the fleet is made; null for the wall clock's time
     /// @param factor fleet seconds that pass in a real one; null for 1
+    /// @param practice whether a simulated clock skips nothing while any rollout awaits a decision
     public record Pace(
             Instant at,
-            @Schema(minimum = "0", maximum = "1000000") Double factor) {}
+            @Schema(minimum = "0", maximum = "1000000") Double factor,
+            @JsonInclude(JsonInclude.Include.NON_NULL) Boolean practice) {}
 
     public FleetDefinition {
         strategy = strategy == null ? Strategy.HOTPATCH : strategy;
@@ -70,6 +72,10 @@ public record FleetDefinition(
                 clock,
                 heartbeatSeconds,
                 rebootTimeoutSeconds);
+    }
+
+    public boolean forPractice() {
+        return clock != null && Boolean.TRUE.equals(clock.practice());
     }
 
     public boolean live() {

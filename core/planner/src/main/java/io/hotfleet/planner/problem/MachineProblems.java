@@ -153,7 +153,7 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
                     default -> null;
                 };
         boolean undone = concern.kb() != null && reader.plan().removes(member.product(), concern.kb());
-        boolean recovered = undone && node().online() && !Objects.equals(node().kb(), concern.kb());
+        boolean recovered = MachineConcern.hasRecovered(reader.plan(), member, node(), concern.kb());
         if (kind == null || concern.accepted() || recovered) {
             return Optional.empty();
         }

@@ -6,14 +6,15 @@ import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.MessageCode;
 import io.hotfleet.domain.message.ProblemText;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// The most urgent comes first. The names are stored, and are part of the API and the metrics.
+/// The most urgent comes first: harm, then exposure, then decisions that are awaited, and then advice about the set-up.
+/// The names are stored, and are part of the API and the metrics.
 @NullMarked
 public enum ProblemKind {
     DISK_LOW(ProblemText.TITLE_DISK_LOW, "failure"),
     SERVICE_DOWN(ProblemText.TITLE_SERVICE_DOWN, "failure"),
-    CERTIFICATE(ProblemText.TITLE_CERTIFICATE, "failure"),
     STOPPED(ProblemText.TITLE_STOPPED, "hold"),
     STOP_ERROR(ProblemText.TITLE_STOP_ERROR, "failure"),
     NOT_BACK(ProblemText.TITLE_NOT_BACK, "not-back"),
@@ -30,6 +31,7 @@ public enum ProblemKind {
     DEADLINE_PASSED(ProblemText.TITLE_DEADLINE_PASSED, "deadline"),
     EXPLOITED(EmergencyText.TITLE_EXPLOITED, "deadline"),
     HOTPATCH_UNCONFIRMED(ClaimText.TITLE_HOTPATCH_UNCONFIRMED, "failure"),
+    CERTIFICATE(ProblemText.TITLE_CERTIFICATE, "failure"),
     RESTORED(ProblemText.TITLE_RESTORED, "hold"),
     HELD(ProblemText.TITLE_HELD, "hold"),
     STALLED(ProblemText.TITLE_STALLED, "hold"),
@@ -38,7 +40,6 @@ public enum ProblemKind {
     APPROVAL(ProblemText.TITLE_APPROVAL, "approval"),
     CLUSTER_CLAIMED(ClaimText.TITLE_CLUSTER_CLAIMED, "hold"),
     PRODUCT_CLAIMED(ClaimText.TITLE_PRODUCT_CLAIMED, "hold"),
-    POLICY(ProblemText.TITLE_POLICY, "hold"),
     MONTH_MISSING(ProblemText.TITLE_MONTH_MISSING, "hold"),
     UNKNOWN_RELEASE(ProblemText.TITLE_UNKNOWN_RELEASE, "hold"),
     DEFERRED(ProblemText.TITLE_DEFERRED, "failure"),
@@ -52,6 +53,7 @@ public enum ProblemKind {
     SELF_TEST(ProblemText.TITLE_SELF_TEST, "failure"),
     NO_AGENT(ProblemText.TITLE_NO_AGENT, "not-back"),
     REPORT_ONLY(ProblemText.TITLE_REPORT_ONLY, "hold"),
+    POLICY(ProblemText.TITLE_POLICY, "hold"),
     BACKUP_FAILED(ProblemText.TITLE_BACKUP_FAILED, "failure"),
     IMPORT_FAILED(ProblemText.TITLE_IMPORT_FAILED, "failure"),
     SETTINGS_REJECTED(ProblemText.TITLE_SETTINGS_REJECTED, "failure"),
@@ -69,6 +71,11 @@ public enum ProblemKind {
     ProblemKind(MessageCode title, String event) {
         this.title = title;
         this.event = event;
+    }
+
+    /// For merging the lists of several fleets. A kind of a later version comes first.
+    public static int rank(String name) {
+        return Stream.of(values()).map(ProblemKind::name).toList().indexOf(name);
     }
 
     public Message title(int machines) {

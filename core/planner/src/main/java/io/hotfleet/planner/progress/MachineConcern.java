@@ -5,6 +5,8 @@ import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.planner.machine.Member;
+import io.hotfleet.planner.machine.Node;
+import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
 import io.hotfleet.planner.wait.Evidence;
@@ -46,6 +48,11 @@ public record MachineConcern(
     /// Whether the concerns of a rollout are still shown outside its own page.
     public static boolean isRecent(Rollout rollout, long minute) {
         return !rollout.state().ended() || rollout.changed() + RECENT_MINUTES >= minute;
+    }
+
+    /// Whether the update that harmed a machine was undone, and the machine is running without it.
+    public static boolean hasRecovered(FleetPlan plan, Member member, Node node, @Nullable String kb) {
+        return kb != null && plan.removes(member.product(), kb) && node.online() && !kb.equals(node.kb());
     }
 
     /// At most one for each machine of the unit in each rollout.

@@ -14,6 +14,7 @@ import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.wait.Evidence;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -112,12 +113,15 @@ public final class MachineStates {
         return restarts ? MachineState.RESTARTING : MachineState.INSTALLING;
     }
 
-    /// The evidence of an undone rollout is history once the machine has a later release.
+    /// The evidence of an undone rollout is history once the machine runs without the update, or has a later release.
     private boolean isUnhealthy(UnitReader.Facts unit, Member member) {
+        Node node = unit.snapshot().node(member.number());
+        Predicate<Evidence> settled =
+                found -> found.accepted() || MachineConcern.hasRecovered(reader.plan(), member, node, found.kb());
         return shown.stream()
                 .filter(one -> MachineConcern.isRecent(one.rollout(), reader.minute()))
                 .map(one -> new UnitProgress(reader, unit, one.rollout(), one.offer()))
-                .anyMatch(progress -> !progress.evidence(member).stream().allMatch(Evidence::accepted)
+                .anyMatch(progress -> !progress.evidence(member).stream().allMatch(settled)
                         && !(progress.rollout().state() instanceof RolloutState.Undone
                                 && progress.stage(member) == Stage.DONE));
     }

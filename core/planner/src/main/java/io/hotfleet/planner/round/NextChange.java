@@ -1,6 +1,7 @@
 package io.hotfleet.planner.round;
 
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.progress.RolloutActions;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.restart.Restraints;
 import io.hotfleet.planner.ring.Clearance;
@@ -83,6 +84,17 @@ public record NextChange(LiveContext in, List<Rollout> rollouts) {
                 rollout -> in.policy().needsApproval()
                         && !approved.contains(rollout.key().id().value()),
                 afterStop);
+    }
+
+    /// Whether any open rollout waits for a person, even if others could continue.
+    public boolean awaitsDecision() {
+        Set<String> approved = restraints().approved();
+        Predicate<Rollout> unapproved = rollout -> in.policy().needsApproval()
+                && !approved.contains(rollout.key().id().value());
+        return rollouts.stream()
+                .filter(rollout -> !rollout.state().ended() && !rollout.state().undoes())
+                .anyMatch(unapproved.or(rollout ->
+                        !RolloutActions.of(in, rollout, rollouts).decisions().isEmpty()));
     }
 
     /// A rollout that is held for another reason does not change the result.

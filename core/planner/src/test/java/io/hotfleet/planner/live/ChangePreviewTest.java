@@ -214,7 +214,7 @@ class ChangePreviewTest extends FleetStory {
         assertThat(preview(undo).moves()).noneMatch(move -> move.kbs().contains(HOTPATCH));
 
         FleetDefinition real = fleet.model().plan().definition();
-        FleetDefinition.Pace realPace = new FleetDefinition.Pace(now, 1.0);
+        FleetDefinition.Pace realPace = new FleetDefinition.Pace(now, 1.0, null);
         fleet.redefine(
                 new FleetDefinition(
                         null, null, null, null, real.policy(), null, real.releases(), realPace, heartbeatSeconds, null),
@@ -271,7 +271,7 @@ class ChangePreviewTest extends FleetStory {
     @ParameterizedTest
     @CsvSource({"running, true", "simulated, false", "being set up, false"})
     void addedServerWaitsForAnAgentOnlyInARunningRealFleet(String kind, boolean waits) {
-        clock = kind.equals("simulated") ? new FleetDefinition.Pace(null, null) : null;
+        clock = kind.equals("simulated") ? new FleetDefinition.Pace(null, null, null) : null;
         create();
         servers("s", 1);
         if (kind.equals("being set up")) {

@@ -87,7 +87,7 @@ class MachineStatesTest extends FleetStory {
     }
 
     @Test
-    void theCrashOfAnUndoneHotpatchIsShownUntilItsSuccessorIsInstalled() {
+    void machineIsNoLongerUnhealthyOnceTheUndoneHotpatchIsRemoved() {
         finish("web-1");
         crash("web-1");
         steer(FEBRUARY).undo();
@@ -97,7 +97,7 @@ class MachineStatesTest extends FleetStory {
         finish("web-1");
         fleet.releaseSlot(number("web-1"));
         settle();
-        assertThat(tiles()).containsExactly("UNHEALTHY", "NOT_UPDATED");
+        assertThat(tiles()).containsOnly("NOT_UPDATED");
 
         releaseMarch();
         settle(Duration.ofDays(28));

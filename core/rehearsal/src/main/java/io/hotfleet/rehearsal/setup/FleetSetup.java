@@ -15,12 +15,14 @@ import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.FailureGate;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.NamePatterns;
 import io.hotfleet.domain.fleet.Pace;
+import io.hotfleet.domain.fleet.PatchNight;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.ScheduleText;
@@ -46,7 +48,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -117,7 +121,8 @@ public record FleetSetup(
             Fleet fleet,
             List<Message> notes,
             List<Diagnostic> alerts,
-            int delayed) {
+            int delayed,
+            List<PatchNight> nights) {
         int losing() {
             return alerts.stream()
                     .filter(alert -> alert.code() == DiagnosticCode.RINGS_LOSE_RELEASES)
@@ -210,7 +215,16 @@ public record FleetSetup(
                 notes,
                 written == null ? List.of() : warnings(written, context),
                 options,
-                reading.questions());
+                reading.questions(),
+                written == null ? List.of() : written.nights(),
+                tables == null ? 0 : hotpatchingUnknown(tables));
+    }
+
+    private static long hotpatchingUnknown(Fleet tables) {
+        Map<Facts, Boolean> judged = new HashMap<>();
+        return tables.machines().stream()
+                .filter(machine -> judged.computeIfAbsent(machine.facts(), HotpatchAnswer::isMissing))
+                .count();
     }
 
     private static List<PatchGroup> groups(ScheduledRings scheduled, @Nullable Written written) {
@@ -282,11 +296,11 @@ public record FleetSetup(
         notes.addAll(draft.notes());
         if (result.machines().size() > PLANNED_MACHINES_MAX) {
             notes.add(SetupText.SCHEDULE_NOT_COMPARED.of(PLANNED_MACHINES_MAX));
-            return new Written(draft, text, result, notes, List.of(), 0);
+            return new Written(draft, text, result, notes, List.of(), 0, List.of());
         }
         ScheduleCheck check = new ScheduleCheck(result, context.month(), context.vendor());
         notes.addAll(check.notes());
-        return new Written(draft, text, result, notes, check.alerts(), check.delayedByRings());
+        return new Written(draft, text, result, notes, check.alerts(), check.delayedByRings(), check.nights());
     }
 
     /// The members of patch groups stay in the tables, and are not copied into the file.

@@ -6,6 +6,7 @@ import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.PatchLevel;
+import io.hotfleet.domain.fleet.PatchNight;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.fleet.UpdatePlan.Entry;
@@ -126,6 +127,10 @@ final class ScheduleCheck {
     /// The warning of a policy that loses releases.
     List<Diagnostic> alerts() {
         return plan.diagnostics().stream().filter(Diagnostic::comesFirst).toList();
+    }
+
+    List<PatchNight> nights() {
+        return PatchNight.of(plan);
     }
 
     List<Message> notes() {

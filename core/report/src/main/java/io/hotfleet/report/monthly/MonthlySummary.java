@@ -121,7 +121,9 @@ record MonthlySummary(MonthlyReport report, ZoneId zone) {
         return List.of(
                 new Tile(
                         tr("Servers protected"),
-                        servers == 0 ? tr("unknown") : Words.percent(patched, servers),
+                        servers == count(one -> one.state() == MonthlyState.UNKNOWN)
+                                ? tr("unknown")
+                                : Words.percent(patched, servers),
                         tr("%s of %s", Words.count(patched), Words.count(servers))),
                 new Tile(
                         tr("Days exposed, median"),

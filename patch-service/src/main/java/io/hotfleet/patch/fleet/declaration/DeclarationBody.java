@@ -76,13 +76,15 @@ record DeclarationBody(
     /// @param at what the fleet's clock shows when the fleet is created
     /// @param releases for this fleet only; used only when it is created
     /// @param until the end of a scenario, whose clock moves only in steps; used only when the fleet is created
+    /// @param practice whether the clock waits for every decision; used only when the fleet is created
     record Simulation(
             @Schema(required = true) Instant at,
 
             @Schema(type = SchemaType.ARRAY, implementation = Release.class) @Nullable
             JsonNode releases,
 
-            @Nullable Instant until) {
+            @Nullable Instant until,
+            @Nullable Boolean practice) {
 
         double factor() {
             return until == null ? 1 : 0;
@@ -239,7 +241,9 @@ record DeclarationBody(
                 policy.ofNewFleet(),
                 assumptions,
                 simulation == null ? null : ReleaseOverlay.read(simulation.releases(), "/simulation/releases"),
-                simulation == null ? null : new FleetDefinition.Pace(simulation.at(), simulation.factor()),
+                simulation == null
+                        ? null
+                        : new FleetDefinition.Pace(simulation.at(), simulation.factor(), simulation.practice()),
                 heartbeatSeconds(),
                 null);
     }

@@ -3,6 +3,7 @@ package io.hotfleet.patch.fleet.declaration;
 import io.hotfleet.apply.ApplyRequest;
 import io.hotfleet.apply.FleetFiles;
 import io.hotfleet.domain.apply.SetupProposal;
+import io.hotfleet.domain.eligibility.HotpatchAnswer;
 import io.hotfleet.domain.fleet.Pace;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.vendor.VendorData;
@@ -83,6 +84,9 @@ class SetupResource {
 
         @RestForm
         public @Nullable String pace;
+
+        @RestForm
+        public @Nullable String hotpatching;
     }
 
     @POST
@@ -103,7 +107,9 @@ class SetupResource {
                 ApplyRequest.given(form.window),
                 ApplyRequest.given(form.testWindow),
                 ApplyRequest.flag("approval", form.approval),
-                null,
+                Optional.ofNullable(ApplyRequest.given(form.hotpatching))
+                        .map(HotpatchAnswer::parse)
+                        .orElse(null),
                 Optional.ofNullable(ApplyRequest.given(form.pace))
                         .map(Pace::parse)
                         .orElse(null));

@@ -12,6 +12,8 @@ import io.hotfleet.patch.entitlement.LicensingApi.SignedList;
 import io.hotfleet.patch.fleet.FleetNotFound;
 import io.hotfleet.patch.fleet.FleetRow;
 import io.hotfleet.patch.fleet.Fleets;
+import io.hotfleet.patch.fleet.LiveFleets;
+import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.fleet.MemberTables;
 import io.hotfleet.patch.fleet.edit.EntitlementService;
 import io.hotfleet.patch.fleet.renewal.RenewalTables.Renewal;
@@ -21,6 +23,7 @@ import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.postgres.Database;
 import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.Batch;
+import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.client.CallRefused;
 import io.hotfleet.rest.client.ServiceUnavailable;
 import io.quarkus.logging.Log;
@@ -52,6 +55,7 @@ public final class FleetRenewal {
     private static final int PAGES_MAX = 10_000;
 
     private static final int DETAIL_CHARACTERS_MAX = 500;
+    private static final int AWAITED_MACHINES_MAX = 10_000;
     private static final int NOT_FOUND = 404;
 
     private final Database database;
@@ -92,6 +96,19 @@ public final class FleetRenewal {
     /// The same on any instance, for a simulated fleet whose clock is about to move.
     public RenewalState renewNow(int fleet) {
         return renew(_ -> {}, fleet);
+    }
+
+    /// Fetches the entitlements of new machines, without which a plan would treat them as not eligible. Returns whether
+    /// every machine has one. Must not be called in a transaction.
+    public boolean catchUp(LiveFleets live, FleetId id) {
+        RenewalStatus status = live.scan(id, RenewalStatus::of);
+        if (status.state() == RenewalState.PENDING
+                && status.missing() > 0
+                && status.missing() <= AWAITED_MACHINES_MAX) {
+            renewNow(live.read(id, LiveTransaction::fleet));
+            status = live.scan(id, RenewalStatus::of);
+        }
+        return status.missing() + status.expired() == 0;
     }
 
     private RenewalState renew(Consumer<Transaction> fence, int fleet) {

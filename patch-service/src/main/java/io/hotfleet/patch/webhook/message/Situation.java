@@ -1,5 +1,6 @@
 package io.hotfleet.patch.webhook.message;
 
+import io.hotfleet.api.ProtectionTotals;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.Audience;
 import io.hotfleet.domain.fleet.FleetProblem;
@@ -7,6 +8,8 @@ import io.hotfleet.domain.message.ProblemText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.health.OpenFindings;
+import io.hotfleet.patch.inventory.ProtectionCounter;
+import io.hotfleet.patch.planner.store.NodeTallies;
 import io.hotfleet.patch.rollout.PostgresLiveState;
 import io.hotfleet.patch.webhook.message.Topic.Kind;
 import io.hotfleet.planner.policy.Offer;
@@ -43,6 +46,7 @@ import org.jspecify.annotations.Nullable;
 /// @param progress a sentence about each rollout that is active or of the latest month
 record Situation(
         Audience audience,
+        ProtectionTotals protection,
         List<Topic> lasting,
         List<Map.Entry<Long, Topic>> ends,
         Set<RolloutId> running,
@@ -58,6 +62,7 @@ record Situation(
         List<Rollout> rollouts = store.all().get();
         Situation found = new Situation(
                 Audience.anyone(in.row().id().value()),
+                ProtectionCounter.count(NodeTallies.read(in.sql(), in.fleet()), context.plan(), in.minute()),
                 new ArrayList<>(),
                 new ArrayList<>(),
                 new HashSet<>(),
@@ -137,13 +142,17 @@ record Situation(
 
     private List<String> summarize(Words words) {
         List<String> lines = new ArrayList<>();
-        progress.forEach((rollout, counts) -> lines.add(words.rollout(rollout, "") + ". " + counts.apply(words)));
+        lines.add(protection.counts().stream()
+                .map(count -> words.text("protection." + count.state(), count.machines()))
+                .collect(Collectors.joining(" ", words.text("summaryServers", protection.all()) + " ", "")));
         lines.add(words.text("summaryProblems", problems.size()));
-        problems.keySet().stream()
-                .limit(SUMMARY_PROBLEMS_MAX)
-                .map(problem -> problem.view(audience, FleetProblem.SHOWN_MAX))
-                .forEach(one -> lines.add("%s. %s %s"
-                        .formatted(words.text(one.heading()), words.text(one.times()), words.text(one.who()))));
+        problems.entrySet().stream().limit(SUMMARY_PROBLEMS_MAX).forEach(entry -> {
+            FleetProblem one = entry.getKey().view(audience, FleetProblem.SHOWN_MAX);
+            Rollout.Key key = entry.getValue().rollout();
+            String heading = words.text(one.title().words()) + (key == null ? "" : " (" + words.rollout(key, "") + ")");
+            lines.add("%s. %s %s".formatted(heading, words.text(one.times()), words.text(one.who())));
+        });
+        progress.forEach((rollout, counts) -> lines.add(words.rollout(rollout, "") + ". " + counts.apply(words)));
         lines.add(words.text("summaryMeans"));
         return lines;
     }

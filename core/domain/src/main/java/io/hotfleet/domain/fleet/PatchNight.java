@@ -1,0 +1,55 @@
+package io.hotfleet.domain.fleet;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import io.hotfleet.domain.fleet.UpdatePlan.Entry;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/// One night of an [UpdatePlan].
+///
+/// @param restarting how many of its machines restart
+/// @param groups the patch groups of its machines, or else their rings
+/// @param names the first few machines, those that restart before the others
+@NullMarked
+public record PatchNight(
+        @JsonFormat(shape = JsonFormat.Shape.STRING) LocalDate date,
+        int machines,
+        int restarting,
+        List<String> groups,
+        List<String> names) {
+
+    private static final int NAMES_MAX = 3;
+
+    /// The earliest first.
+    public static List<PatchNight> of(UpdatePlan plan) {
+        Map<LocalDate, List<Entry>> nights = plan.timed().stream()
+                .collect(Collectors.groupingBy(
+                        entry -> Objects.requireNonNull(entry.night()), TreeMap::new, Collectors.toList()));
+        return nights.entrySet().stream()
+                .map(night -> of(plan, night.getKey(), night.getValue()))
+                .toList();
+    }
+
+    private static PatchNight of(UpdatePlan plan, LocalDate date, List<Entry> entries) {
+        List<String> names = distinctNames(entries.stream().sorted(Comparator.comparing(entry -> !entry.restart())));
+        Stream<String> groups =
+                entries.stream().map(entry -> plan.patchGroups().getOrDefault(entry.name(), entry.ring()));
+        return new PatchNight(
+                date,
+                names.size(),
+                distinctNames(entries.stream().filter(Entry::restart)).size(),
+                groups.distinct().toList(),
+                names.stream().limit(NAMES_MAX).toList());
+    }
+
+    private static List<String> distinctNames(Stream<Entry> entries) {
+        return entries.map(Entry::name).distinct().toList();
+    }
+}

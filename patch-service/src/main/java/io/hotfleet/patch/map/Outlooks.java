@@ -1,0 +1,71 @@
+package io.hotfleet.patch.map;
+
+import io.hotfleet.api.FleetOutlook;
+import io.hotfleet.assessment.monthly.PatchMonth;
+import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.fleet.PatchNight;
+import io.hotfleet.domain.fleet.TableFindings;
+import io.hotfleet.domain.fleet.UpdatePlan;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.domain.time.PatchTuesday;
+import io.hotfleet.patch.fleet.LiveFleets;
+import io.hotfleet.patch.fleet.LiveTransaction;
+import io.hotfleet.patch.plan.LivePlans;
+import io.hotfleet.patch.planner.store.PauseTables;
+import io.hotfleet.planner.ahead.PlanScope;
+import io.hotfleet.planner.policy.FleetPlan;
+import io.hotfleet.rest.FleetId;
+import jakarta.inject.Singleton;
+import java.time.Month;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Plans a fleet's next patch night, and counts the restarts that hotpatches have saved.
+@Singleton
+record Outlooks(LiveFleets fleets, LivePlans plans) {
+
+    /// Outcome 0 is INSTALLED and 1 is RESTARTED. The array has the first minute of each month.
+    private static final String SAVED = """
+            select count(*) from (
+                select from history where fleet = $1 and at >= ($2::int[])[1] and outcome in (0, 1)
+                group by machine, width_bucket(at, $2::int[])
+                having bool_and(outcome = 0 and removed is null) and bool_or(kb = any($3))) months""";
+
+    FleetOutlook of(FleetId fleet) {
+        YearMonth month = fleets.read(fleet, in -> PatchTuesday.nextMonth(Minutes.instant(in.minute())));
+        Optional<UpdatePlan> plan = fleets.read(fleet, in -> in.row().machines()) > MapService.PLANNED_MACHINES_MAX
+                ? Optional.empty()
+                : plans.complete(fleet, new PlanScope.Through(month));
+        return fleets.scan(fleet, in -> {
+            FleetPlan settings = in.fleets().plan(in.sql(), in.row());
+            TableFindings tables =
+                    TableFindings.of(settings.definition().policy().tables());
+            List<PatchNight> nights = plan.map(found -> PatchNight.of(found.withPatchGroups(tables)))
+                    .orElse(List.of());
+            boolean paused = new PauseTables(in.sql(), in.fleet()).find().isPresent();
+            return new FleetOutlook(
+                    plan.isPresent(),
+                    paused,
+                    nights.isEmpty() ? null : nights.getFirst(),
+                    month,
+                    restartsSaved(in, settings));
+        });
+    }
+
+    private static long restartsSaved(LiveTransaction in, FleetPlan plan) {
+        int year = Minutes.instant(in.minute()).atZone(ZoneOffset.UTC).getYear();
+        Integer[] months = Stream.of(Month.values())
+                .map(month -> (int) Minutes.of(new PatchMonth(YearMonth.of(year, month)).start()))
+                .toArray(Integer[]::new);
+        String[] hotpatches = plan.catalogue().rows().stream()
+                .filter(Release::patchesInMemory)
+                .map(Release::kb)
+                .toArray(String[]::new);
+        return in.sql()
+                .first(SAVED, row -> row.getLong(0), in.fleet(), months, hotpatches)
+                .orElseThrow();
+    }
+}
