@@ -1,6 +1,8 @@
 // What every page gains with a script: local times, commands to copy, tables to download, parts that load later,
 // and changes without a reload.
 const ANSWER_MS_MAX = 130_000;
+const PART_PAUSE_FACTOR = 10;
+const resting = new WeakSet();
 const browserZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 const defaultZone = document.documentElement.dataset.zone || browserZone;
 const choice = document.getElementById('shown-zone');
@@ -52,7 +54,7 @@ function downloadTable(button) {
 
 // Changes only what differs, so that focus, scrolling, open details and a slider in the hand stay.
 function update(shown, fresh) {
-  if (shown.isEqualNode(fresh) || (shown.dataset?.part && shown.dataset.part === fresh.dataset?.part)) {
+  if (shown.isEqualNode(fresh) || (shown.dataset?.slot && shown.dataset.slot === fresh.dataset?.slot) || (shown.dataset?.part && shown.dataset.part === fresh.dataset?.part)) {
     return;
   }
   if (shown.nodeType !== Node.ELEMENT_NODE || shown.nodeName !== fresh.nodeName || shown.dataset.key !== fresh.dataset.key) {
@@ -82,14 +84,29 @@ export async function load(address, options = {}) {
   return { answer, page: enhance(new DOMParser().parseFromString(await answer.text(), 'text/html')) };
 }
 
-// A part that takes the services long is loaded once it is visible, and again only if its address changes.
+// A part can also fill slots elsewhere on the page, such as a column of a table.
+function fillSlots(page) {
+  const contents = new Map([...page.querySelectorAll('[data-fills]')].map(content => [content.dataset.fills, content]));
+  contents.forEach(content => content.remove());
+  [...document.querySelectorAll('[data-slot]')]
+    .filter(slot => contents.has(slot.dataset.slot))
+    .forEach(slot => slot.replaceChildren(...contents.get(slot.dataset.slot).childNodes));
+}
+
+// A part that takes the services long is loaded once it is visible, and again only if its address changes. It then
+// rests, because that address can change with every refresh.
 function loadParts() {
-  document.querySelectorAll('[data-part]:not([data-loaded], details:not([open]) *)').forEach(async part => {
+  const due = document.querySelectorAll('[data-part]:not([data-loaded], details:not([open]) *)');
+  [...due].filter(part => !resting.has(part)).forEach(async part => {
+    const start = performance.now();
     part.dataset.loaded = '';
+    resting.add(part);
     const { answer, page } = await load(part.dataset.part).catch(() => ({}));
     if (answer?.ok) {
+      fillSlots(page);
       part.replaceChildren(...page.body.childNodes);
     }
+    setTimeout(() => resting.delete(part), PART_PAUSE_FACTOR * (performance.now() - start));
   });
 }
 
@@ -106,6 +123,9 @@ export async function refresh() {
 }
 
 document.addEventListener('click', async ({ target }) => {
+  if (target.id === 'menu') {
+    target.ariaExpanded = String(target.ariaExpanded !== 'true');
+  }
   if (target.dataset.table) {
     downloadTable(target);
   }
@@ -115,6 +135,7 @@ document.addEventListener('click', async ({ target }) => {
   }
 });
 document.addEventListener('toggle', loadParts, true);
+document.getElementById('menu').hidden = false;
 offerZones();
 enhance(document);
 loadParts();

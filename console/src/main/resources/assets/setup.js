@@ -1,6 +1,7 @@
 // Sends each step of the guided setup with the chosen files, and shows the next one. A refused step stays as it is.
 import { load } from './page.js';
 import { showOpenings } from './chores.js';
+import { showQuestion } from './questions.js';
 
 const form = document.getElementById('setup');
 const files = document.querySelector('[name=files]');
@@ -26,8 +27,13 @@ async function send(address, body) {
     if (step) {
       byId('refusal').replaceChildren();
       byId('step').replaceWith(step);
+      showQuestion(0);
       step.focus();
       showOpenings();
+    } else if (page?.getElementById('copy')) {
+      byId('refusal').replaceChildren();
+      byId('trial').replaceChildren(page.getElementById('copy'));
+      byId('copy').focus();
     } else {
       const unknown = address === '/setup/apply' && !(answer?.status < 500);
       byId('refusal').replaceChildren(unknown ? unknownOutcome(body.get('fleet')) : page?.querySelector('.trouble') ?? form.dataset.failed);
@@ -54,7 +60,7 @@ byId('zone-names')?.append(...Intl.supportedValuesOf('timeZone').map(zone => new
 // The button applies what was previewed, so it is removed as soon as an answer changes.
 form?.addEventListener('input', ({ target }) => target.closest('#confirm') ?? byId('confirm')?.remove());
 form?.addEventListener('change', ({ target }) => {
-  if (target.name === 'prune') {
+  if (target.name === 'prune' || target.name === 'pace') {
     send('/setup/preview', new FormData(form));
   }
   // A group that takes another place swaps with the one that had it.

@@ -83,9 +83,9 @@ class SelectionResource {
                                 new Edits.MachineEdit(
                                         machines, null, window(value).asText(), null));
                     case "skip" -> {
-                        edits.edit(
-                                fleet, new Edits.MachineEdit(machines, null, null, Address.required("/reason", value)));
-                        yield Address.seeOther("/fleets/{fleet}/holds", fleet);
+                        Edits.MachineEdit skip =
+                                new Edits.MachineEdit(machines, null, null, Address.required("/reason", value));
+                        yield afterPreview(fleet, submitted, skip, Address.seeOther("/fleets/{fleet}/holds", fleet));
                     }
                     default -> {
                         machines.forEach(name -> rollouts.takeOut(fleet, name));
@@ -96,9 +96,14 @@ class SelectionResource {
     }
 
     private Response move(String fleet, MultivaluedMap<String, String> submitted, Edits.MachineEdit edit) {
+        return afterPreview(fleet, submitted, edit, Address.seeSaved("/fleets/{fleet}/machines", fleet));
+    }
+
+    private Response afterPreview(
+            String fleet, MultivaluedMap<String, String> submitted, Edits.MachineEdit edit, Response saved) {
         return confirmations.orSave(fleet, submitted, PreviewRequest.editMachines(edit), () -> {
             edits.edit(fleet, edit);
-            return Address.seeSaved("/fleets/{fleet}/machines", fleet);
+            return saved;
         });
     }
 

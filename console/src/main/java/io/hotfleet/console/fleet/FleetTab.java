@@ -10,8 +10,9 @@ public record FleetTab(String key, List<String> pages) {
     private static final String MAP = "map";
     private static final List<FleetTab> ALL = List.of(
             new FleetTab(MAP, List.of(MAP)),
+            new FleetTab("plan", List.of("plan")),
             new FleetTab("machines", List.of("machines", "summary", "work", "clusters", "agents")),
-            new FleetTab("rollouts", List.of("rollouts", "plan", "requests", "slots")),
+            new FleetTab("rollouts", List.of("rollouts", "requests", "slots")),
             new FleetTab("holds", List.of("holds", "blocks")),
             new FleetTab("reports", List.of("report", "costs")),
             new FleetTab(

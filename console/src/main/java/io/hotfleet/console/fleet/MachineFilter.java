@@ -20,6 +20,12 @@ public final class MachineFilter {
     public String status;
 
     @RestQuery
+    public String protection;
+
+    @RestQuery
+    public String overdue;
+
+    @RestQuery
     public String gate;
 
     @RestQuery
@@ -86,6 +92,8 @@ public final class MachineFilter {
         boolean due = MachineRow.BASELINE_DUE.equals(status);
         query.put("status", due ? null : Address.orNull(status));
         query.put("baselineDue", due || "BLOCKED".equals(status) ? String.valueOf(due) : null);
+        query.put("protection", Address.orNull(protection));
+        query.put("overdue", Address.orNull(overdue));
         query.put("gate", Address.orNull(gate));
         query.put("remedy", Address.orNull(remedy));
         query.put("track", Address.orNull(track));

@@ -6,6 +6,7 @@ import io.hotfleet.api.MachineRow;
 import io.hotfleet.console.page.CsvDownload;
 import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.domain.eligibility.Remedy;
+import io.hotfleet.domain.fleet.Protection;
 import io.hotfleet.rest.Limit;
 import io.hotfleet.rest.Page;
 import io.quarkus.qute.TemplateInstance;
@@ -33,14 +34,27 @@ import org.jboss.resteasy.reactive.RestQuery;
 @RunOnVirtualThread
 class MachineListResource {
     private static final Map<String, List<String>> CHOICES = Map.of(
-            "status", List.of("ELIGIBLE", MachineRow.BASELINE_DUE, "BLOCKED", "UNKNOWN"),
-            "track", List.of("on", "off", "unknown", "none"),
-            "compliance", List.of("SUFFICES", "MISSING", "UNKNOWN"),
-            "security", List.of("UP_TO_DATE", "MISSING", "UNKNOWN"),
-            "contact", List.of("ONLINE", "OFFLINE", "NEVER"),
-            "gate", Stream.of(Gate.values()).map(Gate::name).toList(),
-            "remedy", Stream.of(Remedy.values()).map(Remedy::name).toList());
+            "protection",
+            Stream.of(Protection.values()).map(Protection::name).toList(),
+            "status",
+            List.of("ELIGIBLE", MachineRow.BASELINE_DUE, "BLOCKED", "UNKNOWN"),
+            "track",
+            List.of("on", "off", "unknown", "none"),
+            "compliance",
+            List.of("SUFFICES", "MISSING", "UNKNOWN"),
+            "security",
+            List.of("UP_TO_DATE", "MISSING", "UNKNOWN"),
+            "contact",
+            List.of("ONLINE", "OFFLINE", "NEVER"),
+            "gate",
+            Stream.of(Gate.values()).map(Gate::name).toList(),
+            "remedy",
+            Stream.of(Remedy.values()).map(Remedy::name).toList());
     private static final Set<String> FURTHER_FILTERS = Set.of(
+            "status",
+            "baselineDue",
+            "security",
+            "contact",
             "gate",
             "remedy",
             "track",
@@ -54,6 +68,27 @@ class MachineListResource {
             "compliance",
             "missing",
             "restartPending");
+
+    /// A list shows the column by which it is filtered.
+    private static final Map<String, Column> FILTERED = Map.of(
+            "status",
+            Column.STATUS,
+            "baselineDue",
+            Column.STATUS,
+            "gate",
+            Column.STATUS,
+            "remedy",
+            Column.STATUS,
+            "track",
+            Column.TRACK,
+            "kb",
+            Column.KB,
+            "security",
+            Column.SECURITY,
+            "missing",
+            Column.SECURITY,
+            "contact",
+            Column.LAST_SEEN);
 
     private final Inventory inventory;
 
@@ -84,8 +119,12 @@ class MachineListResource {
                 wanted,
                 CHOICES,
                 wanted.keySet().stream().anyMatch(FURTHER_FILTERS::contains),
-                List.of(Column.values()),
-                column.stream().distinct().toList(),
+                Stream.of(Column.values()).filter(one -> one != Column.PRODUCT).toList(),
+                Stream.concat(column.stream(), wanted.keySet().stream().map(FILTERED::get))
+                        .filter(one -> one != null && one != Column.PRODUCT)
+                        .distinct()
+                        .sorted()
+                        .toList(),
                 page(fleet, filter, wanted.get("after"), Limit.DEFAULT.items()));
     }
 
@@ -94,9 +133,12 @@ class MachineListResource {
     @Produces(CsvDownload.MEDIA_TYPE)
     public Response export(
             @PathParam("fleet") String fleet, @RestQuery List<Column> column, @BeanParam MachineFilter filter) {
-        List<Column> columns = column.isEmpty()
+        List<Column> columns = column.stream().allMatch(Column::isAlwaysExported)
                 ? List.of(Column.CLUSTER, Column.PRODUCT)
-                : column.stream().distinct().toList();
+                : column.stream()
+                        .filter(one -> !one.isAlwaysExported())
+                        .distinct()
+                        .toList();
         List<String> header = new ArrayList<>(List.of("machine", "status", "gates"));
         columns.forEach(one -> header.add(one.name().toLowerCase(Locale.ROOT)));
         header.addAll(List.of("track", "kb", "compliance", "contact", "lastSeen", "unhealthy", "ring"));

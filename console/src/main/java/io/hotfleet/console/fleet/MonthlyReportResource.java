@@ -23,6 +23,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
@@ -78,19 +79,64 @@ class MonthlyReportResource {
     @TemplateExtension
     static RawString asChart(
             MonthlyReport report, ZoneId zone, @TemplateExtension.TemplateAttribute("locale") Object locale) {
+        if (report.machines().stream().allMatch(one -> one.state() == MonthlyReport.MonthlyState.UNKNOWN)) {
+            return new RawString("");
+        }
         Language language = locale.equals(Locale.GERMAN) ? Language.DE : Language.EN;
         return HtmlReport.fragment(List.of(new ProtectionChart(report, zone).section(language)));
     }
 
+    /// Whether an import could still fill its gaps.
+    @TemplateExtension
+    static boolean lacksImports(MonthlyReport report) {
+        return !report.closed()
+                && report.machines().stream().anyMatch(one -> switch (one.state()) {
+                    case MISSING -> one.missing().windows().isEmpty();
+                    case PATCHED -> one.cvesClosed() == null;
+                    case UNKNOWN -> false;
+                });
+    }
+
     record ChartPart(@Nullable MonthlyReport report, ZoneId zone) implements TemplateInstance {}
 
-    /// A part of the list of rollouts. It is empty if the month has no report, or one that is too large.
+    /// A part of other pages. It is empty if the month has no report, or one that is too large.
+    ///
+    /// @param with further fleets, whose servers count too if they are in the same month
     @GET
     @Path("chart")
-    public TemplateInstance chart(@PathParam("fleet") String fleet, @RestQuery @DefaultValue("") String month) {
-        return Trouble.unlessMissing(() -> page(fleet, month, ""))
-                .map(page -> new ChartPart(page.report(), page.zone()))
-                .orElseGet(() -> new ChartPart(null, ZoneOffset.UTC));
+    public TemplateInstance chart(
+            @PathParam("fleet") String fleet, @RestQuery @DefaultValue("") String month, @RestQuery List<String> with) {
+        MonthPage page = Trouble.unlessMissing(() -> page(fleet, month, "")).orElse(null);
+        MonthlyReport own = page == null ? null : page.report();
+        if (page == null || own == null) {
+            return new ChartPart(null, ZoneOffset.UTC);
+        }
+        List<MonthlyReport.MonthlyMachine> machines = new ArrayList<>(own.machines());
+        for (String name : with) {
+            ReportedMonth latest = service.months(name).items().getLast();
+            if (machines.size() + latest.machines() > MACHINES_MAX) {
+                return new ChartPart(null, page.zone());
+            }
+            if (latest.month().equals(own.month())) {
+                machines.addAll(service.report(name, page.month()).machines());
+            }
+        }
+        return new ChartPart(
+                new MonthlyReport(
+                        fleet,
+                        own.month(),
+                        own.from(),
+                        own.to(),
+                        own.closed(),
+                        own.closesAt(),
+                        own.simulated(),
+                        own.recordedSince(),
+                        machines,
+                        List.of(),
+                        List.of(),
+                        0,
+                        List.of()),
+                page.zone());
     }
 
     @GET

@@ -2,6 +2,8 @@ package io.hotfleet.console.fleet;
 
 import io.hotfleet.api.FleetView;
 import io.hotfleet.console.page.CsvDownload;
+import io.hotfleet.domain.fleet.FleetProblem;
+import io.hotfleet.domain.fleet.PatchNight;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.report.Format;
@@ -21,9 +23,11 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.time.YearMonth;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestQuery;
@@ -58,6 +62,8 @@ class PlanResource {
             String fleet,
             UpdatePlan plan,
             YearMonth nextMonth,
+            List<PatchNight> nights,
+            String night,
             String search,
             List<UpdatePlan.Entry> rows,
             @Nullable String next)
@@ -68,13 +74,20 @@ class PlanResource {
             @PathParam("fleet") String fleet,
             @RestQuery @Nullable String month,
             @RestQuery @DefaultValue("") String search,
+            @RestQuery @DefaultValue("") String night,
             @RestQuery int after) {
         UpdatePlan plan = service.plan(fleet, month).received();
+        if (month == null && plan.timed().isEmpty() && plan.totals().machines() <= UNASKED_MACHINES_MAX) {
+            // Every machine is held, so the next nights are those of the coming release.
+            plan = service.plan(fleet, PatchTuesday.nextMonth(plan.from()).toString())
+                    .received();
+        }
         String wanted = search.strip().toLowerCase(Locale.ROOT);
         // Held machines need attention, so they come first.
         List<UpdatePlan.Entry> rows = plan.machines().stream()
                 .filter(entry -> entry.name().toLowerCase(Locale.ROOT).contains(wanted)
                         || wanted.equalsIgnoreCase(entry.cluster()))
+                .filter(entry -> night.isEmpty() || night.equals(String.valueOf(entry.night())))
                 .sorted(Comparator.comparing(entry -> entry.held() == null))
                 .toList();
         int from = Math.clamp(after, 0, rows.size());
@@ -83,6 +96,8 @@ class PlanResource {
                 fleet,
                 plan,
                 plan.month().plusMonths(1),
+                PatchNight.of(plan),
+                night,
                 search,
                 rows.subList(from, to),
                 to < rows.size() ? String.valueOf(to) : null);
@@ -99,13 +114,10 @@ class PlanResource {
     @GET
     @Path("next")
     public TemplateInstance next(@PathParam("fleet") String fleet, @RestQuery @DefaultValue("") String machine) {
-        FleetView view = rollouts.fleet(fleet);
-        if (view.machines() > UNASKED_MACHINES_MAX) {
+        UpdatePlan plan = throughComingRelease(fleet);
+        if (plan == null) {
             return new NextUpdate(fleet, machine, false, null);
         }
-        YearMonth coming = PatchTuesday.monthOf(LocalDate.ofInstant(view.at(), PatchTuesday.ZONE))
-                .plusMonths(1);
-        UpdatePlan plan = service.plan(fleet, coming.toString());
         List<UpdatePlan.Entry> own = plan.machines().stream()
                 .filter(entry -> entry.name().equals(machine))
                 .toList();
@@ -121,6 +133,32 @@ class PlanResource {
                                         .filter(entry -> entry.held() != null)
                                         .limit(1))
                         .toList());
+    }
+
+    record NextNights(boolean paused, Collection<List<UpdatePlan.Entry>> machines, List<FleetProblem> problems)
+            implements TemplateInstance {}
+
+    /// A part of the machine list.
+    @GET
+    @Path("nights")
+    public TemplateInstance nights(@PathParam("fleet") String fleet) {
+        UpdatePlan plan = throughComingRelease(fleet);
+        if (plan == null) {
+            return new NextNights(false, List.of(), List.of());
+        }
+        return new NextNights(
+                plan.paused(),
+                plan.machines().stream()
+                        .collect(Collectors.groupingBy(UpdatePlan.Entry::name))
+                        .values(),
+                plan.problems());
+    }
+
+    private @Nullable UpdatePlan throughComingRelease(String fleet) {
+        FleetView view = rollouts.fleet(fleet);
+        YearMonth coming = PatchTuesday.monthOf(LocalDate.ofInstant(view.at(), PatchTuesday.ZONE))
+                .plusMonths(1);
+        return view.machines() > UNASKED_MACHINES_MAX ? null : service.plan(fleet, coming.toString());
     }
 
     @GET

@@ -4,6 +4,7 @@ import io.hotfleet.api.RolloutView;
 import io.hotfleet.console.session.AsViewer;
 import io.hotfleet.domain.apply.FleetPause;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.rollout.RolloutState;
 import jakarta.enterprise.context.RequestScoped;
@@ -70,6 +71,15 @@ public class ShownFleet {
         return IntStream.range(0, policy.rings().size())
                 .mapToObj(policy::ringName)
                 .toList();
+    }
+
+    public TableFindings tables() {
+        return TableFindings.of(own().definition().policy().tables());
+    }
+
+    public boolean forPractice() {
+        FleetDefinition.Pace clock = own().definition().clock();
+        return clock != null && Boolean.TRUE.equals(clock.practice());
     }
 
     public boolean inRealTime() {

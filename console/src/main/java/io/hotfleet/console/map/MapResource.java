@@ -3,7 +3,7 @@ package io.hotfleet.console.map;
 import io.hotfleet.api.DemoStory;
 import io.hotfleet.api.FleetMap;
 import io.hotfleet.console.fleet.Rollouts;
-import io.hotfleet.domain.fleet.FleetProblem;
+import io.hotfleet.console.fleet.ShownFleet;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -12,6 +12,8 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.Nullable;
 
@@ -21,9 +23,11 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 class MapResource {
     private final Maps maps;
+    private final ShownFleet shown;
     private final Rollouts rollouts;
 
-    MapResource(@RestClient Maps maps, @RestClient Rollouts rollouts) {
+    MapResource(@RestClient Maps maps, @RestClient Rollouts rollouts, ShownFleet shown) {
+        this.shown = shown;
         this.maps = maps;
         this.rollouts = rollouts;
     }
@@ -32,7 +36,8 @@ class MapResource {
     record MapPage(
             String fleet,
             FleetMap map,
-            List<FleetProblem> needs,
+            List<Need> needs,
+            Map<String, String> patchGroups,
             @Nullable DemoStory story) implements TemplateInstance {}
 
     @GET
@@ -41,6 +46,11 @@ class MapResource {
         DemoStory story = DemoStory.isAbout(map)
                 ? DemoStory.of(rollouts.rollouts(fleet).items(), map).orElse(null)
                 : null;
-        return new MapPage(fleet, map, Glances.needs(map), story);
+        Stream<String> tiled = Stream.ofNullable(map.census())
+                .flatMap(census -> census.rings().stream())
+                .flatMap(ring -> ring.tiles().stream())
+                .map(FleetMap.Tile::machine);
+        return new MapPage(
+                fleet, map, Need.asNeeds(map.problems(), fleet), shown.tables().groupByMachine(tiled), story);
     }
 }

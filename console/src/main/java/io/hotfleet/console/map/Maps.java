@@ -1,6 +1,7 @@
 package io.hotfleet.console.map;
 
 import io.hotfleet.api.FleetMap;
+import io.hotfleet.api.FleetOutlook;
 import io.hotfleet.console.session.AsViewer;
 import io.hotfleet.rest.client.Repeated;
 import jakarta.ws.rs.GET;
@@ -18,4 +19,8 @@ public interface Maps {
     @GET
     @Path("fleets/{fleet}/map")
     FleetMap map(@PathParam("fleet") String fleet, @QueryParam("brief") boolean brief);
+
+    @GET
+    @Path("fleets/{fleet}/map/outlook")
+    FleetOutlook outlook(@PathParam("fleet") String fleet);
 }

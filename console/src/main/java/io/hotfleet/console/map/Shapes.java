@@ -4,9 +4,10 @@ import io.hotfleet.api.FleetMap;
 import io.hotfleet.domain.NaturalOrder;
 import io.quarkus.qute.TemplateExtension;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// Arranges tiles and counts for the templates.
@@ -20,19 +21,21 @@ final class Shapes {
     private Shapes() {}
 
     /// @param cluster empty for the standalone machines
-    public record TileGroup(String cluster, List<FleetMap.Tile> tiles) {}
+    /// @param patchGroup empty if the ring has its name
+    public record TileGroup(String patchGroup, String cluster, List<FleetMap.Tile> tiles) {}
 
     public record Segment(String state, long x, long width) {}
 
-    static List<TileGroup> byCluster(FleetMap.Ring ring) {
+    static List<TileGroup> grouped(FleetMap.Ring ring, Map<String, String> patchGroups) {
         return ring.tiles().stream()
-                .collect(Collectors.groupingBy(
-                        tile -> Objects.requireNonNullElse(tile.cluster(), ""),
-                        () -> new TreeMap<String, List<FleetMap.Tile>>(NaturalOrder::compare),
-                        Collectors.toList()))
+                .collect(Collectors.groupingBy(tile ->
+                        List.of(patchGroups.getOrDefault(tile.machine(), ""), Objects.toString(tile.cluster(), ""))))
                 .entrySet()
                 .stream()
-                .map(group -> new TileGroup(group.getKey(), group.getValue()))
+                .map(group ->
+                        new TileGroup(group.getKey().getFirst(), group.getKey().getLast(), group.getValue()))
+                .sorted(Comparator.comparing(TileGroup::patchGroup, NaturalOrder::compare)
+                        .thenComparing(TileGroup::cluster, NaturalOrder::compare))
                 .toList();
     }
 

@@ -2,13 +2,14 @@ package io.hotfleet.console.overview;
 
 import io.hotfleet.api.ProductSpan;
 import io.hotfleet.console.calendar.Catalogue;
-import io.hotfleet.console.map.Glances;
+import io.hotfleet.console.fleet.Rollouts;
+import io.hotfleet.console.map.Estate;
+import io.hotfleet.console.map.Maps;
 import io.hotfleet.console.overview.Services.Standing;
 import io.hotfleet.domain.calendar.CalendarMonth;
 import io.hotfleet.domain.calendar.Slots;
 import io.hotfleet.domain.catalog.CatalogueAge;
 import io.hotfleet.domain.catalog.Release.Kind;
-import io.hotfleet.rest.Page;
 import io.hotfleet.rest.client.ServiceUnavailable;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -33,24 +34,31 @@ import org.jboss.resteasy.reactive.RestQuery;
 @RunOnVirtualThread
 class OverviewResource {
     private final Catalogue catalogue;
-    private final Glances fleets;
+    private final Rollouts rollouts;
+    private final Maps maps;
     private final Services services;
     private final Clock clock;
 
-    OverviewResource(@RestClient Catalogue catalogue, Glances fleets, Services services, Clock clock) {
+    OverviewResource(
+            @RestClient Catalogue catalogue,
+            @RestClient Rollouts rollouts,
+            @RestClient Maps maps,
+            Services services,
+            Clock clock) {
         this.catalogue = catalogue;
-        this.fleets = fleets;
+        this.rollouts = rollouts;
+        this.maps = maps;
         this.services = services;
         this.clock = clock;
     }
 
-    /// @param coming null, as `fleets`, while patch-service is unavailable
+    /// @param coming null, as `estate`, while patch-service is unavailable
     /// @param catalogueEnds the last month of each product for which a month is missing
     record Overview(
             List<Standing> services,
             Map<Coming, List<String>> coming,
             Map<String, YearMonth> catalogueEnds,
-            Page<Glances.Glance> fleets)
+            Estate estate)
             implements TemplateInstance {}
 
     /// The next Patch Tuesday of one or more products.
@@ -76,7 +84,7 @@ class OverviewResource {
                     .map(ProductSpan::product)
                     .collect(Collectors.groupingBy(
                             product -> coming(product, today), LinkedHashMap::new, Collectors.toList()));
-            return new Overview(standings, coming, end(products), fleets.page(after));
+            return new Overview(standings, coming, end(products), Estate.read(rollouts.fleets(after), maps));
         } catch (ServiceUnavailable away) {
             return new Overview(standings, null, null, null);
         }

@@ -33,6 +33,7 @@ class AssetResource {
             Map.entry("effect.js", "text/javascript"),
             Map.entry("chores.js", "text/javascript"),
             Map.entry("setup.js", "text/javascript"),
+            Map.entry("questions.js", "text/javascript"),
             Map.entry("go-live.js", "text/javascript"),
             Map.entry("rehearse.js", "text/javascript"),
             Map.entry("timeline.js", "text/javascript"));

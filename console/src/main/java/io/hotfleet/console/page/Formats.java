@@ -28,6 +28,11 @@ final class Formats {
         return TimeText.of(date, (Locale) locale);
     }
 
+    /// Such as `Sat 14 Nov`.
+    static String asNight(LocalDate date, @TemplateAttribute("locale") Object locale) {
+        return DateTimeFormatter.ofPattern("EEE ", (Locale) locale).format(date) + inYear(date, locale);
+    }
+
     static LocalDate asDate(String isoDate) {
         return LocalDate.parse(isoDate);
     }

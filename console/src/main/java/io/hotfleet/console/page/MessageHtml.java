@@ -10,6 +10,7 @@ import io.quarkus.qute.RawString;
 import io.quarkus.qute.TemplateExtension;
 import io.quarkus.qute.TemplateExtension.TemplateAttribute;
 import java.time.Instant;
+import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +25,23 @@ final class MessageHtml {
     private static final HtmlEscaper ESCAPER = new HtmlEscaper(List.of());
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
+    private static final Pattern ID = Pattern.compile(
+            "(?:(\\d{4}-(?:0[1-9]|1[0-2]))-)?(windows-(?:server-\\d{4}(?:-azure-edition)?|11-\\d\\dh\\d))(?:-(KB\\d+))?");
+
     private MessageHtml() {}
+
+    /// Spells out the ids of products and rollouts. Not for a text that contains a command.
+    static String withoutIds(String text, @TemplateAttribute("locale") Object locale) {
+        return ID.matcher(text).replaceAll(id -> {
+            String month = id.group(1) == null ? "" : Formats.inWords(YearMonth.parse(id.group(1)), locale) + ", ";
+            return month + Texts.word("product", id.group(2), locale) + (id.group(3) == null ? "" : ", " + id.group(3));
+        });
+    }
+
+    static RawString inPlainWords(Message message, @TemplateAttribute("locale") Object locale) {
+        String html = inWords(message, locale).getValue();
+        return new RawString(html.contains("hotfleet ") ? html : withoutIds(html, locale));
+    }
 
     static RawString inWords(Message message, @TemplateAttribute("locale") Object locale) {
         Language language = locale.equals(Locale.GERMAN) ? Language.DE : Language.EN;

@@ -1,5 +1,6 @@
 package io.hotfleet.console.page;
 
+import io.hotfleet.api.ProtectionTotals;
 import io.hotfleet.api.UncodedDetail;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.eligibility.Remedy;
@@ -21,8 +22,10 @@ import io.quarkus.qute.RawString;
 import io.quarkus.qute.TemplateExtension;
 import io.quarkus.qute.TemplateExtension.TemplateAttribute;
 import io.quarkus.runtime.annotations.RegisterResources;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -64,8 +67,21 @@ final class Translations {
         return MemoryForm.kb(owner) + " · " + MemoryForm.image(owner);
     }
 
+    /// Without the warnings that precede it in a report, because the page shows those itself.
     static List<String> inWords(UpdatePlan plan, @TemplateAttribute("locale") Object locale) {
-        return PlanReport.verdict(plan, language(locale));
+        return PlanReport.verdict(plan.with(List.of(), List.of(), List.of(), List.of()), language(locale));
+    }
+
+    static String percent(ProtectionTotals totals, @TemplateAttribute("locale") Object locale) {
+        return language(locale).render(() -> Words.percent(totals.patched(), totals.all()));
+    }
+
+    /// The warnings of each kind, without those that are shown first.
+    static List<List<Diagnostic>> byKind(List<Diagnostic> warnings) {
+        return List.copyOf(warnings.stream()
+                .filter(one -> !one.comesFirst())
+                .collect(Collectors.groupingBy(Diagnostic::code, LinkedHashMap::new, Collectors.toList()))
+                .values());
     }
 
     static RawString asTimeline(UpdatePlan plan, @TemplateAttribute("locale") Object locale) {

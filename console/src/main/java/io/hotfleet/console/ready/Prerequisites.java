@@ -11,6 +11,7 @@ import io.quarkus.rest.client.reactive.ClientQueryParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import org.eclipse.microprofile.rest.client.annotation.RegisterClientHeaders;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
@@ -37,4 +38,9 @@ interface Prerequisites {
     @Path("clusters")
     @ClientQueryParam(name = "limit", value = "1000")
     Page<ClusterView> clusters(@PathParam("fleet") String fleet);
+
+    @GET
+    @Path("fleet.yaml")
+    @Produces("application/yaml")
+    byte[] export(@PathParam("fleet") String fleet);
 }

@@ -7,12 +7,13 @@ import io.hotfleet.console.fleet.Inventory;
 import io.hotfleet.console.fleet.Rollouts;
 import io.hotfleet.console.page.Address;
 import io.hotfleet.console.rehearsal.AppliedFiles;
+import io.hotfleet.console.rehearsal.PracticeFleets;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
 import io.hotfleet.domain.fleet.ColumnQuestion;
+import io.hotfleet.domain.fleet.PatchNight;
 import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.time.PatchTuesday;
-import io.hotfleet.rest.ProblemException;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.core.buffer.Buffer;
@@ -23,9 +24,9 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.time.Instant;
 import java.time.YearMonth;
 import java.util.List;
+import java.util.function.Supplier;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestForm;
 import org.jboss.resteasy.reactive.client.api.ClientMultipartForm;
@@ -41,12 +42,15 @@ class ReadinessResource {
     private final Inventory inventory;
     private final Rollouts rollouts;
     private final AppliedFiles patch;
+    private final PracticeFleets practice;
 
     ReadinessResource(
             @RestClient Prerequisites prerequisites,
             @RestClient Inventory inventory,
             @RestClient Rollouts rollouts,
-            @RestClient AppliedFiles patch) {
+            @RestClient AppliedFiles patch,
+            PracticeFleets practice) {
+        this.practice = practice;
         this.prerequisites = prerequisites;
         this.inventory = inventory;
         this.rollouts = rollouts;
@@ -76,7 +80,12 @@ class ReadinessResource {
 
     /// @param unplanned the servers without an update of that month
     record Readiness(
-            String fleet, Missing missing, UpdatePlan plan, List<RingMonth> rings, long unplanned, YearMonth following)
+            String fleet,
+            Missing missing,
+            UpdatePlan plan,
+            List<PatchNight> nights,
+            long unplanned,
+            YearMonth following)
             implements TemplateInstance {}
 
     @GET
@@ -97,21 +106,20 @@ class ReadinessResource {
                 prerequisites.messageTargets(fleet).items().isEmpty(),
                 !view.simulated() && Boolean.FALSE.equals(counts.importsScheduled()),
                 view.paused() != null);
-        YearMonth month = nextRelease(view.at());
+        YearMonth month = PatchTuesday.nextMonth(view.at());
         UpdatePlan plan = prerequisites.plan(fleet, month.toString()).received();
-        List<RingMonth> rings = RingMonth.of(plan);
-        long planned = rings.stream().mapToLong(RingMonth::servers).sum();
-        return new Readiness(fleet, missing, plan, rings, plan.totals().machines() - planned, month.plusMonths(1));
+        long planned = plan.timed().stream()
+                .filter(entry -> plan.month().equals(entry.month()))
+                .map(UpdatePlan.Entry::name)
+                .distinct()
+                .count();
+        return new Readiness(
+                fleet, missing, plan, PatchNight.of(plan), plan.totals().machines() - planned, month.plusMonths(1));
     }
 
     @POST
     public Response answer(@PathParam("fleet") String fleet, @RestForm @Nullable String hotpatching) {
-        HotpatchAnswer answer =
-                switch (Address.required("/hotpatching", hotpatching)) {
-                    case "yes" -> HotpatchAnswer.YES;
-                    case "no" -> HotpatchAnswer.NO;
-                    default -> throw ProblemException.invalid("/hotpatching", "must be yes or no");
-                };
+        HotpatchAnswer answer = HotpatchAnswer.parse(Address.required("/hotpatching", hotpatching));
         HotpatchQuestion question = HotpatchQuestion.of(inventory, fleet);
         if (!question.servers().isEmpty()) {
             // The table has no windows, and each server keeps its own.
@@ -127,8 +135,12 @@ class ReadinessResource {
         return Address.seeOther("/fleets/{fleet}/setup", fleet);
     }
 
-    private static YearMonth nextRelease(Instant now) {
-        YearMonth month = YearMonth.from(now.atZone(PatchTuesday.ZONE));
-        return now.isBefore(PatchTuesday.releaseInstant(PatchTuesday.of(month))) ? month : month.plusMonths(1);
+    @POST
+    @Path("try")
+    public Response trial(@PathParam("fleet") String fleet, @RestForm boolean faulty) {
+        byte[] file = prerequisites.export(fleet);
+        Supplier<ClientMultipartForm> files = () -> ClientMultipartForm.create()
+                .binaryFileUpload("files", "fleet.yaml", Buffer.buffer(file), MediaType.APPLICATION_OCTET_STREAM);
+        return Address.seeOther("/fleets/{fleet}", practice.create(fleet, faulty, files));
     }
 }

@@ -90,6 +90,14 @@ public final class SetupForm {
     @RestForm
     public boolean prune;
 
+    /// `yes` or `no`; empty to answer later.
+    @RestForm
+    public @Nullable String hotpatching;
+
+    /// Whether an update crashes the servers of a simulated copy.
+    @RestForm
+    public boolean faulty;
+
     @RestForm
     public boolean anyTime;
 
@@ -105,13 +113,14 @@ public final class SetupForm {
         return uploads(ClientMultipartForm.create(), sent()).attribute("fleet", Objects.toString(fleet, ""), null);
     }
 
-    ClientMultipartForm answers(String name, SetupProposal surveyed) {
+    ClientMultipartForm answers(String name, SetupProposal surveyed, String hotpatchingByDefault) {
         ClientMultipartForm parts = uploads(ClientMultipartForm.create(), sent())
                 .attribute("fleet", name, null)
                 .attribute("zone", Address.required("/zone", zone), null)
                 .attribute("window", Objects.toString(window, ""), null)
                 .attribute("testWindow", Objects.toString(testWindow, ""), null)
                 .attribute("approval", String.valueOf(approval), null)
+                .attribute("hotpatching", Objects.toString(Address.orNull(hotpatching), hotpatchingByDefault), null)
                 .attribute("pace", chosenPace(), null);
         Address.names(test).forEach(entry -> parts.attribute("test", entry, null));
         if (ownRings || isReordered(surveyed)) {
@@ -121,12 +130,17 @@ public final class SetupForm {
     }
 
     ClientMultipartForm apply(String name, SetupProposal proposal, boolean dryRun) {
-        ClientMultipartForm parts = ClientMultipartForm.create()
+        ClientMultipartForm parts = proposed(proposal)
                 .attribute("fleet", name, null)
                 .attribute("prune", String.valueOf(prune), null)
                 .attribute("anyTime", String.valueOf(anyTime), null)
                 .attribute("dryRun", String.valueOf(dryRun), null);
         keepEdits.forEach(id -> parts.attribute("keepEdits", id, null));
+        return parts;
+    }
+
+    ClientMultipartForm proposed(SetupProposal proposal) {
+        ClientMultipartForm parts = ClientMultipartForm.create();
         if (proposal.fleetFile() != null) {
             parts.binaryFileUpload(
                     "files", "setup.yaml", Buffer.buffer(proposal.fleetFile()), MediaType.APPLICATION_OCTET_STREAM);

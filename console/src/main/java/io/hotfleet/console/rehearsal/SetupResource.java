@@ -6,9 +6,7 @@ import io.hotfleet.console.page.Trouble;
 import io.hotfleet.console.policy.NewFleets;
 import io.hotfleet.domain.apply.ApplyResult;
 import io.hotfleet.domain.apply.Change;
-import io.hotfleet.domain.apply.PaceOption;
 import io.hotfleet.domain.apply.SetupProposal;
-import io.hotfleet.domain.message.Message;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import io.quarkus.qute.TemplateInstance;
@@ -21,7 +19,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
 import java.util.Objects;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.NullMarked;
@@ -42,15 +39,21 @@ class SetupResource {
     private final AppliedFiles patch;
     private final Rollouts rollouts;
     private final NewFleets newFleets;
+    private final PracticeFleets practice;
 
-    SetupResource(@RestClient AppliedFiles patch, @RestClient Rollouts rollouts, NewFleets newFleets) {
+    SetupResource(
+            @RestClient AppliedFiles patch,
+            @RestClient Rollouts rollouts,
+            NewFleets newFleets,
+            PracticeFleets practice) {
+        this.practice = practice;
         this.patch = patch;
         this.rollouts = rollouts;
         this.newFleets = newFleets;
     }
 
     /// @param proposal what the files contain, before any answer
-    /// @param notes how the plan compares with the windows of the tables
+    /// @param answered the same with the answers
     /// @param asks whether the questions are among the steps
     /// @param unconfirmed whether the user wanted to apply, but had not confirmed every risk of this preview
     record Step(
@@ -58,8 +61,7 @@ class SetupResource {
             String fleet,
             SetupForm form,
             SetupProposal proposal,
-            List<Message> notes,
-            List<PaceOption> paces,
+            SetupProposal answered,
             boolean asks,
             @Nullable ApplyPreview shown,
             boolean unconfirmed)
@@ -81,19 +83,18 @@ class SetupResource {
                 || !found.questions().stream().allMatch(form::hasSeen)
                 || (step.equals(COLUMNS) && hasChoices)
                 || (found.problem() != null && (asks || hasChoices))) {
-            return page(new Step(COLUMNS, fleet, form, found, List.of(), List.of(), asks, null, false));
+            return page(new Step(COLUMNS, fleet, form, found, found, asks, null, false));
         }
         if (asks && (step.equals(COLUMNS) || step.equals(QUESTIONS) || Address.orNull(form.zone) == null)) {
-            return page(new Step(QUESTIONS, fleet, form, found, List.of(), List.of(), true, null, false));
+            return page(new Step(QUESTIONS, fleet, form, found, found, true, null, false));
         }
-        SetupProposal proposal = asks ? patch.propose(form.answers(fleet, found)) : found;
+        SetupProposal proposal = asks ? patch.propose(form.answers(fleet, found, "")) : found;
         if (asks && proposal.problem() != null) {
             throw new ProblemException(ProblemType.FLEET_INVALID, proposal.problem());
         }
         ApplyPreview shown = new ApplyPreview(patch.apply(form.apply(fleet, proposal, true)));
         if (!step.equals(APPLY) || !shown.isConfirmedBy(form.accepted)) {
-            return page(new Step(
-                    PREVIEW, fleet, form, found, proposal.notes(), proposal.paces(), asks, shown, step.equals(APPLY)));
+            return page(new Step(PREVIEW, fleet, form, found, proposal, asks, shown, step.equals(APPLY)));
         }
         ApplyResult applied = newFleets.withGate(patch.apply(form.apply(fleet, proposal, false)));
         // New servers need agents, and an answer about hotpatching.
@@ -104,6 +105,20 @@ class SetupResource {
                                         && change.action() == Change.Action.ADD
                                         && change.field() == null));
         return Address.seeOther(grown ? "/fleets/{fleet}/setup" : "/fleets/{fleet}", applied.fleet());
+    }
+
+    record Trial(String copy) implements TemplateInstance {}
+
+    /// The preview stays on the page, so that the real fleet can be created afterwards.
+    @POST
+    @Path("try")
+    @Consumes(MediaType.MULTIPART_FORM_DATA)
+    public TemplateInstance trial(@BeanParam SetupForm form) {
+        String fleet = Address.required("/fleet", form.fleet);
+        SetupProposal found = patch.propose(form.survey());
+        // Without an answer about hotpatching, the simulated servers would only be held.
+        SetupProposal proposal = found.namedFleet() == null ? patch.propose(form.answers(fleet, found, "yes")) : found;
+        return new Trial(practice.create(fleet, form.faulty, () -> form.proposed(proposal)));
     }
 
     private static Response page(Step step) {

@@ -77,7 +77,7 @@ class TextsTest {
         texts.load(Files.newBufferedReader(RESOURCES.resolve(file)));
 
         assertThat(texts.values())
-                .allSatisfy(text -> assertThat(new MessageFormat((String) text).format(new Object[] {2, 3}))
+                .allSatisfy(text -> assertThat(new MessageFormat((String) text).format(new Object[] {2, 3, 4, 5}))
                         .doesNotContain("{", "}"));
         assertThat(texts.values()).noneMatch(text -> text.toString().contains("'"));
     }

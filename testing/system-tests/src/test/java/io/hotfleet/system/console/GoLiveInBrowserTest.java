@@ -159,7 +159,7 @@ class GoLiveInBrowserTest {
         }
         assertThat(page.request().get("/fleets/fabrikam/costs/clusters.csv").text())
                 .contains("\"hv\",\"4\"");
-        page.navigate("/fleets/fabrikam/machines?search=CU-01");
+        page.navigate("/fleets/fabrikam/machines?search=CU-01&column=STATUS&column=TRACK&column=KB");
         assertThat(page.innerText("tbody")).contains("cu-01", "Not eligible", "Off track", "KB5131080");
         follow(page, "cu-01");
         assertThat(page.innerText("#hotpatching")).contains("Not eligible");

@@ -1,5 +1,7 @@
 package io.hotfleet.system.console;
 
+import static io.hotfleet.system.console.SetupSteps.reach;
+import static io.hotfleet.system.console.SetupSteps.step;
 import static io.hotfleet.system.console.Visitor.follow;
 import static io.hotfleet.system.console.Visitor.press;
 import static io.hotfleet.system.console.Visitor.pressAndConfirm;
@@ -10,7 +12,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.WaitForSelectorState;
 import io.hotfleet.system.access.Api;
 import io.hotfleet.system.integration.Workflow;
 import io.hotfleet.system.stack.SharedStack;
@@ -41,9 +42,10 @@ class GuidedFleetTest {
         page.navigate("/start");
         page.setInputFiles("[name=files]", FILES.resolve("patching-schedule.xlsx"));
         page.fill("[name=fleet]", "leeds");
-        page.locator("#omissions").waitFor();
+        reach(page, "#omissions");
         page.locator("#omissions .missing input").all().forEach(Locator::check);
         step(page, "questions");
+        reach(page, "fieldset:has(output)");
         page.locator("[name=window]").all().forEach(field -> field.fill("Sat 22:00-04:00"));
         step(page, "preview");
         step(page, "apply");
@@ -51,7 +53,7 @@ class GuidedFleetTest {
 
         assertThat(missing(page))
                 .containsExactly("hotpatching", "agents", "witnesses", "recipient", "imports", "resume");
-        assertThat(page.locator("#plan tbody th").allInnerTexts())
+        assertThat(page.locator("#plan tbody th + td").allInnerTexts())
                 .startsWith("Test")
                 .hasSizeGreaterThan(2);
         assertThat(visitor.barriersInBothLanguages(page, "setup-missing")).isEmpty();
@@ -116,7 +118,7 @@ class GuidedFleetTest {
         page.setInputFiles("[name=files]", table);
         page.fill("[name=fleet]", "checklist");
         assertThat(page.innerText("#omissions label:has(:checked)")).contains("Status: Retired", "gone");
-        page.getByLabel("none runs Azure Edition").check();
+        reach(page, "#plain-2022").check();
         Stream.of("questions", "preview", "apply").forEach(next -> step(page, next));
         page.waitForURL("**/fleets/checklist/setup");
         assertThat(missing(page)).containsExactly("agents", "witnesses", "recipient", "imports", "resume");
@@ -167,10 +169,5 @@ class GuidedFleetTest {
         return page.locator("#missing li").all().stream()
                 .map(item -> item.getAttribute("id"))
                 .toList();
-    }
-
-    private static void step(Page page, String next) {
-        page.locator("[formaction='/setup/" + next + "']:visible").first().click();
-        page.locator("#setup[inert]").waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
     }
 }

@@ -52,13 +52,13 @@ class IncidentInBrowserTest {
     @Test
     void theIncidentIsOneEntryWithButtonsThatFitsAPhone(Visitor visitor) {
         page.navigate(FLEET);
-        page.locator("#needs:has-text('windows-server-2016'):has-text('stop error')")
+        page.locator("#needs:has-text('Windows Server 2016'):has-text('stop error')")
                 .waitFor();
 
         assertThat(page.locator("#needs li").count()).isOne();
-        assertThat(page.innerText("#needs")).doesNotContain("hotfleet ", "FLEET", "continue anyway");
-        assertThat(page.locator("#needs .button").allInnerTexts())
-                .first()
+        assertThat(page.textContent("#needs")).doesNotContain("hotfleet ", "FLEET", "continue anyway");
+        assertThat(page.locator("#needs li > .button").allInnerTexts())
+                .singleElement()
                 .asString()
                 .contains("Undo", "KB5133464");
         try (Page phone = visitor.beside(page, new NewContextOptions().setLocale("de-DE"))) {
@@ -93,7 +93,7 @@ class IncidentInBrowserTest {
 
     @Test
     void aServersPageBeginsWithItsStateAndWhatItIs(Visitor visitor) {
-        page.navigate(FLEET + "/machines");
+        page.navigate(FLEET + "/machines?column=WINDOW");
         assertThat(page.innerText("tr:has-text('app-1')")).contains("22:00-04:00", "from its ring");
 
         follow(page, "pilot");

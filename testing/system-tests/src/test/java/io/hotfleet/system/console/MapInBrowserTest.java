@@ -65,7 +65,8 @@ class MapInBrowserTest {
         large.send(PATCH, "POST", "/reports", """
                 [{"machine": "web-000007", "seq": 1, "outcome": "OFFLINE"}]""");
 
-        assertThat(page.innerText(".urgent a[href^='/fleets/counted/']")).isEqualTo("1 machine is offline");
+        assertThat(page.innerText(".urgent:has(a[href^='/fleets/counted/']) summary b"))
+                .isEqualTo("1 machine is offline");
         assertThat(visitor.barriersInBothLanguages(page, "overview")).isEmpty();
         follow(page, "counted");
         assertThat(page.innerText(".aggregate")).contains("1 offline", "500 without agent");
@@ -76,7 +77,7 @@ class MapInBrowserTest {
     @Test
     void theMainMenuFindsAMachineInAnyFleet(Visitor visitor) {
         page.navigate("/");
-        follow(page, "Machines");
+        follow(page, "Search");
         page.fill("[name=search]", "WEB-000500");
         press(page, "Show");
 
@@ -87,13 +88,14 @@ class MapInBrowserTest {
     }
 
     @Test
-    void sixTabsLeadToEveryPage() {
+    void sevenTabsLeadToEveryPage() {
         page.navigate("/fleets/counted");
         List<String> tabs = links(".tabs a");
 
-        assertThat(tabs).hasSize(6);
+        assertThat(tabs).hasSize(7);
         for (String tab : tabs) {
             assertThat(page.navigate(tab).status()).isEqualTo(200);
+            assertThat(page.locator("nav a").allInnerTexts()).doesNotHaveDuplicates();
             assertThat(links(".tabs [aria-current]")).containsExactly(tab);
             assertThat(links(".subtabs a"))
                     .allSatisfy(link -> assertThat(page.request().get(link).text())

@@ -1,5 +1,8 @@
 package io.hotfleet.system.console;
 
+import static io.hotfleet.system.console.SetupSteps.reach;
+import static io.hotfleet.system.console.SetupSteps.step;
+import static io.hotfleet.system.console.SetupSteps.upload;
 import static io.hotfleet.system.console.Visitor.confirm;
 import static io.hotfleet.system.console.Visitor.follow;
 import static io.hotfleet.system.console.Visitor.press;
@@ -11,7 +14,6 @@ import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import com.microsoft.playwright.options.WaitForSelectorState;
 import io.hotfleet.system.access.Api;
 import io.hotfleet.system.stack.Cli;
 import io.hotfleet.system.stack.SharedStack;
@@ -54,17 +56,18 @@ class SetupAndChoresTest {
                 .isEqualTo("ring=Patch group");
         assertThat(visitor.barriers(page, fleet + "-columns")).isEmpty();
         step(page, "questions");
+        reach(page, "fieldset:has(output)");
         page.locator("output:has-text('" + zone + "')").first().waitFor();
         assertThat(visitor.barriers(page, fleet + "-questions")).isEmpty();
-        page.check("[name=approval]");
+        reach(page, "[name=approval]").check();
         step(page, "preview");
-        assertThat(page.innerText("#confirm .next")).contains(zone, "AD1", "AD4");
+        assertThat(page.textContent("#confirm .next")).contains(zone, "AD1", "AD4");
         assertThat(page.locator("#unprotected").count()).isZero();
         assertThat(visitor.barriers(page, fleet + "-preview")).isEmpty();
         if (locale.equals("de-DE")) {
             assertThat(Visitor.englishOn(page)).isEmpty();
             page.check("[name=pace][value=prompt]");
-            step(page, "preview");
+            SetupSteps.awaitStep(page);
         }
         step(page, "apply");
         page.waitForURL("**/fleets/*/setup");
@@ -157,16 +160,16 @@ class SetupAndChoresTest {
         assertThat(page.isChecked("[name=leaveOut][value='group=Do not patch']"))
                 .isTrue();
         assertThat(visitor.barriers(page, "omissions")).isEmpty();
-        page.uncheck("[name=leaveOut]");
+        reach(page, "[name=leaveOut]").uncheck();
         step(page, "questions");
-        assertThat(page.innerText("#step")).contains("3. Mittwoch 22:00-04:00", "Do-not-patch");
+        assertThat(page.textContent("#step")).contains("3. Mittwoch 22:00-04:00", "Do-not-patch");
         step(page, "preview");
         step(page, "apply");
         page.waitForURL("**/fleets/*/setup");
 
-        page.navigate("/fleets/exempt/machines");
+        page.navigate("/fleets/exempt/machines?column=STATUS");
         assertThat(page.innerText("tbody")).contains("Nur kumulativ");
-        for (String path : List.of("machines", "machines/erp", "work")) {
+        for (String path : List.of("machines?column=STATUS", "machines/erp", "work")) {
             page.navigate("/fleets/exempt/" + path);
             assertThat(page.locator("main .BLOCKED").count()).as(path).isZero();
             assertThat(page.innerText("main")).as(path).doesNotContain("VBS");
@@ -193,9 +196,10 @@ class SetupAndChoresTest {
         """);
         Page page = visitor.signedIn("operator", new NewContextOptions().setLocale("de-DE"));
         upload(page, "asked", table);
-        assertThat(page.innerText("#column-questions")).contains("„Night“, „Agreed“", "Planned", "Remarks <b>");
+        assertThat(page.textContent("#column-questions")).contains("„Night“, „Agreed“", "Planned", "Remarks <b>");
         assertThat(visitor.barriers(page, "column-questions")).isEmpty();
-        page.locator("[name=answer]").last().selectOption("");
+        assertThat(page.locator("[name=answer]:visible").count()).isOne();
+        reach(page, "[name=answer]").selectOption("");
         step(page, "questions");
         assertThat(page.isChecked("[name=ownRings]")).isFalse();
         step(page, "preview");
@@ -204,12 +208,12 @@ class SetupAndChoresTest {
 
         assertThat(page.innerText("#column-questions")).contains("a1 + a2");
         assertThat(api.get("fleets/asked/plan").path("warnings").toString()).contains("partnerNotes");
-        for (String path : List.of("machines", "plan", "report")) {
-            page.navigate("/fleets/asked/" + path);
-            assertThat(page.innerText("main"))
+        for (String path : List.of("/machines", "/plan", "/report")) {
+            page.navigate("/fleets/asked" + path);
+            assertThat(page.innerText("tr:has(:text-is('b1')):not(.nights *)"))
                     .as(path)
-                    .contains("2 B (1-A+2-B)")
-                    .doesNotContain("b2");
+                    .contains("2 B");
+            assertThat(page.innerText("main")).as(path).doesNotContain("b2");
         }
         Path export = Files.writeString(folder.resolve("fleet.yaml"), run("fleet", "export", "asked"));
         assertThat(run("apply", export.toString())).contains("is unchanged");
@@ -253,6 +257,8 @@ class SetupAndChoresTest {
         select(page, "Skip the next window", "SHOP2");
         page.fill("[name=value]", "stocktaking");
         press(page, "Skip the next window");
+        assertThat(page.innerText("#effect")).containsPattern("On hold until .*05:00.*: SHOP2");
+        confirm(page);
         assertThat(page.innerText("main")).contains("stocktaking");
         ZonedDateTime end = Instant.parse(
                         api.get("fleets/chores/holds").at("/items/0/until").asText())
@@ -326,18 +332,6 @@ class SetupAndChoresTest {
                                 .valueStream()
                                 .map(row -> "other-updates/" + row.path("kb").asText()))
                 .toList();
-    }
-
-    private static void upload(Page page, String fleet, Path file) {
-        page.navigate("/start");
-        page.setInputFiles("[name=files]", file);
-        page.fill("[name=fleet]", fleet);
-    }
-
-    private static void step(Page page, String next) {
-        page.click("[formaction='/setup/" + next + "']");
-        // The previous step stays on the page until the response has arrived.
-        page.locator("#setup[inert]").waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
     }
 
     private static void select(Page page, String chore, String... machines) {

@@ -42,9 +42,10 @@ class SuspicionInBrowserTest {
 
         try (Page page = visitor.signedIn("operator", new NewContextOptions())) {
             page.navigate(MAP);
-            page.locator("#needs li:has-text('Rollout stopped'):has-text('crashed'):has-text('server-2022')")
+            page.locator("#needs li:has-text('Rollout stopped'):has-text('crashed'):has-text('Server 2022')")
                     .waitFor();
-            assertThat(page.locator("#needs .button").allInnerTexts()).containsExactly("Undo: KB5131077…", "Resume…");
+            page.click("#needs summary");
+            assertThat(page.locator("#needs .button").allInnerTexts()).containsExactly("Resume…", "Undo: KB5131077…");
 
             assertThat(run("fleet", "show", FLEET))
                     .containsOnlyOnce("Remedy")

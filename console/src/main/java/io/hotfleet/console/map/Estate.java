@@ -1,0 +1,82 @@
+package io.hotfleet.console.map;
+
+import io.hotfleet.api.FleetMap;
+import io.hotfleet.api.FleetView;
+import io.hotfleet.api.ProtectionTotals;
+import io.hotfleet.api.RolloutView;
+import io.hotfleet.console.page.Trouble;
+import io.hotfleet.planner.problem.ProblemKind;
+import io.hotfleet.rest.Page;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// One page of the live fleets, summed up for the overview.
+public record Estate(List<FleetMap> fleets, @Nullable String next) {
+
+    public static Estate read(Page<FleetView> page, Maps maps) {
+        return new Estate(
+                page.items().stream()
+                        .filter(FleetView::live)
+                        // a fleet may be deleted between the calls
+                        .flatMap(fleet -> Trouble.unlessMissing(() -> maps.map(fleet.fleet(), true)).stream())
+                        .sorted(Comparator.comparing(FleetMap::simulated))
+                        .toList(),
+                page.next());
+    }
+
+    /// The real fleets, or the simulated ones if there are no others.
+    public List<FleetMap> counted() {
+        return fleets.stream()
+                .filter(map -> map.simulated() == fleets.getFirst().simulated())
+                .toList();
+    }
+
+    public ProtectionTotals totals() {
+        return counted().stream().map(FleetMap::protection).reduce(ProtectionTotals.NONE, ProtectionTotals::plus);
+    }
+
+    /// A simulation never displaces a problem of real servers.
+    public List<Need> needs() {
+        Set<String> counted = counted().stream().map(FleetMap::fleet).collect(Collectors.toSet());
+        return fleets.stream()
+                .flatMap(map -> Need.asNeeds(map.problems(), map.fleet()).stream())
+                .sorted(Comparator.comparing((Need need) -> !counted.contains(need.fleet()))
+                        .thenComparingInt(
+                                need -> ProblemKind.rank(need.problem().kind())))
+                .toList();
+    }
+
+    /// A plan leaves such a rollout as it is, so a decision can bring an earlier night.
+    public boolean awaitsDecision() {
+        return counted().stream()
+                .flatMap(map -> map.rollouts().stream())
+                .anyMatch(rollout -> !rollout.ended() && !rollout.decisions().isEmpty());
+    }
+
+    public boolean complete() {
+        return fleets.stream().allMatch(map -> map.census() != null);
+    }
+
+    /// Where a figure leads: to a page of the only counted fleet, or to the table that splits it up.
+    public String link(String page) {
+        return counted().size() == 1 ? "/fleets/" + fleets.getFirst().fleet() + page : "#fleets";
+    }
+
+    /// Changes when the parts that are not polled should be loaded again.
+    public int revision() {
+        return counted().stream()
+                .map(map -> Arrays.asList(
+                        map.at().truncatedTo(ChronoUnit.HOURS),
+                        map.protection(),
+                        map.paused(),
+                        map.freezes(),
+                        map.rollouts().stream().map(RolloutView::state).toList()))
+                .toList()
+                .hashCode();
+    }
+}

@@ -1,0 +1,21 @@
+package io.hotfleet.console.map;
+
+import io.hotfleet.domain.fleet.FleetProblem;
+import io.hotfleet.planner.wait.WaitCode;
+import io.quarkus.qute.TemplateExtension;
+import java.util.List;
+
+/// One line in a list of problems: an incident, or a problem without one.
+public record Need(String fleet, FleetProblem problem, List<FleetProblem> related) {
+
+    /// In the engine's order. The pages show a fleet's pause once, and not again for each rollout.
+    @TemplateExtension
+    static List<Need> asNeeds(List<FleetProblem> problems, String fleet) {
+        List<FleetProblem> shown = problems.stream()
+                .filter(problem -> !problem.id().equals(WaitCode.FLEET_PAUSED.name()))
+                .toList();
+        return FleetProblem.entries(shown).stream()
+                .map(entry -> new Need(fleet, entry.problem(), entry.related()))
+                .toList();
+    }
+}

@@ -1,0 +1,237 @@
+package io.hotfleet.system.console;
+
+import static io.hotfleet.system.console.SetupSteps.reach;
+import static io.hotfleet.system.console.SetupSteps.step;
+import static io.hotfleet.system.console.Visitor.follow;
+import static io.hotfleet.system.console.Visitor.press;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.microsoft.playwright.Browser.NewContextOptions;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.BoundingBox;
+import io.hotfleet.system.access.Api;
+import io.hotfleet.system.stack.Cli;
+import io.hotfleet.system.stack.SharedStack;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Each main page shows its answer on a laptop's first screen, for an untidy fleet and a large one in a bad month.
+@ExtendWith({SharedStack.class, Visit.class})
+@Tag("slow")
+class AnswersInBrowserTest {
+
+    private static final Path WORKBOOK =
+            Path.of("src/test/resources/live/untidy.xlsx").toAbsolutePath();
+    private static final int WIDTH = 1366;
+    private static final int HEIGHT = 768;
+    private static final int WORDS_MAX = 120;
+
+    /// All words on the first screen, apart from the navigation, tables, tiles and pictures.
+    private static final String WORDS = """
+            () => {
+              const texts = document.createTreeWalker(document.querySelector('main'), NodeFilter.SHOW_TEXT);
+              let words = 0;
+              while (texts.nextNode()) {
+                const { parentElement: parent, data } = texts.currentNode;
+                const shown = parent.checkVisibility() && parent.getBoundingClientRect().top < innerHeight;
+                if (shown && parent.offsetWidth > 1 && !parent.closest('nav, table, .tiles')) {
+                  words += data.split(/\\s+/).filter(word => /\\p{L}{2}/u.test(word)).length;
+                }
+              }
+              return words;
+            }""";
+
+    private final Api api = new Api(SharedStack.url("patch-service"), SharedStack.token(SharedStack.CLI), null);
+    private Page page;
+
+    @BeforeEach
+    void signIn(Visitor visitor) {
+        page = visitor.signedIn("admin", new NewContextOptions().setTimezoneId("Europe/Berlin"));
+    }
+
+    @AfterEach
+    void removeFleets() {
+        page.close();
+        api.get("fleets")
+                .path("items")
+                .forEach(fleet -> AppliedFleet.delete(fleet.path("fleet").asText()));
+    }
+
+    @Test
+    void untidyWorkbookInABadMonth(Visitor visitor) {
+        SetupSteps.upload(page, "untidy", WORKBOOK);
+        checkFirstScreen("[name=answer]", "#next-question");
+        reach(page, "#plain-2022").check();
+        String map = practise(visitor, "untidy");
+        checkPages(map, 39, name -> assertThat(visitor.barriersInBothLanguages(page, name))
+                .isEmpty());
+
+        page.navigate(map);
+        assertThat(page.locator(".groups h4").allInnerTexts()).contains("1 - Prod A", "2 - Prod B");
+        String stopped = page.getAttribute("#needs .actions > a:not(.button)", "href");
+        page.navigate(stopped);
+        assertThat(page.innerText("tr:has-text('NF-APP03')")).contains("2 - Prod B");
+
+        checkThatTheClockWaits(map);
+        follow(page, "Undo: KB");
+        press(page, "Undo: KB");
+        page.locator("h1 .UNDOING").waitFor();
+        // After their soak, the other products await a decision, while the removal only waits for its window.
+        page.navigate(map);
+        page.locator("#current .HELD").first().waitFor();
+        checkThatTheClockWaits(map);
+        assertThat(page.locator("#current .UNDOING").count()).isOne();
+    }
+
+    @Test
+    void estateOfTwoThousandServersInABadMonth(Visitor visitor, @TempDir Path folder) throws IOException {
+        List<String> waves = List.of("Wave 1,3rd Sat 20:00-04:00", "Wave 2,4th Sat 20:00-04:00");
+        List<Integer> versions = List.of(2025, 2019, 2016);
+        String rows = IntStream.range(0, 2_000)
+                .mapToObj(i -> "srv-%d,Windows Server %d Standard,%s\n"
+                        .formatted(i, versions.get(i % 3), i < 30 ? "Test,Wed 20:00-02:00" : waves.get(i % 2)))
+                .collect(Collectors.joining());
+        SetupSteps.upload(
+                page,
+                "estate",
+                Files.writeString(folder.resolve("estate.csv"), "Server,OS,Patch group,Maintenance window\n" + rows));
+
+        checkPages(practise(visitor, "estate"), 2_000, _ -> {});
+    }
+
+    @Test
+    void fleetWithoutAgentsIsUnknownAndItsSimulatedCopyDoesNotCount() {
+        SetupSteps.upload(page, "real", WORKBOOK);
+        reach(page, "#plain-2022").check();
+        preview();
+        step(page, "apply");
+        page.waitForURL("**/fleets/real/setup");
+        checkFirstScreen("#missing li", ".nights");
+        press(page, "Try on simulated servers");
+        page.waitForURL("**/fleets/real-trial");
+        assertThat(api.get("fleets/real-trial/paces").at("/0/days/0/hotpatches").asBoolean())
+                .as("the entitlements have arrived")
+                .isTrue();
+
+        page.navigate("/");
+
+        checkFirstScreen("#next-night a", "#needs li");
+        assertThat(page.innerText("#protected")).contains("39 unknown").doesNotContain("%", "waiting");
+        page.navigate("/fleets/real/report");
+        assertThat(page.innerText("main")).doesNotContain("%");
+        page.setViewportSize(390, HEIGHT);
+        assertThat(page.isVisible(".top nav")).isFalse();
+        press(page, "Menu");
+        assertThat(page.isVisible(".top nav")).isTrue();
+    }
+
+    private void preview() {
+        step(page, "questions");
+        reach(page, "[name=hotpatching][value=yes]").check();
+        step(page, "preview");
+    }
+
+    /// Returns the address of a simulated copy with a stopped rollout and a freeze.
+    private String practise(Visitor visitor, String fleet) {
+        preview();
+        checkFirstScreen(".nights", "#pace", "#create");
+        assertThat(page.innerText(".nights")).as("no merged ring").doesNotContain("+");
+        assertThat(visitor.barriers(page, fleet + "-setup")).isEmpty();
+        page.check("[name=faulty]");
+        step(page, "try");
+        assertThat(page.innerText("#refusal")).isEmpty();
+        String map = page.getAttribute("#copy", "href");
+        page.request().post(map + "/resume");
+        page.navigate(map);
+        page.locator("#needs li:has-text('Rollout stopped') > .danger").waitFor();
+        LocalDate today = LocalDate.ofInstant(clock(map), ZoneId.of("Europe/Berlin"));
+        Cli.Result frozen = SharedStack.CLI.run(
+                "hold", "add", fleet + "-trial", "stocktaking", "--from=" + today, "--until=" + today.plusDays(2));
+        assertThat(frozen.exitCode()).as("%s", frozen).isZero();
+        return map;
+    }
+
+    /// @param further gets the name of each page while it is open
+    private void checkPages(String map, int servers, Consumer<String> further) {
+        page.navigate(map);
+        checkFirstScreen("#needs", ".frozen", "#tonight", ".tile");
+        checkFirstProblem();
+        further.accept("first-map");
+
+        page.navigate("/");
+        checkFirstScreen("#next-night a", "#figures", "#trend svg", "#needs", "#fleets");
+        checkFirstProblem();
+        further.accept("overview");
+        assertThat(page.innerText("#next-night")).contains("A decision can bring it forward");
+        checkTotals(servers);
+
+        page.navigate(map + "/plan");
+        checkFirstScreen("#chart", ".nights tbody tr");
+        further.accept("first-plan");
+
+        page.navigate(map + "/machines");
+        checkFirstScreen("tbody tr:nth-child(5) time");
+        assertThat(page.locator("thead th").allInnerTexts())
+                .containsExactly("Machine ↑", "Operating system", "Patch group", "Status", "Next night");
+        further.accept("first-machines");
+    }
+
+    private void checkTotals(int servers) {
+        int sum = 0;
+        for (Locator total : page.locator("#protected .totals a").all()) {
+            String count = total.locator("b").innerText();
+            assertThat(page.request().get(total.getAttribute("href")).text())
+                    .contains("id=\"total\">" + count + " machine");
+            sum += Integer.parseInt(count.replace(",", ""));
+        }
+        assertThat(sum).isEqualTo(servers);
+    }
+
+    private void checkFirstProblem() {
+        assertThat(page.innerText("#needs li"))
+                .startsWith("Rollout stopped")
+                .contains("Windows Server 2025", "Undo: KB")
+                .doesNotContain("windows-server");
+    }
+
+    private void checkFirstScreen(String... answers) {
+        page.setViewportSize(WIDTH, HEIGHT);
+        page.evaluate("scrollTo(0, 0)");
+        for (String answer : answers) {
+            BoundingBox box = page.locator(answer).first().boundingBox();
+            assertThat(box.y + box.height)
+                    .as("the end of %s on %s", answer, page.url())
+                    .isLessThanOrEqualTo(HEIGHT);
+        }
+        assertThat((Integer) page.evaluate(WORDS))
+                .as("the words on %s", page.url())
+                .isBetween(1, WORDS_MAX);
+    }
+
+    private void checkThatTheClockWaits(String map) {
+        Instant limit = clock(map).plus(Duration.ofHours(1));
+        await().during(Duration.ofSeconds(6)).atMost(Duration.ofSeconds(30)).until(() -> clock(map)
+                .isBefore(limit));
+    }
+
+    private Instant clock(String map) {
+        return Instant.parse(api.get(map.substring(1) + "/clock").path("at").asText());
+    }
+}
