@@ -7,7 +7,8 @@ const options = [...document.querySelectorAll('[data-option]')];
 
 async function show() {
   const address = new URL(link.href);
-  options.forEach(field => address.searchParams.set(field.name, field.type === 'checkbox' ? field.checked : field.value));
+  address.searchParams.delete('option');
+  options.forEach(field => address.searchParams.append('option', `${field.name}=${field.type === 'checkbox' ? field.checked : field.value}`));
   link.href = address;
   place.replaceChildren(link);
   if (options.every(field => field.validity.valid)) {

@@ -1,5 +1,6 @@
 package io.hotfleet.console.preview;
 
+import io.hotfleet.console.page.Address;
 import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.planner.action.PreviewRequest;
@@ -10,10 +11,10 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
-import jakarta.ws.rs.core.UriInfo;
+import jakarta.ws.rs.core.MultivaluedHashMap;
 import java.util.List;
+import org.jboss.resteasy.reactive.RestQuery;
 
 /// The effect of an action on a fleet, a rollout or a machine. `effect.js` puts it on the action's page.
 @Path(
@@ -30,17 +31,29 @@ class EffectResource {
     /// @param withRisks false if the action's page lists them itself
     record EffectPage(String fleet, ChangePreview effect, boolean withRisks) implements TemplateInstance {}
 
+    /// @param option a field of the action's form, such as `soak=1h`
     @GET
     public TemplateInstance show(
-            @PathParam("fleet") String fleet, @PathParam("action") String action, @Context UriInfo address) {
-        ActionForm form = new ActionForm(address.getQueryParameters());
+            @PathParam("fleet") String fleet,
+            @PathParam("action") String action,
+            @RestQuery String rollout,
+            @RestQuery String month,
+            @RestQuery String kb,
+            @RestQuery String fix,
+            @RestQuery String machine,
+            @RestQuery List<String> option) {
+        ActionForm form = new ActionForm(new MultivaluedHashMap<>());
+        form.fields().add("kb", kb);
+        option.stream().map(field -> List.of(field.split("=", 2))).forEach(field -> form.fields()
+                .add(field.getFirst(), field.getLast()));
         PreviewRequest change =
                 switch (action) {
                     case "resume-fleet" -> PreviewRequest.resumeFleet(null);
-                    case "resume-month" -> PreviewRequest.resumeMonth(form.required("month"));
-                    case "remove-machines" -> PreviewRequest.removeMachines(List.of(form.required("machine")));
-                    case "expedite-fix" -> PreviewRequest.expediteFix(form.required("fix"), form.urgency());
-                    default -> PreviewRequest.of(form.action(action), form.required("rollout"));
+                    case "resume-month" -> PreviewRequest.resumeMonth(Address.required("/month", month));
+                    case "remove-machines" ->
+                        PreviewRequest.removeMachines(List.of(Address.required("/machine", machine)));
+                    case "expedite-fix" -> PreviewRequest.expediteFix(Address.required("/fix", fix), form.urgency());
+                    default -> PreviewRequest.of(form.action(action), Address.required("/rollout", rollout));
                 };
         return new EffectPage(fleet, effect(fleet, change), !action.equals("resume-month") && !action.equals("undo"));
     }

@@ -62,7 +62,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A live fleet without a database, in virtual time. It has the operations of patch-service and runs the same engine;
@@ -146,7 +145,7 @@ public final class InMemoryLiveFleet implements FleetTransaction {
 
     public void reportFacts(int machine, Membership.Reported facts) {
         change(
-                Stream.ofNullable(facts.cluster()).toList(),
+                facts.cluster() == null ? List.of() : List.of(facts.cluster()),
                 membership -> membership.report(
                         Objects.requireNonNull(
                                 members.roster().machines.get(member(machine).name())),
