@@ -13,6 +13,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +47,7 @@ class MapResource {
         DemoStory story = DemoStory.isAbout(map)
                 ? DemoStory.of(rollouts.rollouts(fleet).items(), map).orElse(null)
                 : null;
-        Stream<String> tiled = Stream.ofNullable(map.census())
+        Stream<String> tiled = Optional.ofNullable(map.census()).stream()
                 .flatMap(census -> census.rings().stream())
                 .flatMap(ring -> ring.tiles().stream())
                 .map(FleetMap.Tile::machine);

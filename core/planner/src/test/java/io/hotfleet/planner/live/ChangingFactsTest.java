@@ -56,7 +56,7 @@ class ChangingFactsTest extends FleetStory {
         settle();
 
         assertThat(open()).hasSizeLessThan(2);
-        workWithout(Duration.ofHours(12), unused -> {});
+        workWithout(Duration.ofHours(12), _ -> {});
         assertThat(updates()).containsOnly(BASELINE);
     }
 

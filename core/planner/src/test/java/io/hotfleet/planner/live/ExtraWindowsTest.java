@@ -114,7 +114,7 @@ class ExtraWindowsTest extends FleetStory {
         notEligible(byBatch.get(0));
         notEligible(byBatch.get(2));
 
-        workWithout(Duration.ofHours(11), unused -> {});
+        workWithout(Duration.ofHours(11), _ -> {});
 
         assertThat(byBatch).map(name -> node(name).kb()).containsExactly(BASELINE, HOTPATCH, BASELINE, HOTPATCH);
         settle(Duration.ofHours(71));
@@ -133,7 +133,7 @@ class ExtraWindowsTest extends FleetStory {
         window = MaintenanceWindow.parse("sunday 22:00 6 UTC");
         servers("s", 1);
 
-        workWithout(Duration.ofHours(11), unused -> {});
+        workWithout(Duration.ofHours(11), _ -> {});
 
         assertThat(fleet.model().topology().batchOf(number("s-1"))).isOne();
         assertThat(List.of(node("behind-1").kb(), node("s-1").kb())).containsExactly(OLD, HOTPATCH);
