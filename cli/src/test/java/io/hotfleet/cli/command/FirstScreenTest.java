@@ -84,6 +84,7 @@ class FirstScreenTest {
         assertThat(initOnTerminal("--pace=prompt")).anyMatch(line -> line.contains("also updated and restarted"));
     }
 
+    @SuppressWarnings("LockOnNonEnclosingClassLiteral") // Its other commands must not see the property.
     private static List<String> initOnTerminal(String option) {
         synchronized (InProcess.class) {
             System.setProperty("hotfleet.terminal", "true");

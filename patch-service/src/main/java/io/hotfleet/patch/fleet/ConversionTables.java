@@ -26,7 +26,7 @@ record ConversionTables(Transaction sql, FleetRow fleet) {
             on conflict (fleet, unit) do update set rested_from = greatest(u.rested_from, excluded.rested_from)""";
 
     private static final String EMPTIED = """
-            delete from %s where fleet = $1 and unit in (
+            where fleet = $1 and unit in (
                 select unnest($2::int[]) except select unit from machine where fleet = $1)""";
 
     void save(List<Roster.Conversion> conversions) {
@@ -51,6 +51,7 @@ record ConversionTables(Transaction sql, FleetRow fleet) {
         }
         tallies.writeUnderLock(sql);
         Integer[] former = conversions.stream().map(one -> one.before().unit()).toArray(Integer[]::new);
-        List.of("unit", "unit_hold").forEach(table -> sql.write(EMPTIED.formatted(table), number, former));
+        List.of("unit", "unit_hold")
+                .forEach(table -> sql.write("delete from " + table + " " + EMPTIED, number, former));
     }
 }
