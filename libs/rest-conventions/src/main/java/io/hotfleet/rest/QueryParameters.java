@@ -70,7 +70,9 @@ public class QueryParameters {
         FormData form = ((ResteasyReactiveRequestContext) request.getServerRequestContext()).getFormData();
         List<Fault> unknown = new ArrayList<>();
         for (String name : form == null ? List.<String>of() : form) {
-            if (!accepted.contains(name)) {
+            if (name == null) {
+                unknown.add(Fault.at("", "has a part without a name"));
+            } else if (!accepted.contains(name)) {
                 unknown.add(Fault.at(
                         "/" + name,
                         "is not a field of this form; "

@@ -2,6 +2,7 @@ package io.hotfleet.patch.rollout;
 
 import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.rollout.RolloutId;
+import io.hotfleet.postgres.audit.AuditTarget;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ParameterBean;
 import jakarta.validation.constraints.Pattern;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// The parameters that all actions on a rollout share.
 @NullMarked
 @SuppressWarnings("NullAway.Init") // Quarkus REST sets the fields.
-public final class SteeredRollout implements ParameterBean {
+public final class SteeredRollout implements ParameterBean, AuditTarget.PathBean {
 
     @PathParam("fleet")
     public FleetId fleet;
@@ -32,4 +33,14 @@ public final class SteeredRollout implements ParameterBean {
     @Size(max = Remark.NOTE_CHARACTERS_MAX)
     @Pattern(regexp = Remark.NOTE_SYNTAX)
     public @Nullable String reason;
+
+    @Override
+    public String auditedFleet() {
+        return fleet.toString();
+    }
+
+    @Override
+    public String auditedStep() {
+        return rollout.toString();
+    }
 }

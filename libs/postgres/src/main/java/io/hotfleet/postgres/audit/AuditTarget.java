@@ -14,6 +14,13 @@ import java.util.List;
 public record AuditTarget(String kind, String fleet, List<String> keys) {
     private static final String FLEET = "fleet";
 
+    /// A bean of parameters that takes the fleet and the next step from the path.
+    public interface PathBean {
+        String auditedFleet();
+
+        String auditedStep();
+    }
+
     /// The items of a batch, else what the path names beside the fleet.
     static AuditTarget of(String kind, InvocationContext endpoint) {
         String fleet = null;
@@ -27,6 +34,9 @@ public record AuditTarget(String kind, String fleet, List<String> keys) {
                 fleet = argument.toString();
             } else if (step != null) {
                 steps.add(argument.toString());
+            } else if (argument instanceof PathBean path) {
+                fleet = path.auditedFleet();
+                steps.add(path.auditedStep());
             } else if (argument instanceof List<?> batch) {
                 items.addAll(keys(batch));
             }

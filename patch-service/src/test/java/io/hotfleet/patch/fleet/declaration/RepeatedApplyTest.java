@@ -1,7 +1,6 @@
 package io.hotfleet.patch.fleet.declaration;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -99,12 +98,18 @@ class RepeatedApplyTest {
     }
 
     @Test
-    void aServerIsNeverMovedIntoACluster() {
+    void aServerMovesIntoAClusterAndOutOfItWithPrune() {
         apply(PLAIN);
         String moved =
                 PLAIN.replace("nodes: 3", "nodes: [sql-1, sql-2, sql-3, web-2]").replace(", web-2]\n", "]\n");
 
-        assertThatThrownBy(() -> prune(moved)).hasMessageContaining("The cluster of web-2 is none");
+        apply(moved);
+        apply(PLAIN);
+        assertThat(Api.get(path + "/clusters/sql").path("nodes")).hasSize(4);
+
+        prune(PLAIN);
+        assertThat(Api.get(path + "/clusters/sql").path("nodes")).hasSize(3);
+        assertThat(Api.get(path + "/machines").findValuesAsText("machine")).contains("web-2");
     }
 
     @Test

@@ -41,6 +41,7 @@ class NodeCodecTest extends LiveTest {
         DEFERRALS 8 false 2 3 RESTART_PENDING no+RESTART_NOW+100%25
         REPORT_ONLY 7 false -
         OVERDUE 8 false KB2
+        OUTSIDE_CLUSTER 8 false KB2
         RETURNED_WITHOUT 8 false KB2
         OUTAGE 8 false KB2
         EXCUSED_RESTART 8 false KB2
@@ -91,6 +92,7 @@ class NodeCodecTest extends LiveTest {
                     new Mark.Deferrals(ReportMeaning.ReportCode.RESTART_PENDING, "no RESTART_NOW 100%", 2, 8, 3),
                     new Mark.ReportOnly(7),
                     new Event(Kind.OVERDUE, "KB2", 8, false),
+                    new Event(Kind.OUTSIDE_CLUSTER, "KB2", 8, false),
                     new Event(Kind.RETURNED_WITHOUT, "KB2", 8, false),
                     new Event(Kind.OUTAGE, "KB2", 8, false),
                     new Event(Kind.EXCUSED_RESTART, "KB2", 8, false),
