@@ -355,6 +355,9 @@ public final class RolloutCommand {
 
         @Override
         int decide(RolloutChoice.Chosen chosen) {
+            if (!now && (request.needsRequest() || !machines.isEmpty())) {
+                throw Failure.badInput("--machine, --expires, --id and --wait need --now");
+            }
             List<RolloutView> found = RolloutChoice.filter(
                     chosen.ofCumulativeUpdate(chosen.fleet().rollouts().items()),
                     rollout -> product == null || rollout.product().equals(product));
@@ -376,8 +379,6 @@ public final class RolloutCommand {
         private int undoCumulative(FleetApi fleet, RolloutView rollout, String kb) {
             if (now) {
                 request.check(fleet, targets());
-            } else if (request.needsRequest() || !machines.isEmpty()) {
-                throw Failure.badInput("--machine, --expires, --id and --wait need --now");
             }
             JsonNode received = fleet.get(UndoText.path(rollout, kb));
             UndoPreview preview = Responses.read(received, UndoPreview.class);
@@ -455,9 +456,6 @@ public final class RolloutCommand {
                         new MachineRequest.Scope(RequestAction.UNDO, targets(), rollout.id()),
                         reason,
                         yes);
-            }
-            if (request.needsRequest() || !machines.isEmpty()) {
-                throw Failure.badInput("--machine, --expires, --id and --wait need --now");
             }
             return request.isDryRun() ? preview(fleet, rollout) : super.steer(fleet, rollout);
         }

@@ -5,6 +5,7 @@ import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.LiveTransaction;
+import io.hotfleet.patch.fleet.Refusals;
 import io.hotfleet.patch.planner.store.RequestTables;
 import io.hotfleet.planner.action.MachineRequests;
 import io.hotfleet.planner.machine.RequestStep;
@@ -87,7 +88,7 @@ class RequestService {
             MachineRequest request = action.apply(new MachineRequests(in));
             return view(in, request, others(stored, in, request));
         } catch (ActionRefused refused) {
-            throw new ProblemException(RolloutService.type(refused), refused.getMessage());
+            throw new ProblemException(Refusals.type(refused), refused.getMessage());
         }
     }
 

@@ -30,7 +30,6 @@ import io.hotfleet.planner.progress.RolloutCounts;
 import io.hotfleet.planner.progress.Suspicions;
 import io.hotfleet.planner.progress.UnitProgress;
 import io.hotfleet.planner.progress.UnitReader;
-import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutEvent;
@@ -231,10 +230,6 @@ class RolloutService {
             publisher.publish(List.of(RolloutEvent.changed(fleet.value(), moved.now())));
         }
         return new Versioned<>(moved.view(), moved.now().version());
-    }
-
-    static ProblemType type(ActionRefused refused) {
-        return Refusals.type(refused);
     }
 
     private <T> T read(FleetId fleet, Function<Reading, T> work) {

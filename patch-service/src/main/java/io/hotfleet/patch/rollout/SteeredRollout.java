@@ -10,6 +10,7 @@ import jakarta.validation.constraints.Size;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.HttpHeaders;
+import java.util.List;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -35,12 +36,7 @@ public final class SteeredRollout implements ParameterBean, AuditTarget.PathBean
     public @Nullable String reason;
 
     @Override
-    public String auditedFleet() {
-        return fleet.toString();
-    }
-
-    @Override
-    public String auditedStep() {
-        return rollout.toString();
+    public List<String> fleetAndStep() {
+        return List.of(fleet.toString(), rollout.toString());
     }
 }

@@ -16,9 +16,7 @@ public record AuditTarget(String kind, String fleet, List<String> keys) {
 
     /// A bean of parameters that takes the fleet and the next step from the path.
     public interface PathBean {
-        String auditedFleet();
-
-        String auditedStep();
+        List<String> fleetAndStep();
     }
 
     /// The items of a batch, else what the path names beside the fleet.
@@ -35,8 +33,8 @@ public record AuditTarget(String kind, String fleet, List<String> keys) {
             } else if (step != null) {
                 steps.add(argument.toString());
             } else if (argument instanceof PathBean path) {
-                fleet = path.auditedFleet();
-                steps.add(path.auditedStep());
+                fleet = path.fleetAndStep().getFirst();
+                steps.add(path.fleetAndStep().getLast());
             } else if (argument instanceof List<?> batch) {
                 items.addAll(keys(batch));
             }

@@ -138,10 +138,9 @@ record ProposedChange(
             case ADD_MACHINE -> new FleetChange.Edit(copy -> addMachine(copy, caller));
             case RESUME_FLEET -> new FleetChange.ResumeFleet(Boolean.TRUE.equals(trustBackup));
             case RESUME_MONTH -> new FleetChange.ResumeMonth(needed(month, "/month"));
-            case RESUME -> steer(new RolloutAction.Plain(ActionKind.RESUME));
+            case RESUME, CANCEL_EXPEDITE -> steer(new RolloutAction.Plain(ActionKind.valueOf(action.name())));
             case EXPEDITE -> steer(urgency());
             case EXPEDITE_FIX -> new FleetChange.ExpediteFix(needed(fix, "/fix"), urgency());
-            case CANCEL_EXPEDITE -> steer(new RolloutAction.Plain(ActionKind.CANCEL_EXPEDITE));
             case UNDO -> steer(new RolloutAction.Undo(kb, Boolean.TRUE.equals(passFreeze)));
         };
     }
