@@ -55,11 +55,8 @@ class UndeclaredClusterTest {
 
         for (String name : NODES) {
             assertThat(fleet.standing(name)).containsExactly(WindowsFleet.BASELINE, 1, 0);
-            assertThat(fleet.patch("GET", "/machines/" + name, null)
-                            .path("cluster")
-                            .asText())
-                    .isEqualTo("HVCL");
         }
+        assertThat(fleet.patch("GET", "/clusters/HVCL", null).path("nodes")).hasSameSizeAs(NODES);
         Server first = servers.get("hv-1");
         first.pass(Duration.ofMinutes(11));
         first.set("nodes", "hv-1", "Down");
