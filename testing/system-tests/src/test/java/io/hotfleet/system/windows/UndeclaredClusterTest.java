@@ -61,10 +61,10 @@ class UndeclaredClusterTest {
         first.pass(Duration.ofMinutes(11));
         first.set("nodes", "hv-1", "Down");
         first.run().succeeded();
-        assertThat(withProblem("OUTSIDE_CLUSTER")).containsExactly("hv-1");
+        OwnStack.await(() -> withProblem("OUTSIDE_CLUSTER").equals(List.of("hv-1")));
         first.set("nodes", "hv-1", "Up");
         first.run().succeeded();
-        assertThat(withProblem("OUTSIDE_CLUSTER")).isEmpty();
+        OwnStack.await(() -> withProblem("OUTSIDE_CLUSTER").isEmpty());
     }
 
     private List<String> commanded() {
