@@ -84,9 +84,22 @@ class SimulatedMachineTest {
         call(SIMULATOR, "POST", "nodes/web/faults", "{'fault': 'vbs-lost'}");
         call(SIMULATOR, "POST", "nodes/web/restart", null);
         awaitFact("vbs", "configured");
-        eventually(() -> assertThat(
-                        get(PATCH, "inventory/web").at("/machine/compliance").asText())
-                .isEqualTo("MISSING"));
+    }
+
+    /// The fleet stays paused, so that no baseline replaces the hotpatch.
+    @Test
+    void aHotpatchThatIsLostWithVbsIsMissing() throws IOException {
+        apply("servers: [web]");
+        call(PATCH, "PUT", "clock", "{'factor': 600}");
+        call(SIMULATOR, "POST", "nodes/web/updates", "{'kb': 'KB5064010'}");
+        eventually(
+                () -> assertThat(get(PATCH, "machines/web").path("kb").asText()).isEqualTo("KB5064010"));
+
+        call(SIMULATOR, "POST", "nodes/web/faults", "{'fault': 'vbs-lost'}");
+        call(SIMULATOR, "POST", "nodes/web/restart", null);
+
+        eventually(
+                () -> assertThat(get(PATCH, "machines/web").path("kb").asText()).isEqualTo("KB5062553"));
     }
 
     @Test
