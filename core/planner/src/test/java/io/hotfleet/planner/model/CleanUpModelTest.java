@@ -66,16 +66,21 @@ class CleanUpModelTest {
             return false;
         }
         Dice dice = new Dice(~seed);
-        List<CleanUp> steps = Stream.generate(() -> dice.pick(List.of(CleanUp.values())))
+        List<CleanUp> steps = Stream.generate(() -> dice.pick(List.of(CleanUp.UNDO, CleanUp.BLOCK, CleanUp.RETIRE)))
                 .limit(dice.of(1, 1, 3))
                 .toList();
+        assertReachesNoMore(seed, steps, without);
+        assertReachesNoMore(seed, List.of(CleanUp.SKIP), without);
+        return true;
+    }
+
+    private static void assertReachesNoMore(long seed, List<CleanUp> steps, Outcome without) {
         Outcome with = run(seed, steps).orElseThrow();
         Set<String> allowed = new TreeSet<>(without.reached);
         allowed.addAll(without.exposed);
         assertThat(with.reached)
                 .as(() -> "-Dseed=%d, %s%n%s".formatted(seed, steps, String.join("\n", with.world.lines())))
                 .isSubsetOf(allowed);
-        return true;
     }
 
     /// Empty if no crash stops a rollout.
