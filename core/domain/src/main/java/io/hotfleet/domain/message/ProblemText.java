@@ -108,6 +108,9 @@ public enum ProblemText implements MessageCode {
             "The ring {0} has no machine, because moving one into it would change that machine's maintenance window.",
             "Der Ring {0} hat keinen Computer, weil ein Wechsel in diesen Ring das Wartungsfenster des Computers ändern würde."),
     CAUSE_PAUSED("An operator has paused the rollout.", "Ein Operator hat den Rollout angehalten."),
+    CAUSE_PAUSED_AFTER_UNDO(
+            "The month's hotpatch was undone, and its cumulative update may have the same fault.",
+            "Der Hotpatch des Monats wurde zurückgenommen, und das kumulative Update kann denselben Fehler haben."),
     CAUSE_APPROVAL(
             "{0} {0|machine gets|machines get} the update only after an operator has approved the rollout.",
             "{0} Computer {0|erhält|erhalten} das Update erst, wenn ein Operator den Rollout genehmigt hat."),
@@ -232,8 +235,8 @@ public enum ProblemText implements MessageCode {
             "No further machine gets the update until an operator decides.",
             "Kein weiterer Computer erhält das Update, bis ein Operator entscheidet."),
     DO_DECIDE_SUSPECT(
-            "If this rollout's update may have the same fault, leave it held until a fix appears.",
-            "Wenn das Update dieses Rollouts denselben Fehler haben kann, lassen Sie ihn zurückgehalten, bis eine Korrektur erscheint."),
+            "Resume the rollout if its update fixes the fault, or does not have it. Otherwise, leave it held.",
+            "Setzen Sie den Rollout fort, wenn sein Update den Fehler behebt oder ihn nicht hat. Andernfalls lassen Sie ihn zurückgehalten."),
     NO_PILOTS_LEFT(
             "The fleet has no pilot for this product, and none is appointed while the update is suspect.",
             "Die Flotte hat keinen Piloten für dieses Produkt, und solange das Update verdächtig ist, wird keiner bestimmt."),

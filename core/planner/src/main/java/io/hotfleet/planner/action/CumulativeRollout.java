@@ -6,6 +6,7 @@ import io.hotfleet.planner.progress.RolloutCounts;
 import io.hotfleet.planner.progress.UnitReader;
 import io.hotfleet.planner.rollout.RingState;
 import io.hotfleet.planner.rollout.Rollout;
+import io.hotfleet.planner.rollout.RolloutProgress;
 import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.state.LiveContext;
 import java.util.ArrayList;
@@ -49,11 +50,24 @@ public record CumulativeRollout(LiveContext in) {
         // A finding does not say which of the two updates it concerns.
         boolean suspected = month.findings().hold(in.policy()) != null
                 && count.progress().total().done() > 0;
-        Rollout now = wanted && !suspected ? running(reader, paused, count) : paused;
+        boolean untried = hasDoneHarm(month) && !hasPilot(count.progress());
+        Rollout now = wanted && !suspected && !untried ? running(reader, paused, count) : paused;
         in.state().rollouts().write(now);
         in.state().rollouts().keep(now.key().id(), count.progress());
         Wakeups.of(in).rolloutChanged();
         return Optional.of(now);
+    }
+
+    private boolean hasDoneHarm(Rollout month) {
+        return month.harm() != null
+                || month.failedHealthCheck()
+                || month.findings().hold(in.policy()) != null;
+    }
+
+    /// Whether a pilot has the update, or is going to try it.
+    private boolean hasPilot(RolloutProgress progress) {
+        RolloutProgress.Ring pilots = progress.first(in.policy().lastPilotRing() + 1);
+        return pilots.done() + pilots.pending() > 0;
     }
 
     /// The units still show the month's hold, so only the update's own failures and harm are judged.

@@ -158,13 +158,19 @@ record RolloutProblems(LiveView in, Rollout rollout, Supplier<RolloutActions> ac
                 Optional.of(asHarm(Problem.of(
                         ProblemKind.STOPPED, id, because(rollout.state().message()), afterStop())));
             case PAUSED ->
-                Optional.of(
-                        Problem.of(ProblemKind.PAUSED, id, ProblemText.CAUSE_PAUSED.of(), ProblemText.DO_END_PAUSE.of())
-                                .offering(actions.get().decisions()));
+                Optional.of(Problem.of(ProblemKind.PAUSED, id, whyPaused(), ProblemText.DO_END_PAUSE.of())
+                        .offering(actions.get().decisions()));
             case HELD -> held(waiting);
             case UNDOING -> held(waiting).filter(problem -> problem.kind() == ProblemKind.HELD);
             case RUNNING, FINISHED, ABORTED, UNDONE -> Optional.empty();
         };
+    }
+
+    /// The cumulative update of an undone month can begin paused.
+    private Message whyPaused() {
+        boolean begunPaused = rollout.changed() == rollout.started()
+                && rollout.offer(in.plan()).filter(Offer::isApart).isPresent();
+        return (begunPaused ? ProblemText.CAUSE_PAUSED_AFTER_UNDO : ProblemText.CAUSE_PAUSED).of();
     }
 
     private Message afterStop() {

@@ -223,6 +223,37 @@ class UndoTest extends FleetStory {
         assertThat(counts(APART).machines()).isEqualTo(2);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void afterHarmACumulativeUpdateWithoutAPilotWaitsForADecision(boolean byPolicy) {
+        mixedFleet(byPolicy ? UNDO : GATE);
+        steer(FEBRUARY).skip(List.of("old-1"));
+        finish("web-1");
+        crash("web-1");
+        settle();
+        steer(FEBRUARY).undo();
+        settle(SOAK);
+
+        assertThat(work()).containsExactly("web-1 uninstall " + HOTPATCH + " restart");
+        assertThat(status(APART)).isEqualTo("PAUSED");
+
+        steer(APART).resume();
+        settle();
+        settle(SOAK);
+        assertThat(work()).containsExactly("old-2 " + CUMULATIVE + " restart");
+    }
+
+    @Test
+    void withoutHarmACumulativeUpdateNeedsNoPilot() {
+        mixedFleet(GATE);
+        steer(FEBRUARY).skip(List.of("old-1"));
+        steer(FEBRUARY).undo();
+        settle();
+        settle(SOAK);
+
+        assertThat(work()).contains("old-2 " + CUMULATIVE + " restart");
+    }
+
     @Test
     void aCumulativeUpdateWithTheSameFaultIsStopped() {
         mixedFleet(GATE);

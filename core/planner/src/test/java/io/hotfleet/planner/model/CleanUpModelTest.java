@@ -69,8 +69,9 @@ class CleanUpModelTest {
         List<CleanUp> steps = Stream.generate(() -> dice.pick(List.of(CleanUp.UNDO, CleanUp.BLOCK, CleanUp.RETIRE)))
                 .limit(dice.of(1, 1, 3))
                 .toList();
-        assertReachesNoMore(seed, steps, without);
-        assertReachesNoMore(seed, List.of(CleanUp.SKIP), without);
+        Stream.of(steps, List.of(CleanUp.UNDO), List.of(CleanUp.SKIP))
+                .distinct()
+                .forEach(chosen -> assertReachesNoMore(seed, chosen, without));
         return true;
     }
 
