@@ -26,8 +26,10 @@ record ConversionTables(Transaction sql, FleetRow fleet) {
             on conflict (fleet, unit) do update set rested_from = greatest(u.rested_from, excluded.rested_from)""";
 
     private static final String EMPTIED = """
-            where fleet = $1 and unit in (
+            delete from %s where fleet = $1 and unit in (
                 select unnest($2::int[]) except select unit from machine where fleet = $1)""";
+    private static final String DELETE_UNITS = EMPTIED.formatted("unit");
+    private static final String DELETE_HOLDS = EMPTIED.formatted("unit_hold");
 
     void save(List<Roster.Conversion> conversions) {
         int number = fleet.number();
@@ -51,7 +53,7 @@ record ConversionTables(Transaction sql, FleetRow fleet) {
         }
         tallies.writeUnderLock(sql);
         Integer[] former = conversions.stream().map(one -> one.before().unit()).toArray(Integer[]::new);
-        List.of("unit", "unit_hold")
-                .forEach(table -> sql.write("delete from " + table + " " + EMPTIED, number, former));
+        sql.write(DELETE_UNITS, number, former);
+        sql.write(DELETE_HOLDS, number, former);
     }
 }
