@@ -55,7 +55,7 @@ class MessagesAndAgentsTest {
             assertThat(CLI.run("notify", "test", "messaged", "channel").exitCode())
                     .isOne();
             page.navigate("/fleets/messaged");
-            follow(page, "Messages are not being delivered");
+            showProblem(page, "Messages are not being delivered");
             assertThat(page.innerText("main")).contains("Failing since", "returned status 503");
             assertThat(visitor.barriers(page, "messages")).isEmpty();
         }
@@ -74,7 +74,7 @@ class MessagesAndAgentsTest {
         Cli.Result result = CLI.run("agent", "package", "equipped", "-o", written.toString());
         Page page = visitor.signedIn("admin", new NewContextOptions());
         page.navigate("/fleets/equipped");
-        follow(page, "no agent yet");
+        showProblem(page, "no agent yet");
         Path downloaded = page.waitForDownload(
                         () -> page.getByText("Download agent package").click())
                 .path();
@@ -118,5 +118,10 @@ class MessagesAndAgentsTest {
         try (ZipFile zip = new ZipFile(file.toFile())) {
             return zip.stream().map(ZipEntry::getName).toList();
         }
+    }
+
+    private static void showProblem(Page page, String title) {
+        page.click("#needs li:has(summary:has-text('%s')) > .show".formatted(title));
+        page.waitForLoadState();
     }
 }
