@@ -42,7 +42,7 @@ public record Health(FleetPlan plan, RingGate gates, Restraints restraints) {
     /// @param overdue whether the result of the unit's open command is overdue
     public List<Evidence> evidence(RolloutGates.Entry rollout, UnitSnapshot unit, Member member, boolean overdue) {
         Marks marks = unit.node(member.number()).marks();
-        if (marks.isEmpty() || !member.product().equals(rollout.product())) {
+        if (!marks.mayConcernHealth() || !member.product().equals(rollout.product())) {
             return List.of();
         }
         int acceptedUpTo = marks.indexOf(Mark.Ruling.ACCEPTED, rollout.id());
@@ -199,14 +199,14 @@ public record Health(FleetPlan plan, RingGate gates, Restraints restraints) {
 
     private @Nullable Obstacle unhealthyPeer(
             UnitSnapshot unit, Member member, Offer own, String kb, RelatedMachines related) {
-        if (!related.concerns(member.number()) && !unit.hasMarks()) {
+        if (!unit.hasHealthMarks() && !related.anyUnit(unit.unit(), member, UnitSnapshot::hasHealthMarks)) {
             return null;
         }
         for (Map.Entry<UnitSnapshot, Member> peer : Stream.concat(
                         unit.unit().members().stream().map(one -> Map.entry(unit, one)),
                         related.of(unit.unit(), member))
                 .toList()) {
-            if (!peer.getKey().hasMarks()) {
+            if (!peer.getKey().hasHealthMarks()) {
                 continue;
             }
             Member other = peer.getValue();

@@ -23,8 +23,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param installedAt the minute in which it installed its last Windows update; 0 if that is unknown
 /// @param others ignored by [#isEmpty]
+/// @param kinds derived from the entries: one bit for each kind of event and for each ruling among them
 @NullMarked
-public record Marks(long installedAt, List<Mark> entries, OtherLedger others) {
+public record Marks(long installedAt, List<Mark> entries, OtherLedger others, long kinds) {
     public static final Marks NONE = new Marks(0, List.of(), OtherLedger.UNKNOWN);
 
     /// The shortest time for which a machine is watched after an installation.
@@ -41,6 +42,36 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others) {
 
     static final int ENTRIES_MAX = 128;
 
+    /// The events that say nothing about a machine's health.
+    private static final long HARMLESS =
+            bit(Kind.DEFERRED) | bit(Kind.SUPERSEDED) | bit(Kind.SUCCESSOR) | bit(Kind.MISSED_WINDOW);
+
+    public Marks(long installedAt, List<Mark> entries, OtherLedger others) {
+        this(installedAt, entries, others, kindsOf(entries));
+    }
+
+    private static long kindsOf(List<Mark> entries) {
+        long kinds = 0;
+        for (int i = 0; i < entries.size(); i++) {
+            if (entries.get(i) instanceof Event event) {
+                kinds |= bit(event.kind());
+            } else if (entries.get(i) instanceof Mark.Ruled ruled) {
+                kinds |= bit(ruled.ruling());
+            }
+        }
+        return kinds;
+    }
+
+    @SuppressWarnings("EnumOrdinal") // the bits are not stored
+    private static long bit(Kind kind) {
+        return 1L << kind.ordinal();
+    }
+
+    @SuppressWarnings("EnumOrdinal")
+    private static long bit(Ruling ruling) {
+        return Long.MIN_VALUE >>> ruling.ordinal();
+    }
+
     /// The order in which marks are dropped beyond [#ENTRIES_MAX].
     private enum Importance {
         /// No decision depends on it.
@@ -54,6 +85,11 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others) {
 
     public boolean isEmpty() {
         return entries.isEmpty();
+    }
+
+    /// False if no mark is evidence against an update or a ruling, as on a machine whose update was superseded.
+    public boolean mayConcernHealth() {
+        return (kinds & ~HARMLESS) != 0;
     }
 
     public <T extends Mark> @Nullable T first(Class<T> type) {
@@ -84,20 +120,24 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others) {
     }
 
     public boolean has(Kind kind) {
-        return first(kind) != null;
+        return (kinds & bit(kind)) != 0;
     }
 
     public boolean has(Kind kind, @Nullable String kb) {
-        return last(kind, kb) != null;
+        return has(kind) && last(kind, kb) != null;
     }
 
     public boolean has(Ruling ruling, String rollout) {
-        return indexOf(ruling, rollout) >= 0;
+        return has(ruling) && indexOf(ruling, rollout) >= 0;
+    }
+
+    public boolean has(Ruling ruling) {
+        return (kinds & bit(ruling)) != 0;
     }
 
     /// Whether an operator has ruled so in any rollout, and the machine has installed no update since.
     public boolean stillHas(Ruling ruling) {
-        return !isEmpty()
+        return has(ruling)
                 && entries.stream()
                         .anyMatch(mark -> mark instanceof Mark.Ruled ruled
                                 && ruled.ruling() == ruling
@@ -152,10 +192,11 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others) {
 
     /// The updates that the marks of this kind name. This allocates, so frequent callers check [#has(Kind)] first.
     public Stream<String> kbs(Kind kind) {
-        return entries.stream()
-                .flatMap(mark -> mark instanceof Event event && event.kind() == kind
-                        ? Stream.ofNullable(event.kb())
-                        : Stream.empty());
+        return entries.stream().mapMulti((mark, found) -> {
+            if (mark instanceof Event event && event.kind() == kind && event.kb() != null) {
+                found.accept(event.kb());
+            }
+        });
     }
 
     /// The KBs that the machine is offered, and that the catalogue still lacks.
@@ -292,7 +333,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others) {
     }
 
     public Marks with(OtherLedger now) {
-        return now.equals(others) ? this : new Marks(installedAt, entries, now);
+        return now.equals(others) ? this : new Marks(installedAt, entries, now, kinds);
     }
 
     private static Importance importance(Mark mark) {

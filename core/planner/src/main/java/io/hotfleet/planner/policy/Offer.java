@@ -152,6 +152,11 @@ public sealed interface Offer {
             return new OutOfBand(place, row, rollout);
         }
 
+        @Override
+        public boolean has(String kb) {
+            return row.release().kb().equals(kb);
+        }
+
         public boolean keepsTrack() {
             return row.release().track() == Release.TrackEffect.KEEPS;
         }

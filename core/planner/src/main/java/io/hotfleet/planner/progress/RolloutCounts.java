@@ -31,6 +31,7 @@ public final class RolloutCounts {
     private final Map<String, Integer> versions = new HashMap<>();
     private final AlikeUnits alike = new AlikeUnits();
     private final BitSet troubled = new BitSet();
+    private final BitSet heldOrBusy = new BitSet();
     private Basis basis;
     private int generation;
 
@@ -169,6 +170,11 @@ public final class RolloutCounts {
         return troubled.get(unit) || changed.get(unit);
     }
 
+    /// The same without unusual machines.
+    public boolean isHeldOrBusy(int unit) {
+        return heldOrBusy.get(unit) || changed.get(unit);
+    }
+
     /// Of a rollout that has been counted.
     public RolloutCount of(Rollout rollout) {
         return counts.get(rollout.key().id());
@@ -182,16 +188,22 @@ public final class RolloutCounts {
         alike.prepare(reader, rollouts);
         IntPredicate unchanged = alike::isUnchanged;
         RolloutCount[] own = rollouts.stream().map(this::of).toArray(RolloutCount[]::new);
+        Offer[] offers = rollouts.stream()
+                .map(rollout -> rollout.offer(reader.plan()).orElse(null))
+                .toArray(Offer[]::new);
         for (UnitReader.Facts unit : read) {
             RolloutProgress.Ring[] known = alike.of(reader, unit, own.length);
             UnitState state = unit.snapshot().state();
             troubled.set(state.unit(), known == null || state.open() != null);
+            heldOrBusy.set(state.unit(), unit.held() != null || state.open() != null);
             for (int i = 0; i < own.length; i++) {
                 Rollout rollout = rollouts.get(i);
                 if (unit.snapshot().unit().hasProduct(rollout.key().product())) {
-                    Offer offer = rollout.offer(reader.plan()).orElse(null);
+
                     RolloutProgress.Ring tally = own[i].put(
-                            new UnitProgress(reader, unit, rollout, offer), known == null ? null : known[i], unchanged);
+                            new UnitProgress(reader, unit, rollout, offers[i]),
+                            known == null ? null : known[i],
+                            unchanged);
                     if (known != null) {
                         known[i] = tally;
                     }

@@ -190,9 +190,17 @@ public final class TraitCount {
         if (evidence.isEmpty() && unit.isSpared(member)) {
             return new Entry(List.of(), Part.OTHER, Minutes.NEVER, false);
         }
-        List<String> own = situation == null
+        // Marks decide the traits only through evidence, or in a month that has two rollouts.
+        Situation unmarked = situation == null
+                        && evidence.isEmpty()
+                        && reader.plan().blocks().isEmpty()
+                        && unit.covers(member)
+                ? Situation.of(
+                        node.with(Marks.NONE), member, reader.in().model().entitlements(), reader.minute())
+                : situation;
+        List<String> own = unmarked == null
                 ? traits(unit, member, node, evidence)
-                : bySituation.computeIfAbsent(situation, absent -> traits(unit, member, node, evidence));
+                : bySituation.computeIfAbsent(unmarked, absent -> traits(unit, member, node, evidence));
         Blame blame = new Blame(unit, member);
         // A machine that waits in an order cannot stand in, because its firsts would wait for it in turn.
         boolean standsIn = blame.isAhead()

@@ -373,7 +373,7 @@ public record UnitProgress(
 
     /// Why the machine is unhealthy in this rollout, including what an operator has accepted.
     public List<Evidence> evidence(Member member) {
-        if (marks(member).isEmpty()) {
+        if (!marks(member).mayConcernHealth()) {
             return List.of();
         }
         Command open = facts.snapshot().state().open();
@@ -437,7 +437,16 @@ public record UnitProgress(
     }
 
     private boolean hasMarkOfOffer(Member member, Mark.Kind kind) {
-        return marks(member).has(kind) && marks(member).kbs(kind).anyMatch(this::isOffered);
+        Marks marks = marks(member);
+        if (offer != null && marks.has(kind)) {
+            for (Offer.Dated row : offer.rows()) {
+                if (marks.has(kind, row.release().kb())
+                        && isOffered(row.release().kb())) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private Marks marks(Member member) {

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -115,6 +116,16 @@ public final class RelatedMachines {
                     UnitSnapshot other = units.unit(link.unit());
                     return Map.entry(other, other.unit().member(link.machine()));
                 });
+    }
+
+    /// Whether the unit of one of those machines passes a test.
+    public boolean anyUnit(Unit unit, Member member, Predicate<UnitSnapshot> test) {
+        for (Link link : concerns(member.number()) ? links(unit, member) : List.<Link>of()) {
+            if (link.needed() && test.test(units.unit(link.unit()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// A related machine that has permission to restart.

@@ -59,7 +59,7 @@ final class OtherTrials {
     /// Notes the units whose shares may depend on what the round has decided. [#issued] has counted new commands.
     void decided(LiveView in, WorkingSet units) {
         for (UnitSnapshot unit : units.snapshots()) {
-            if (unit.hasMarks()
+            if (unit.hasHealthMarks()
                     || in.policy().otherUpdates() == Policy.OtherUpdates.INSTALL
                     || trying.get(unit.unit().number())) {
                 changed.set(unit.unit().number());
@@ -125,7 +125,7 @@ final class OtherTrials {
         long stamp = 1;
         for (int i = 0; i < unit.nodes().size(); i++) {
             Node node = unit.nodes().get(i);
-            if (!node.marks().isEmpty() || reader.mayCountOthers(node) || isTrying(unit)) {
+            if (node.marks().mayConcernHealth() || reader.mayCountOthers(node) || isTrying(unit)) {
                 return 0;
             }
             OtherLedger ledger = node.marks().others();
@@ -191,7 +191,7 @@ final class OtherTrials {
         for (Member member : unit.members()) {
             Marks marks = facts.snapshot().node(member.number()).marks();
             for (OtherLedger.Entry update : marks.others().entries()) {
-                if (marks.isEmpty()
+                if (!marks.mayConcernHealth()
                         && !moved.get(unit.number())
                         && kept < counted.size()
                         && staysHealthy(counted.get(kept), member, update)) {
@@ -277,7 +277,7 @@ final class OtherTrials {
     private static Optional<String> harmedIn(
             UnitReader reader, UnitReader.Facts facts, Member member, OtherLedger.Installed update) {
         Node node = facts.snapshot().node(member.number());
-        if (node.marks().isEmpty()) {
+        if (!node.marks().mayConcernHealth()) {
             return Optional.empty();
         }
         Health health = new Health(reader.plan(), reader.gates(), facts.restraints());

@@ -8,8 +8,8 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
-/// Wakes the units that a change of one rollout can affect: those of its product, and the
-/// troubled ones of any product. Related units follow, because they are decided together.
+/// Wakes the units that a change of one rollout can affect: those of its product, and those of any product that are
+/// held or have a command. Related units follow, because they are decided together.
 @NullMarked
 record ProductUnits(LiveContext in, RolloutCounts counts, Rollout rollout) {
     void wakeAll() {
@@ -24,8 +24,9 @@ record ProductUnits(LiveContext in, RolloutCounts counts, Rollout rollout) {
         int[] units = IntStream.rangeClosed(1, topology.lastUnit())
                 .filter(unit -> topology.hasUnit(unit)
                         && scope.test(unit)
-                        && (counts.isTroubled(unit)
-                                || (untroubled.test(unit) && topology.unit(unit).hasProduct(product))))
+                        && (counts.isHeldOrBusy(unit)
+                                || ((untroubled.test(unit) || counts.isTroubled(unit))
+                                        && topology.unit(unit).hasProduct(product))))
                 .toArray();
         in.state().restraints().wakeUnits(units, in.minute());
     }

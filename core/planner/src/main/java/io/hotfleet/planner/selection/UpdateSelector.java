@@ -223,7 +223,8 @@ public record UpdateSelector(
 
     /// A superseded machine goes before its ring in the end, or late rings would never be patched.
     private boolean overtakes(Offer offer, Query query) {
-        return query.node().marks().hasIn(Mark.Kind.SUCCESSOR, offer)
+        return ringGate.hasRollouts()
+                && query.node().marks().hasIn(Mark.Kind.SUCCESSOR, offer)
                 && ringGate.overtakesFrom(offer, query.member().number()) <= query.minute();
     }
 
@@ -231,8 +232,9 @@ public record UpdateSelector(
     public long nextOvertaking(Node node, Member member, int ring, long minute) {
         return !node.marks().has(Mark.Kind.SUCCESSOR)
                 ? Minutes.NEVER
-                : plan.offers(member.product()).stream()
-                        .filter(offer -> node.marks().hasIn(Mark.Kind.SUCCESSOR, offer))
+                : node.marks()
+                        .kbs(Mark.Kind.SUCCESSOR)
+                        .flatMap(kb -> plan.offerOf(member.product(), kb).stream())
                         .filter(offer -> ringGate.opens(offer, ring, member) > minute)
                         .mapToLong(offer -> ringGate.overtakesFrom(offer, node.machine()))
                         .filter(from -> from > minute)
@@ -243,7 +245,7 @@ public record UpdateSelector(
     private boolean isWanted(Offer offer, Query query) {
         Marks marks = query.node().marks();
         return considered.test(offer)
-                && (marks.isEmpty() || !marks.has(Mark.Ruling.SKIPPED, ringGate.skippedAs(offer)));
+                && (!marks.has(Mark.Ruling.SKIPPED) || !marks.has(Mark.Ruling.SKIPPED, ringGate.skippedAs(offer)));
     }
 
     /// A removal leaves a machine on its baseline, without the earlier hotpatches of the quarter. If those appeared

@@ -34,8 +34,8 @@ public record Unit(int number, String name, boolean cluster, MaintenanceWindow w
     }
 
     public boolean hasProduct(String product) {
-        for (Member member : members) {
-            if (member.product().equals(product)) {
+        for (int i = 0; i < members.size(); i++) {
+            if (members.get(i).product().equals(product)) {
                 return true;
             }
         }

@@ -33,6 +33,15 @@ public record UnitSnapshot(Unit unit, UnitState state, List<Node> nodes, Cluster
         return false;
     }
 
+    public boolean hasHealthMarks() {
+        for (int i = 0; i < nodes.size(); i++) {
+            if (nodes.get(i).marks().mayConcernHealth()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     public Node node(int machine) {
         return nodes.get(indexOf(machine));
     }
