@@ -2,11 +2,17 @@ package io.hotfleet.postgres;
 
 import io.hotfleet.rest.Turns;
 import io.quarkus.logging.Log;
+import io.quarkus.runtime.ShutdownEvent;
 import io.smallrye.mutiny.Uni;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.SqlConnection;
+import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Reception;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.hibernate.reactive.mutiny.Mutiny;
@@ -40,6 +46,11 @@ public class Database {
     private static final String BUSY =
             "The limit of %d concurrent database transactions has been reached; try again.".formatted(TRANSACTIONS_MAX);
 
+    private static final long SHUTDOWN_SECONDS_MAX = 2;
+
+    /// Each transaction holds the read lock.
+    private final ReentrantReadWriteLock running = new ReentrantReadWriteLock();
+
     private final Pool pool;
     private final DiskSpace space;
     private final Turns atOnce = new Turns(AT_ONCE_MAX, BUSY);
@@ -48,6 +59,14 @@ public class Database {
     Database(Pool pool, DiskSpace space) {
         this.space = space;
         this.pool = pool;
+    }
+
+    /// Background tasks have been told to stop by now. Their last transactions end before the pool is closed.
+    void finish(@Observes(notifyObserver = Reception.IF_EXISTS) @Priority(Integer.MAX_VALUE) ShutdownEvent event)
+            throws InterruptedException {
+        if (running.writeLock().tryLock(SHUTDOWN_SECONDS_MAX, TimeUnit.SECONDS)) {
+            running.writeLock().unlock();
+        }
     }
 
     /// Returns after the commit; any exception rolls back. What a deadlock ends is done again: the work has to change
@@ -105,6 +124,7 @@ public class Database {
 
     private <T> T repeated(Supplier<T> transaction) {
         for (int attempt = 1; ; attempt++) {
+            running.readLock().lock();
             try {
                 return transaction.get();
             } catch (RuntimeException e) {
@@ -113,6 +133,8 @@ public class Database {
                     throw e;
                 }
                 Log.debug("The transaction was aborted by a deadlock and will be retried", e);
+            } finally {
+                running.readLock().unlock();
             }
         }
     }
