@@ -86,6 +86,14 @@ public final class ApplyText {
                             counted(result.withoutWindow(), "machine"),
                             result.dryRun() ? "; applying this requires --any-time" : ""));
         }
+        lines.add("");
+        List<NextUpdate> shown = IntStream.range(0, result.next().size())
+                .filter(index -> result.next().size() <= NEXT_MAX
+                        || index < NEXT_SHOWN
+                        || isAlwaysShown(result.next().get(index), result))
+                .mapToObj(result.next()::get)
+                .toList();
+        lines.addAll(next(result, shown));
         if (!result.rings().isEmpty()) {
             lines.add("\nRings:");
             result.rings().forEach(ring -> lines.add("  " + ring(ring)));
@@ -99,14 +107,7 @@ public final class ApplyText {
                                     + " witness host):");
             digest.lines().forEach(warning -> lines.add("  " + warning));
         }
-        lines.add("");
-        List<NextUpdate> shown = IntStream.range(0, result.next().size())
-                .filter(index -> result.next().size() <= NEXT_MAX
-                        || index < NEXT_SHOWN
-                        || isAlwaysShown(result.next().get(index), result))
-                .mapToObj(result.next()::get)
-                .toList();
-        lines.addAll(next(result, shown));
+
         lines.add("");
         lines.add(state(result));
         if (!digest.complete() || shown.size() < result.next().size()) {
