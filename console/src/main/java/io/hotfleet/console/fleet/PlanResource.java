@@ -25,8 +25,10 @@ import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
@@ -135,7 +137,13 @@ class PlanResource {
                         .toList());
     }
 
-    record NextNights(boolean paused, Collection<List<UpdatePlan.Entry>> machines, List<FleetProblem> problems)
+    /// @param held by machine, the code of what keeps an update from it that is already released
+    record NextNights(
+            String fleet,
+            boolean paused,
+            Collection<List<UpdatePlan.Entry>> machines,
+            Map<String, String> held,
+            List<FleetProblem> problems)
             implements TemplateInstance {}
 
     /// A part of the machine list.
@@ -144,13 +152,26 @@ class PlanResource {
     public TemplateInstance nights(@PathParam("fleet") String fleet) {
         UpdatePlan plan = throughComingRelease(fleet);
         if (plan == null) {
-            return new NextNights(false, List.of(), List.of());
+            return new NextNights(fleet, false, List.of(), Map.of(), List.of());
         }
+        // The coming release gives a held machine a night, so only the plan without it shows the hold.
+        UpdatePlan released = plan.problems().isEmpty()
+                ? plan
+                : service.plan(fleet, plan.month().minusMonths(1).toString());
+        Map<String, String> held = new HashMap<>();
+        for (UpdatePlan.Entry entry : released.machines()) {
+            if (entry.held() != null) {
+                held.putIfAbsent(entry.name(), entry.held());
+            }
+        }
+        released.timed().forEach(entry -> held.remove(entry.name()));
         return new NextNights(
+                fleet,
                 plan.paused(),
                 plan.machines().stream()
                         .collect(Collectors.groupingBy(UpdatePlan.Entry::name))
                         .values(),
+                held,
                 plan.problems());
     }
 

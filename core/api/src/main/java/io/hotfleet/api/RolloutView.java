@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// @param accepted those of `unhealthy` that an operator has accepted
 /// @param findings the number of open health findings
 /// @param heldByFindings whether they keep the update from further machines
+/// @param suspected whether a related update has done harm, so that this one stays with its pilots
 /// @param suspects the KBs with which machines are failing or unhealthy, or that have open findings
 /// @param actions what the caller can do now
 /// @param released in the response to an action, the other rollouts whose suspicion it has ended
@@ -67,7 +68,8 @@ public record RolloutView(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FreezeStatus freeze,
         List<String> suspects,
         List<OfferedAction> actions,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> released) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> released,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean suspected) {
     public RolloutView {
         suspects = suspects == null ? List.of() : suspects;
         actions = actions == null ? List.of() : actions;

@@ -14,12 +14,16 @@ import io.hotfleet.patch.plan.LivePlans;
 import io.hotfleet.patch.planner.store.PauseTables;
 import io.hotfleet.planner.ahead.PlanScope;
 import io.hotfleet.planner.policy.FleetPlan;
+import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.rest.FleetId;
 import jakarta.inject.Singleton;
 import java.time.Month;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -29,10 +33,13 @@ record Outlooks(LiveFleets fleets, LivePlans plans) {
 
     /// Outcome 0 is INSTALLED and 1 is RESTARTED. The array has the first minute of each month.
     private static final String SAVED = """
-            select count(*) from (
-                select from history where fleet = $1 and at >= ($2::int[])[1] and outcome in (0, 1)
+            select machine, count(*) from (
+                select machine from history where fleet = $1 and at >= ($2::int[])[1] and outcome in (0, 1)
                 group by machine, width_bucket(at, $2::int[])
-                having bool_and(outcome = 0 and removed is null) and bool_or(kb = any($3))) months""";
+                having bool_and(outcome = 0 and removed is null) and bool_or(kb = any($3))) months
+            group by machine order by 2 desc, 1""";
+
+    private record Saving(int machine, int restarts) {}
 
     FleetOutlook of(FleetId fleet) {
         YearMonth month = fleets.read(fleet, in -> PatchTuesday.nextMonth(Minutes.instant(in.minute())));
@@ -43,19 +50,33 @@ record Outlooks(LiveFleets fleets, LivePlans plans) {
             FleetPlan settings = in.fleets().plan(in.sql(), in.row());
             TableFindings tables =
                     TableFindings.of(settings.definition().policy().tables());
-            List<PatchNight> nights = plan.map(found -> PatchNight.of(found.withPatchGroups(tables)))
-                    .orElse(List.of());
+            Optional<UpdatePlan> grouped = plan.map(found -> found.withPatchGroups(tables));
+            List<Saving> savings = savings(in, settings);
             boolean paused = new PauseTables(in.sql(), in.fleet()).find().isPresent();
             return new FleetOutlook(
                     plan.isPresent(),
                     paused,
-                    nights.isEmpty() ? null : nights.getFirst(),
+                    grouped.flatMap(found -> PatchNight.of(found).stream().findFirst())
+                            .orElse(null),
+                    grouped.flatMap(found ->
+                                    PatchNight.ofRestarts(found).stream().findFirst())
+                            .orElse(null),
                     month,
-                    restartsSaved(in, settings));
+                    savings.stream().mapToLong(Saving::restarts).sum(),
+                    byName(savings, in.known().topology()));
         });
     }
 
-    private static long restartsSaved(LiveTransaction in, FleetPlan plan) {
+    private static Map<String, Integer> byName(List<Saving> savings, Topology topology) {
+        Map<String, Integer> byName = new LinkedHashMap<>();
+        savings.stream()
+                .filter(one -> topology.unitNumberOf(one.machine()) != 0)
+                .limit(MapService.PLANNED_MACHINES_MAX)
+                .forEach(one -> byName.put(topology.machine(one.machine()).name(), one.restarts()));
+        return byName;
+    }
+
+    private static List<Saving> savings(LiveTransaction in, FleetPlan plan) {
         int year = Minutes.instant(in.minute()).atZone(ZoneOffset.UTC).getYear();
         Integer[] months = Stream.of(Month.values())
                 .map(month -> (int) Minutes.of(new PatchMonth(YearMonth.of(year, month)).start()))
@@ -64,8 +85,14 @@ record Outlooks(LiveFleets fleets, LivePlans plans) {
                 .filter(Release::patchesInMemory)
                 .map(Release::kb)
                 .toArray(String[]::new);
-        return in.sql()
-                .first(SAVED, row -> row.getLong(0), in.fleet(), months, hotpatches)
-                .orElseThrow();
+        List<Saving> savings = new ArrayList<>();
+        in.sql()
+                .read(
+                        SAVED,
+                        row -> savings.add(new Saving(row.getInteger(0), row.getInteger(1))),
+                        in.fleet(),
+                        months,
+                        hotpatches);
+        return savings;
     }
 }

@@ -38,16 +38,16 @@ public record Concerns(Map<String, List<Concern>> byMachine, List<String> unknow
             cross join lateral (select unit, product, name from machine where fleet = $1 and machine = n.machine offset 0) m
             where n.fleet = $1 and n.marks is not null and ($2::text is null or m.name = $2)""";
 
-    /// In the rollouts that are active, or have changed in the last five weeks.
+    /// In the rollouts that are active, or have changed in the last five weeks. Recovered machines are left out.
     ///
     /// @param machine the only one that matters; null for all
     public static Concerns recent(LiveTransaction in, @Nullable String machine) {
-        return read(in, machine, rollout -> MachineConcern.isRecent(rollout, in.minute()));
+        return read(in, machine, rollout -> MachineConcern.isRecent(rollout, in.minute()), /* withRecovered= */ false);
     }
 
     static Page<Concern> page(LiveTransaction in, RolloutId id, PageRequest request) {
         NaturalPage<Concern> found = new NaturalPage<>(request, false);
-        read(in, null, rollout -> rollout.key().id().equals(id))
+        read(in, null, rollout -> rollout.key().id().equals(id), /* withRecovered= */ true)
                 .all()
                 .forEach(concern -> found.add("", concern.machine(), concern));
         return found.page();
@@ -61,7 +61,8 @@ public record Concerns(Map<String, List<Concern>> byMachine, List<String> unknow
         return byMachine.values().stream().flatMap(List::stream);
     }
 
-    private static Concerns read(LiveTransaction in, @Nullable String machine, Predicate<Rollout> wanted) {
+    private static Concerns read(
+            LiveTransaction in, @Nullable String machine, Predicate<Rollout> wanted, boolean withRecovered) {
         Catalogue catalogue = in.fleets().plan(in.sql(), in.row()).catalogue();
         Set<Integer> units = new TreeSet<>();
         Set<String> unknown = new TreeSet<>();
@@ -78,11 +79,12 @@ public record Concerns(Map<String, List<Concern>> byMachine, List<String> unknow
                         in.fleet(),
                         machine);
         return new Concerns(
-                units.isEmpty() ? Map.of() : judge(in, units, wanted),
+                units.isEmpty() ? Map.of() : judge(in, units, wanted, withRecovered),
                 unknown.stream().limit(OFFERS_MAX).toList());
     }
 
-    private static Map<String, List<Concern>> judge(LiveTransaction in, Set<Integer> units, Predicate<Rollout> wanted) {
+    private static Map<String, List<Concern>> judge(
+            LiveTransaction in, Set<Integer> units, Predicate<Rollout> wanted, boolean withRecovered) {
         LiveContext context = PostgresLiveState.context(in, in.known());
         List<Rollout> rollouts = context.state().rollouts().all().get();
         UnitReader reader = new UnitReader(context, context.gates(rollouts));
@@ -90,7 +92,8 @@ public record Concerns(Map<String, List<Concern>> byMachine, List<String> unknow
         return units.stream()
                 .gather(Gatherers.windowFixed(UNITS_AT_ONCE))
                 .flatMap(some -> reader.read(some.stream().mapToInt(Integer::intValue)).stream())
-                .flatMap(unit -> MachineConcern.in(reader, unit, chosen))
+                .flatMap(unit -> MachineConcern.in(reader, unit, chosen)
+                        .filter(concern -> withRecovered || !concern.isOver(reader.plan(), unit.snapshot())))
                 .map(Concern::of)
                 .collect(Collectors.groupingBy(Concern::machine));
     }

@@ -96,7 +96,8 @@ public final class RolloutViews {
                 FreezeStatus.of(rollout, plan, minute).orElse(null),
                 counted.suspects(),
                 audience.offered(counted.available()),
-                released);
+                released,
+                active && rollout.clearance().suspicion() != null);
     }
 
     /// Empty if its releases are no longer offered.

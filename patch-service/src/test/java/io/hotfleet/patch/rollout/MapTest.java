@@ -43,8 +43,12 @@ class MapTest extends OwnCatalogueTest {
         assertThat(tiles()).containsExactly("DONE", "WAITING", "WAITING");
         assertThat(map().at("/protection/machines")).isEqualTo(Api.tree("{\"PROTECTED\": 1, \"WAITING\": 2}"));
         assertThat(outlook().get("restartsSaved").asInt()).isOne();
+        assertThat(outlook().get("restartsSavedByMachine")).isEqualTo(Api.tree("{\"a\": 1}"));
         fleet.report("a", Map.of("outcome", "RESTARTED", "cause", "STOP_ERROR"));
         assertThat(tiles()).containsExactly("UNHEALTHY", "WAITING", "WAITING");
+
+        assertThat(Api.get(fleet.path("/inventory?unhealthy=true")).get("items"))
+                .hasSize(1);
 
         fleet.steer(FEBRUARY, "undo");
         settle(MINUTES);
@@ -52,6 +56,9 @@ class MapTest extends OwnCatalogueTest {
         assertThat(tiles()).containsExactly("RESTARTING", "NOT_UPDATED", "NOT_UPDATED");
         fleet.commands().forEach(fleet::done);
         fleet.delete("/slots/a");
+        assertThat(Api.get(fleet.path("/inventory?unhealthy=true")).get("items"))
+                .as("it has recovered")
+                .isEmpty();
         assertThat(tiles()).containsOnly("NOT_UPDATED");
         assertThat(outlook().get("restartsSaved").asInt())
                 .as("the hotpatch has cost restarts")
@@ -104,6 +111,7 @@ class MapTest extends OwnCatalogueTest {
         assertThat(tonight.at("/earliest/0/name").asText()).isEqualTo("c");
         assertThat(outlook().at("/nextNight/machines").asInt()).isEqualTo(3);
         assertThat(outlook().at("/nextNight/restarting").asInt()).isOne();
+        assertThat(outlook().at("/nextRestart/names")).isEqualTo(Api.tree("[\"c\"]"));
 
         Api.call("POST", fleet.path("/pause"), null).ok();
         assertThat(map().at("/tonight/restarting").asInt(-1)).isZero();

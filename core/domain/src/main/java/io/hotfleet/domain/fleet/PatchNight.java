@@ -29,9 +29,17 @@ public record PatchNight(
 
     /// The earliest first.
     public static List<PatchNight> of(UpdatePlan plan) {
-        Map<LocalDate, List<Entry>> nights = plan.timed().stream()
-                .collect(Collectors.groupingBy(
-                        entry -> Objects.requireNonNull(entry.night()), TreeMap::new, Collectors.toList()));
+        return of(plan, plan.timed().stream());
+    }
+
+    /// The same with only the machines that restart.
+    public static List<PatchNight> ofRestarts(UpdatePlan plan) {
+        return of(plan, plan.timed().stream().filter(Entry::restart));
+    }
+
+    private static List<PatchNight> of(UpdatePlan plan, Stream<Entry> timed) {
+        Map<LocalDate, List<Entry>> nights = timed.collect(Collectors.groupingBy(
+                entry -> Objects.requireNonNull(entry.night()), TreeMap::new, Collectors.toList()));
         return nights.entrySet().stream()
                 .map(night -> of(plan, night.getKey(), night.getValue()))
                 .toList();

@@ -9,6 +9,7 @@ import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
+import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.Evidence;
 import java.time.Duration;
 import java.util.Comparator;
@@ -53,6 +54,13 @@ public record MachineConcern(
     /// Whether the update that harmed a machine was undone, and the machine is running without it.
     public static boolean hasRecovered(FleetPlan plan, Member member, Node node, @Nullable String kb) {
         return kb != null && plan.removes(member.product(), kb) && node.online() && !kb.equals(node.kb());
+    }
+
+    /// Whether the concern is history, because its machine [#hasRecovered].
+    public boolean isOver(FleetPlan plan, UnitSnapshot unit) {
+        return unit.unit().members().stream()
+                .anyMatch(member ->
+                        member.name().equals(machine) && hasRecovered(plan, member, unit.node(member.number()), kb));
     }
 
     /// At most one for each machine of the unit in each rollout.

@@ -180,6 +180,9 @@ class AnswersInBrowserTest {
         checkFirstProblem();
         further.accept("overview");
         assertThat(page.innerText("#next-night")).contains("A decision can bring it forward");
+        assertThat(page.innerText("#next-restart")).startsWith("Next restart");
+        assertThat(page.request().get(page.getAttribute("#saved a", "href")).text())
+                .contains("Restarts saved this year: " + page.innerText("#saved a"));
         checkTotals(servers);
 
         page.navigate(map + "/plan");
@@ -190,6 +193,7 @@ class AnswersInBrowserTest {
         checkFirstScreen("tbody tr:nth-child(5) time");
         assertThat(page.locator("thead th").allInnerTexts())
                 .containsExactly("Machine ↑", "Operating system", "Patch group", "Status", "Next night");
+        assertThat(page.locator("td[data-slot] .HELD").count()).isPositive();
         further.accept("first-machines");
     }
 
@@ -209,6 +213,7 @@ class AnswersInBrowserTest {
                 .startsWith("Rollout stopped")
                 .contains("Windows Server 2025", "Undo: KB")
                 .doesNotContain("windows-server");
+        assertThat(page.innerText("#needs .who")).containsPattern("NF-|srv-");
     }
 
     private void checkFirstScreen(String... answers) {
