@@ -23,6 +23,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -91,6 +93,24 @@ class DatabasePoolTest {
                 .atMost(Duration.ofMinutes(1))
                 .ignoreExceptionsMatching(DatabaseFault::isUnreachable)
                 .until(() -> backend() != first);
+    }
+
+    @Test
+    void shutdownWaitsForARunningTransaction() throws Exception {
+        Database database = new Database(pool, null);
+        Thread stopping = Thread.currentThread();
+        CountDownLatch begun = new CountDownLatch(1);
+        AtomicBoolean ended = new AtomicBoolean();
+        Thread.startVirtualThread(() -> database.inTransaction(_ -> {
+            begun.countDown();
+            Awaitility.await().pollInSameThread().until(() -> stopping.getState() == Thread.State.TIMED_WAITING);
+            return ended.getAndSet(true);
+        }));
+        begun.await();
+
+        database.finish(new ShutdownEvent());
+
+        assertThat(ended).isTrue();
     }
 
     @Test
