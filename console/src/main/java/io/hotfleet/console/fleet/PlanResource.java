@@ -59,10 +59,12 @@ class PlanResource {
         this.service = service;
     }
 
+    /// @param requested the plan before it was extended to the coming release, which gives held machines a night
     /// @param next the position of the next page's first row
     record Schedule(
             String fleet,
             UpdatePlan plan,
+            UpdatePlan requested,
             YearMonth nextMonth,
             List<PatchNight> nights,
             String night,
@@ -78,12 +80,12 @@ class PlanResource {
             @RestQuery @DefaultValue("") String search,
             @RestQuery @DefaultValue("") String night,
             @RestQuery int after) {
-        UpdatePlan plan = service.plan(fleet, month).received();
-        if (month == null && plan.timed().isEmpty() && plan.totals().machines() <= UNASKED_MACHINES_MAX) {
-            // Every machine is held, so the next nights are those of the coming release.
-            plan = service.plan(fleet, PatchTuesday.nextMonth(plan.from()).toString())
-                    .received();
-        }
+        UpdatePlan requested = service.plan(fleet, month).received();
+        YearMonth coming = PatchTuesday.nextMonth(requested.from());
+        boolean extend = month == null
+                && requested.totals().machines() <= UNASKED_MACHINES_MAX
+                && hasNoNightBefore(requested, coming);
+        UpdatePlan plan = extend ? service.plan(fleet, coming.toString()).received() : requested;
         String wanted = search.strip().toLowerCase(Locale.ROOT);
         // Held machines need attention, so they come first.
         List<UpdatePlan.Entry> rows = plan.machines().stream()
@@ -97,12 +99,20 @@ class PlanResource {
         return new Schedule(
                 fleet,
                 plan,
+                requested,
                 plan.month().plusMonths(1),
                 PatchNight.of(plan),
                 night,
                 search,
                 rows.subList(from, to),
                 to < rows.size() ? String.valueOf(to) : null);
+    }
+
+    /// If so, its nights would lack the restarts of the coming release.
+    private static boolean hasNoNightBefore(UpdatePlan plan, YearMonth coming) {
+        return plan.month().isBefore(coming)
+                && plan.timed().stream()
+                        .noneMatch(entry -> entry.localStart().toLocalDate().isBefore(PatchTuesday.of(coming)));
     }
 
     /// @param entries the machine's first timed entry and its first held one; null if the fleet was not planned

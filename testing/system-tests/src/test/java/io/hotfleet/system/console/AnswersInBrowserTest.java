@@ -95,7 +95,7 @@ class AnswersInBrowserTest {
         page.locator("h1 .UNDOING").waitFor();
         // After their soak, the other products await a decision, while the removal only waits for its window.
         page.navigate(map);
-        page.locator("#current .HELD").first().waitFor();
+        page.locator("#current .HELD:text-is('held')").first().waitFor();
         checkThatTheClockWaits(map);
         assertThat(page.locator("#current .UNDOING").count()).isOne();
     }
@@ -185,7 +185,10 @@ class AnswersInBrowserTest {
                 .contains("Restarts saved this year: " + page.innerText("#saved a"));
         checkTotals(servers);
 
+        String night = page.innerText("#next-night > div > p:first-child");
         page.navigate(map + "/plan");
+        List<String> first = page.locator(".nights tbody tr:first-child > *").allInnerTexts();
+        assertThat(night).startsWith(first.get(0) + " " + first.get(2) + " server");
         checkFirstScreen("#chart", ".nights tbody tr");
         further.accept("first-plan");
 
