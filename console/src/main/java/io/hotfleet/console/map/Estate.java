@@ -5,8 +5,10 @@ import io.hotfleet.api.FleetView;
 import io.hotfleet.api.ProtectionTotals;
 import io.hotfleet.api.RolloutView;
 import io.hotfleet.console.page.Trouble;
+import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.rest.Page;
+import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -51,11 +53,13 @@ public record Estate(List<FleetMap> fleets, @Nullable String next) {
                 .toList();
     }
 
-    /// A plan leaves such a rollout as it is, so a decision can bring an earlier night.
-    public boolean awaitsDecision() {
-        return counted().stream()
-                .flatMap(map -> map.rollouts().stream())
-                .anyMatch(rollout -> !rollout.ended() && !rollout.decisions().isEmpty());
+    /// The month whose update protects a server; null if simulated fleets are in different ones.
+    public @Nullable YearMonth month() {
+        List<YearMonth> coming = counted().stream()
+                .map(map -> PatchTuesday.nextMonth(map.at()))
+                .distinct()
+                .toList();
+        return coming.size() == 1 ? coming.getFirst().minusMonths(1) : null;
     }
 
     public boolean complete() {
@@ -75,6 +79,7 @@ public record Estate(List<FleetMap> fleets, @Nullable String next) {
                         map.protection(),
                         map.paused(),
                         map.freezes(),
+                        map.unapproved(),
                         map.rollouts().stream().map(RolloutView::state).toList()))
                 .toList()
                 .hashCode();

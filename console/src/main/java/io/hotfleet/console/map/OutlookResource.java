@@ -31,13 +31,19 @@ class OutlookResource {
         this.maps = maps;
     }
 
-    record FleetNight(String fleet, FleetOutlook outlook, PatchNight night) {}
+    record FleetNight(String fleet, FleetOutlook outlook, PatchNight night) {
+        public String page(int daysLater) {
+            return "/fleets/%s/plan?month=%s&night=%s#servers"
+                    .formatted(fleet, outlook.month(), night.date().plusDays(daysLater));
+        }
+    }
 
     record Outlook(
             Map<String, FleetOutlook> fleets,
             @Nullable FleetNight next,
             @Nullable FleetNight restart,
             long saved,
+            int held,
             boolean allPlanned)
             implements TemplateInstance {}
 
@@ -52,6 +58,7 @@ class OutlookResource {
                 soonest(fleets, FleetOutlook::nextNight),
                 soonest(fleets, FleetOutlook::nextRestart),
                 fleets.values().stream().mapToLong(FleetOutlook::restartsSaved).sum(),
+                fleets.values().stream().mapToInt(FleetOutlook::held).sum(),
                 fleets.values().stream().allMatch(FleetOutlook::planned));
     }
 

@@ -46,11 +46,17 @@ record Outlooks(LiveFleets fleets, LivePlans plans) {
         Optional<UpdatePlan> plan = fleets.read(fleet, in -> in.row().machines()) > MapService.PLANNED_MACHINES_MAX
                 ? Optional.empty()
                 : plans.complete(fleet, new PlanScope.Through(month));
+        // The coming release would give them a night.
+        int held = plan.flatMap(_ -> plans.complete(fleet, new PlanScope.Through(month.minusMonths(1))))
+                .map(released -> released.totals().held())
+                .orElse(0);
         return fleets.scan(fleet, in -> {
             FleetPlan settings = in.fleets().plan(in.sql(), in.row());
             TableFindings tables =
                     TableFindings.of(settings.definition().policy().tables());
             Optional<UpdatePlan> grouped = plan.map(found -> found.withPatchGroups(tables));
+            Optional<PatchNight> restart = grouped.flatMap(
+                    found -> PatchNight.ofRestarts(found).stream().findFirst());
             List<Saving> savings = savings(in, settings);
             boolean paused = new PauseTables(in.sql(), in.fleet()).find().isPresent();
             return new FleetOutlook(
@@ -58,9 +64,10 @@ record Outlooks(LiveFleets fleets, LivePlans plans) {
                     paused,
                     grouped.flatMap(found -> PatchNight.of(found).stream().findFirst())
                             .orElse(null),
-                    grouped.flatMap(found ->
-                                    PatchNight.ofRestarts(found).stream().findFirst())
-                            .orElse(null),
+                    restart.orElse(null),
+                    restart.flatMap(night -> plan.map(night::restartsAfterMidnight))
+                            .orElse(0),
+                    held,
                     month,
                     savings.stream().mapToLong(Saving::restarts).sum(),
                     byName(savings, in.known().topology()));

@@ -3,6 +3,7 @@ package io.hotfleet.domain.fleet;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import io.hotfleet.domain.fleet.UpdatePlan.Entry;
 import java.time.LocalDate;
+import java.time.LocalTime;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -17,13 +18,16 @@ import org.jspecify.annotations.NullMarked;
 /// @param restarting how many of its machines restart
 /// @param groups the patch groups of its machines, or else their rings
 /// @param names the first few machines, those that restart before the others
+/// @param awaitsApproval whether some of its updates have yet to be approved
 @NullMarked
 public record PatchNight(
         @JsonFormat(shape = JsonFormat.Shape.STRING) LocalDate date,
         int machines,
         int restarting,
         List<String> groups,
-        List<String> names) {
+        List<String> names,
+        boolean awaitsApproval) {
+    private static final LocalTime MORNING = LocalTime.of(8, 0);
 
     private static final int NAMES_MAX = 3;
 
@@ -54,7 +58,17 @@ public record PatchNight(
                 names.size(),
                 distinctNames(entries.stream().filter(Entry::restart)).size(),
                 groups.distinct().toList(),
-                names.stream().limit(NAMES_MAX).toList());
+                names.stream().limit(NAMES_MAX).toList(),
+                entries.stream().anyMatch(Entry::awaitsApproval));
+    }
+
+    /// How many machines restart before the next morning, in windows that open after midnight.
+    public int restartsAfterMidnight(UpdatePlan plan) {
+        LocalDate next = date.plusDays(1);
+        return distinctNames(plan.timed().stream()
+                        .filter(entry -> entry.restart() && next.equals(entry.night()))
+                        .filter(entry -> entry.localStart().toLocalDateTime().isBefore(next.atTime(MORNING))))
+                .size();
     }
 
     private static List<String> distinctNames(Stream<Entry> entries) {

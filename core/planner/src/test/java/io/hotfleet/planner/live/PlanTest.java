@@ -8,6 +8,7 @@ import io.hotfleet.domain.apply.NextUpdate;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.domain.fleet.PatchNight;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.fleet.UpdatePlan.Entry;
 import io.hotfleet.domain.message.Message;
@@ -46,6 +47,26 @@ class PlanTest extends FleetStory {
                 .extracting(Entry::kb, Entry::start, Entry::awaitsApproval)
                 .containsExactly(tuple(BASELINE, now, true));
         assertThat(plan.restarts(plan.from(), plan.until())).isEmpty();
+    }
+
+    @Test
+    void aNightKnowsItsApprovalAndTheRestartsAfterMidnight() {
+        inJanuary();
+        create(APPROVAL);
+        window = MaintenanceWindow.parse("saturday 22:00 6 UTC");
+        servers("evening", 1);
+        window = MaintenanceWindow.parse("sunday 01:00 4 UTC");
+        servers("early", 2);
+        window = MaintenanceWindow.parse("sunday 20:00 4 UTC");
+        servers("late", 1);
+        settle();
+
+        UpdatePlan plan = plan();
+        PatchNight first = PatchNight.ofRestarts(plan).getFirst();
+
+        assertThat(first.names()).containsExactly("evening-1");
+        assertThat(first.awaitsApproval()).isTrue();
+        assertThat(first.restartsAfterMidnight(plan)).isEqualTo(2);
     }
 
     @Test

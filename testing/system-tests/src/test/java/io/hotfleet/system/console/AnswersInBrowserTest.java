@@ -179,7 +179,7 @@ class AnswersInBrowserTest {
         checkFirstScreen("#next-night a", "#figures", "#trend svg", "#needs", "#fleets");
         checkFirstProblem();
         further.accept("overview");
-        assertThat(page.innerText("#next-night")).contains("A decision can bring it forward");
+        assertThat(page.innerText("#next-night")).contains("held servers");
         assertThat(page.innerText("#next-restart")).startsWith("Next restart");
         assertThat(page.request().get(page.getAttribute("#saved a", "href")).text())
                 .contains("Restarts saved this year: " + page.innerText("#saved a"));
