@@ -91,13 +91,13 @@ class ApplyWarningsTest {
 
         assertThat(Fold.firstScreen(text))
                 .containsSubsequence(
-                        "The catalogue lacks",
-                        "The role erp",
-                        "(and 1 more like this: wsus)",
                         "KB4 ",
                         "Removal of KB20",
                         "KB21, held",
                         "Later: 10 installations, with 4 restarts",
+                        "The catalogue lacks",
+                        "The role erp",
+                        "(and 1 more like this: wsus)",
                         "The fleet is running")
                 .doesNotContain("KB5 ", "The role wsus");
         assertThat(text).contains("KB5 ", "KB9 ", "The role wsus");
