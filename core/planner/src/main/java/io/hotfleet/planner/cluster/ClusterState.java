@@ -24,6 +24,18 @@ public record ClusterState(Quorum quorum, OutageLog outages, long work, long wor
         return new ClusterState(layout.quorum(), OutageLog.of(layout), 0, 0, 0);
     }
 
+    /// The votes without the nodes whose Cluster service has stopped.
+    public Quorum activeVotes() {
+        List<String> nodes = outages.earlier().nodes();
+        Quorum votes = quorum;
+        for (int position = 0; position < nodes.size(); position++) {
+            if (votes.isUp(position) && outages.isOutside(nodes.get(position))) {
+                votes = votes.lose(position, votes.since());
+            }
+        }
+        return votes;
+    }
+
     /// Counts a further window for the same work.
     public ClusterState working(long offer, long window) {
         int more = work == offer && workWindow != window ? 1 : 0;

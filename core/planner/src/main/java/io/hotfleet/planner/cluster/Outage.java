@@ -31,6 +31,8 @@ public record Outage(Part part, String name, Kind kind, long from, long to) {
         SILENT_RESTART,
         /// The machine fell silent, which is noticed some minutes after it went down.
         SILENCE,
+        /// The node runs without its Cluster service. Only its own report ends that, and no return does.
+        OUTSIDE_CLUSTER,
         /// No outage, and without a duration. It ends one that is reported later.
         RETURN;
 
@@ -61,11 +63,17 @@ public record Outage(Part part, String name, Kind kind, long from, long to) {
 
     /// Whether a return in this minute is the end, even if a later return has been taken for it.
     boolean isEndedByReturnAt(long minute) {
-        return covers(minute) && (lasts() || (kind != Kind.ORDERLY && kind != Kind.FAILURE));
+        return covers(minute)
+                && kind != Kind.OUTSIDE_CLUSTER
+                && (lasts() || (kind != Kind.ORDERLY && kind != Kind.FAILURE));
     }
 
     boolean concerns(Part otherPart, String otherName) {
         return part == otherPart && name.equals(otherName);
+    }
+
+    boolean keepsOutside(String node) {
+        return kind == Kind.OUTSIDE_CLUSTER && lasts() && name.equals(node);
     }
 
     Outage during(long start, long end) {

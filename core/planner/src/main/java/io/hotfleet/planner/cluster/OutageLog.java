@@ -4,6 +4,7 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.cluster.Outage.Kind;
 import io.hotfleet.planner.cluster.Outage.Part;
 import io.hotfleet.planner.machine.NodeReport;
+import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.machine.ReportMeaning.ReportCode;
 import io.hotfleet.planner.machine.RestartCause;
 import java.time.Duration;
@@ -60,6 +61,11 @@ public record OutageLog(OutageCount earlier, List<Outage> recent) {
         return earlier.through(minute, bridged()).votes();
     }
 
+    /// Whether the node's Cluster service has stopped.
+    public boolean isOutside(String node) {
+        return recent.stream().anyMatch(one -> one.keepsOutside(node));
+    }
+
     public boolean hasWitnessDown() {
         return recent.stream().anyMatch(one -> one.part() != Part.MACHINE && one.lasts());
     }
@@ -91,6 +97,12 @@ public record OutageLog(OutageCount earlier, List<Outage> recent) {
         }
         if (part == Part.MACHINE && report.is(ReportCode.WITNESS_ONLINE)) {
             return returned(Part.WITNESS, "", at);
+        }
+        if (part == Part.MACHINE && ReportMeaning.OUTSIDE_CLUSTER.equals(report.state())) {
+            return began(part, name, Kind.OUTSIDE_CLUSTER, at);
+        }
+        if (part == Part.MACHINE && ReportMeaning.REPORTING.equals(report.state()) && isOutside(name)) {
+            return ending(one -> one.keepsOutside(name), at);
         }
         if (report.downMinutes() == 0) {
             return this;
@@ -138,7 +150,7 @@ public record OutageLog(OutageCount earlier, List<Outage> recent) {
 
     /// The machine or witness is up now, and has been since a minute.
     public OutageLog ended(Part part, String name, long minute) {
-        return ending(one -> one.lasts() && one.concerns(part, name), minute);
+        return ending(one -> one.lasts() && one.concerns(part, name) && !one.keepsOutside(name), minute);
     }
 
     /// The machine or witness came back in a minute, and may have failed again since.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.cluster.OutageFigures;
 import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.NodeReport;
@@ -19,6 +20,7 @@ import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.topology.ClusterSpec;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /// Machines whose cluster, product or protection turns out to be another than the fleet has on record.
@@ -122,6 +124,32 @@ class ChangingFactsTest extends FleetStory {
         assertThat(work()).containsExactly("old-1 " + CUMULATIVE + " restart");
         assertThat(node("old-1").restarts()).isEqualTo(2);
         assertThat(problems(ProblemKind.PRODUCT_CLAIMED)).isEmpty();
+    }
+
+    @Test
+    void aClusterDoesNotServeWhileItsNodesRunWithoutTheirClusterService() {
+        create();
+        fleet.register(new ClusterSpec("c", true, null, null, names("c", 2), List.of(), null, Quorum.Mode.DEFAULT));
+        register("c", names("c", 2));
+        work();
+        Supplier<OutageFigures> figures = () -> fleet.context()
+                .state()
+                .load(new int[] {1})
+                .getFirst()
+                .cluster()
+                .outages()
+                .figures();
+
+        names("c", 2).forEach(node -> report(node, Outcome.PROGRESS, null, ReportMeaning.OUTSIDE_CLUSTER));
+        settle(Duration.ofMinutes(5));
+        names("c", 2).forEach(node -> report(node, Outcome.ONLINE, null, null));
+        settle(Duration.ofMinutes(5));
+        assertThat(figures.get().serves()).isFalse();
+
+        names("c", 2).forEach(node -> report(node, Outcome.PROGRESS, null, ReportMeaning.REPORTING));
+        settle();
+        assertThat(figures.get().serves()).isTrue();
+        assertThat(figures.get().quorumLosses()).isOne();
     }
 
     @Test

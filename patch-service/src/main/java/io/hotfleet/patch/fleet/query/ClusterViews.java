@@ -36,7 +36,7 @@ final class ClusterViews {
     /// @param witness null if the witness's host is not known
     static ClusterView of(Row row, ClusterState state, @Nullable WitnessState witness, Set<String> neverSeen) {
         List<String> nodes = Arrays.stream(row.getArrayOfStrings(4)).sorted().toList();
-        Quorum quorum = state.quorum();
+        Quorum quorum = state.activeVotes();
         OutageFigures figures = state.outages().figures();
         boolean witnessDown = witness == WitnessState.DOWN || state.outages().hasWitnessDown();
         boolean witnessAway = witnessDown || witness == WitnessState.RESTARTING;
