@@ -49,6 +49,8 @@ public record MachineLog(
                     .filter(event -> List.of(
                                     Journal.Kind.FAILED, Journal.Kind.OFFER_IGNORED, Journal.Kind.INSTALLED_ALREADY)
                             .contains(event.kind()))
+                    // A later offer that the busy node ignores does not end this work.
+                    .filter(event -> event.kind() != Journal.Kind.OFFER_IGNORED || event.atSeconds() == atSeconds)
                     .map(Journal.Event::atSeconds);
             long end = Stream.of(
                             installed,
@@ -86,7 +88,7 @@ public record MachineLog(
             }
             periods.add(period(
                     down.reason().isOrderly() ? Activity.RESTARTING : Activity.DOWN,
-                    down.fromSeconds(),
+                    Minutes.seconds(Minutes.notBefore(down.fromSeconds())),
                     Math.min(down.toSeconds(), endSeconds),
                     cause.map(Request::kb).orElse(null)));
         }

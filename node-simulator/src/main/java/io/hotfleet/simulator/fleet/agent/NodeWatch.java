@@ -140,6 +140,7 @@ class NodeWatch {
 
         /// Returns when one of the share's nodes has something to do next.
         long end() {
+            awake.forEach(this::reportMembership);
             Map<String, Long> next = new TreeMap<>();
             awake.forEach(
                     (name, link) -> next.put(name, nodes.now(present, place(name), node -> next(name, node, link))));
@@ -149,6 +150,27 @@ class NodeWatch {
                     .filter(at -> at != 0)
                     .min(Long::compare)
                     .orElse(NodeState.NEVER);
+        }
+
+        /// After the results, so that a stopped Cluster service follows the installation that caused it.
+        private void reportMembership(String name, NodeLinks.Link link) {
+            boolean outside = nodes.now(present, place(name), this::isOutside);
+            if (!link.presence().away() && outside != link.outside()) {
+                String state = outside ? ReportMeaning.OUTSIDE_CLUSTER : ReportMeaning.REPORTING;
+                UpdateReport report = nodes.now(
+                        present,
+                        place(name),
+                        node -> NodePresence.state(Outcome.PROGRESS, state, name, number(name), present.now(), node));
+                deliver(List.of(report));
+                links.save(fleet, name, new NodeLinks.Link(link.presence(), link.vbs(), outside));
+            }
+        }
+
+        private boolean isOutside(Node node) {
+            return FaultPeriod.absences(node).stream()
+                    .anyMatch(down -> down.reason() == Downtime.Reason.CLUSTER_SERVICE
+                            && down.fromSeconds() <= present.nowSeconds()
+                            && present.nowSeconds() < down.toSeconds());
         }
 
         private NodeLinks.Link look(String name, Node node, NodeLinks.Link link, List<InputForm> inputs) {
@@ -167,13 +189,7 @@ class NodeWatch {
             if (news.after().away()) {
                 return new NodeLinks.Link(news.after(), link.vbs(), link.outside());
             }
-            boolean outside = FaultPeriod.absences(node).stream()
-                    .anyMatch(down -> down.reason() == Downtime.Reason.CLUSTER_SERVICE
-                            && down.fromSeconds() <= present.nowSeconds()
-                            && present.nowSeconds() < down.toSeconds());
-            if (outside != link.outside()) {
-                state(Outcome.PROGRESS, outside ? ReportMeaning.OUTSIDE_CLUSTER : ReportMeaning.REPORTING, name, node);
-            }
+
             if (inputs.stream().anyMatch(input -> input.concerns(Fault.ARC_DISCONNECTED))) {
                 change(
                         name,
@@ -190,7 +206,7 @@ class NodeWatch {
                     // It may have freed old code.
                     state(Outcome.PROGRESS, null, name, node);
                 }
-                return new NodeLinks.Link(news.after(), link.vbs(), outside);
+                return new NodeLinks.Link(news.after(), link.vbs(), link.outside());
             }
             change(name, Fact.VBS, vbs);
             if (!node.installation().newest().equals(node.installation().release())) {
@@ -199,7 +215,7 @@ class NodeWatch {
             } else if (news.changes().isEmpty()) {
                 state(Outcome.ONLINE, null, name, node);
             }
-            return new NodeLinks.Link(news.after(), vbs, outside);
+            return new NodeLinks.Link(news.after(), vbs, link.outside());
         }
 
         private void state(Outcome outcome, @Nullable String statement, String name, Node node) {

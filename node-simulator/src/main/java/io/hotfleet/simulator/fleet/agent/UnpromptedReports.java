@@ -15,6 +15,7 @@ import io.hotfleet.rest.client.CallRefused;
 import io.hotfleet.simulator.client.LiveFeed;
 import io.hotfleet.simulator.fleet.FleetService.Present;
 import io.hotfleet.simulator.fleet.SimulatedFleet.Place;
+import io.hotfleet.simulator.fleet.node.InputForm;
 import io.hotfleet.simulator.fleet.node.InputLog;
 import io.hotfleet.simulator.fleet.node.InputLog.Logged;
 import io.hotfleet.simulator.fleet.node.InputLog.Unreported;
@@ -105,6 +106,9 @@ class UnpromptedReports {
             return new Effect.Pending();
         }
         Logged logged = input.logged();
+        if (wasIgnored(logged, node)) {
+            return new Effect.None();
+        }
         return switch (logged.input().type()) {
             case WITHDRAWAL -> withdrawal(logged, node);
             case RESTART -> firstRestart(logged, node, Cause.CLEAN, false);
@@ -123,6 +127,18 @@ class UnpromptedReports {
                                 node.willCrash() || ReportDraft.isUnderWay(node.state()));
             case HEAL, ENTITLEMENT, VBS, OFFLINE, SHUTDOWN, ONLINE, RESTART_REFUSED -> new Effect.None();
         };
+    }
+
+    /// Whether it offered an update that the node had begun earlier. That work has its own reports.
+    private static boolean wasIgnored(Logged logged, Node node) {
+        List<Journal.Event> events = node.journal().events().stream()
+                .filter(event -> event.kb().equals(logged.input().kb()))
+                .toList();
+        return logged.input().type() == InputForm.Type.OFFER
+                && events.stream().anyMatch(event -> event.atSeconds() < logged.atSeconds())
+                && events.stream()
+                        .anyMatch(event ->
+                                event.kind() == Journal.Kind.OFFER_IGNORED && event.atSeconds() == logged.atSeconds());
     }
 
     private static Effect installation(Logged logged, Node node) {

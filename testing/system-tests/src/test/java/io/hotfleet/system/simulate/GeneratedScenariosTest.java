@@ -50,6 +50,29 @@ class GeneratedScenariosTest {
         assertThat(verdict.at("/figures/quorumLosses").asInt()).isZero();
     }
 
+    /// a-1 reports its installation and its stopped Cluster service together, after its return.
+    @Test
+    void theyAgreeOnAClusterServiceThatStopsWhileItsNodeIsOff() {
+        JsonNode verdict = assertAgreement("""
+                fleet: generated
+                defaults: {kb: up-to-date, window: "saturday 20:00-02:00 UTC"}
+                clusters: [{name: a, nodes: 3, witness: cloud, clusteredRoles: []}]
+                assumptions: {hotpatchInstall: 4m}
+                policy: {clusterSoak: 20m, outOfBand: none}
+                events:
+                  - {at: 2026-11-14T20:01:00Z, machine: a-1, install: KB5131077}
+                  - {from: 2026-11-14T20:04:00Z, for: 85m, machine: a-1, shutdown: true}
+                scenario: {from: 2026-11, seed: 3, faulty: ["KB5131077:cluster-service"]}
+                """);
+
+        assertThat(verdict.at("/clusters/0/nodes/1/periods")).isEmpty();
+        assertThat(Simulation.api("patch-service")
+                        .get("fleets/generated/clusters/a")
+                        .path("down"))
+                .extracting(JsonNode::asText)
+                .containsExactly("a-1");
+    }
+
     private JsonNode assertAgreement(String file) {
         Path written = Simulation.write(folder, file);
         JsonNode verdict = Simulation.verdict(written);
@@ -75,12 +98,14 @@ class GeneratedScenariosTest {
         }
         assertThat(verdict.at("/figures/quorumLosses").asInt()).as(file).isEqualTo(losses);
         JsonNode machines = patch.get("fleets/generated/machines").path("items");
+        int reported = machines.valueStream()
+                .mapToInt(machine -> machine.path("restarts").asInt())
+                .max()
+                .orElseThrow();
+        // A machine in a boot loop never reports its last restart.
         assertThat(verdict.at("/figures/restartsPerMachine").asInt())
                 .as("%s%npatch-service: %s%nverdict: %s", file, machines, verdict.path("clusters"))
-                .isEqualTo(machines.valueStream()
-                        .mapToInt(machine -> machine.path("restarts").asInt())
-                        .max()
-                        .orElseThrow());
+                .isBetween(reported, reported + (file.contains("boot-loop") ? 1 : 0));
         return verdict;
     }
 }
