@@ -108,6 +108,7 @@ class AnswersInBrowserTest {
                 .mapToObj(i -> "srv-%d,Windows Server %d Standard,%s\n"
                         .formatted(i, versions.get(i % 3), i < 30 ? "Test,Wed 20:00-02:00" : waves.get(i % 2)))
                 .collect(Collectors.joining());
+        rows += "old-1,Windows Server 2012 R2 Standard,Test,Wed 20:00-02:00\n";
         SetupSteps.upload(
                 page,
                 "estate",
@@ -153,6 +154,7 @@ class AnswersInBrowserTest {
         preview();
         checkFirstScreen(".nights", "#pace", "#create");
         assertThat(page.innerText(".nights")).as("no merged ring").doesNotContain("+");
+        assertThat(page.innerText("#confirm")).containsPattern("Left out: (NF-SCADA01|old-1)");
         assertThat(visitor.barriers(page, fleet + "-setup")).isEmpty();
         page.check("[name=faulty]");
         step(page, "try");
