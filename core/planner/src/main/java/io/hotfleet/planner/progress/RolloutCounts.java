@@ -188,8 +188,9 @@ public final class RolloutCounts {
         alike.prepare(reader, rollouts);
         IntPredicate unchanged = alike::isUnchanged;
         RolloutCount[] own = rollouts.stream().map(this::of).toArray(RolloutCount[]::new);
-        Offer[] offers = new Offer[own.length];
-        Arrays.setAll(offers, i -> rollouts.get(i).offer(reader.plan()).orElse(null));
+        Offer[] offers = rollouts.stream()
+                .map(rollout -> rollout.offer(reader.plan()).orElse(null))
+                .toArray(Offer[]::new);
         for (UnitReader.Facts unit : read) {
             RolloutProgress.Ring[] known = alike.of(reader, unit, own.length);
             UnitState state = unit.snapshot().state();

@@ -16,7 +16,6 @@ import io.hotfleet.planner.unit.UnitSource;
 import io.hotfleet.planner.wait.Decision.Hold;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -191,9 +190,7 @@ public final class RelatedMachines {
     private List<Link> links(Unit unit, Member member) {
         List<Link> links = dependencies.links(member.number());
         links.removeIf(link -> link.unit() == unit.number());
-        List<Integer> numbers = new ArrayList<>(links.size());
-        links.forEach(link -> numbers.add(link.unit()));
-        units.prefetch(numbers);
+        units.prefetch(links.stream().map(Link::unit).toList());
         return links;
     }
 

@@ -11,7 +11,6 @@ import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
-import io.hotfleet.windows.MachineRole;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -67,7 +66,7 @@ public record RestartRules(
 
     /// The first minute after this one in which time alone may end a refusal of this machine; or NEVER.
     public long nextChange(Member member, long minute) {
-        return related.concerns(member.number()) && member.roles().contains(MachineRole.DOMAIN_CONTROLLER)
+        return related.concerns(member.number())
                 ? new InferredControllers(this, member).nextChange(minute)
                 : Minutes.NEVER;
     }

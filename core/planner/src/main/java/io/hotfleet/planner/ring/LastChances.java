@@ -1,7 +1,6 @@
 package io.hotfleet.planner.ring;
 
 import io.hotfleet.domain.fleet.FreezeCalendar;
-import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.topology.Topology;
@@ -12,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /// How long machines can wait for earlier rings before that costs them a month's release. A [MonthWalk] is repeated
 /// with ever later beginnings, until one more machine misses the next Patch Tuesday.
@@ -24,9 +22,6 @@ public final class LastChances {
     private final FleetDefinition fleet;
     private final Topology topology;
     private final Map<List<?>, Long> known = new HashMap<>();
-    private final Map<Alone, Long> knownAlone = new HashMap<>();
-
-    private record Alone(String rollout, int ring, @Nullable MaintenanceWindow window, int machines, int roles) {}
 
     LastChances(FleetDefinition fleet, Topology topology) {
         this.fleet = fleet;
@@ -51,28 +46,20 @@ public final class LastChances {
     /// The same for one machine's server or cluster alone.
     long ofMachine(Offer month, int machine) {
         Unit unit = topology.unitOf(machine);
-        Alone alone = new Alone(
-                month.rollout(),
+        int roles = topology.machine(machine).clusteredRoles();
+        Cohort alone = new Cohort(
                 unit.ring(),
+                0,
+                List.of(month.product()),
                 unit.window(),
                 unit.members().size(),
-                topology.machine(machine).clusteredRoles());
-        return knownAlone.computeIfAbsent(
-                alone,
-                absent -> latest(
-                        month,
-                        month.appears(),
-                        List.of(new Cohort(
-                                alone.ring,
-                                0,
-                                List.of(month.product()),
-                                alone.window,
-                                alone.machines,
-                                alone.roles,
-                                0,
-                                0,
-                                Set.of(),
-                                Set.of()))));
+                roles,
+                0,
+                0,
+                Set.of(),
+                Set.of());
+        return known.computeIfAbsent(
+                List.of(month.rollout(), alone), absent -> latest(month, month.appears(), List.of(alone)));
     }
 
     private long latest(Offer month, long earliest, List<Cohort> cohorts) {

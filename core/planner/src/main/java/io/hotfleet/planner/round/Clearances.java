@@ -36,9 +36,6 @@ record Clearances(
         for (int i = 0; i < counted.size(); i++) {
             Rollout rollout = counted.get(i);
             Clearance before = rollout.clearance();
-            if (isSettled(rollout)) {
-                continue;
-            }
             Clearance now = of(rollout, month(rollout, counted), maySuspect, nextCure);
             if (now.equals(before)) {
                 continue;
@@ -63,19 +60,6 @@ record Clearances(
                 }
             }
         }
-    }
-
-    /// Most counted rollouts have ended with all their traits soaked, and have nothing left to derive.
-    private boolean isSettled(Rollout rollout) {
-        Clearance clearance = rollout.clearance();
-        return rollout.state() instanceof RolloutState.Finished
-                && in.policy().hasAutoGate()
-                && clearance.holdsNothing()
-                && clearance.ahead().isEmpty()
-                && clearance.review() == Minutes.NEVER
-                && clearance.pilotRing() == in.policy().lastPilotRing()
-                && clearance.unproven() == isUnproven(rollout)
-                && counts.of(rollout).traits().except(clearance.soaked()).isEmpty();
     }
 
     private Clearance of(Rollout rollout, List<Rollout> month, boolean maySuspect, long nextCure) {

@@ -169,11 +169,6 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
         if (since == Minutes.NEVER || marks.has(Mark.Kind.OUTAGE)) {
             return marks;
         }
-        Mark.Event known = marks.first(Mark.Kind.MISSED_WINDOW);
-        if (known != null && in.plan().nextOffer(member.product(), known.at()) > in.minute()) {
-            // No update has appeared since.
-            return marks;
-        }
         int ring = unit.unit().ring();
         SelectedUpdate urgent = urgent(node, member, ring);
         Offer due = urgent != null
@@ -182,6 +177,7 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
                         .select(node, member, ring, in.minute())
                         .map(next -> next.update().offer())
                         .orElse(null);
+        Mark.Event known = marks.first(Mark.Kind.MISSED_WINDOW);
         if (due == null || (known != null && known.at() >= due.appears())) {
             return marks;
         }

@@ -79,9 +79,7 @@ public final class WorkingSet implements UnitSource {
 
     @Override
     public void prefetch(Collection<Integer> numbers) {
-        if (!byNumber.keySet().containsAll(numbers)) {
-            load(numbers.stream().mapToInt(Integer::intValue).toArray());
-        }
+        load(numbers.stream().mapToInt(Integer::intValue).toArray());
     }
 
     /// The order in which units are decided: by name, then those with related machines in their turn.
