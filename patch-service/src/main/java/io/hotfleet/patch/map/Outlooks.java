@@ -47,9 +47,8 @@ record Outlooks(LiveFleets fleets, LivePlans plans) {
                 ? Optional.empty()
                 : plans.complete(fleet, new PlanScope.Through(month));
         // The coming release would give them a night.
-        int held = plan.flatMap(_ -> plans.complete(fleet, new PlanScope.Through(month.minusMonths(1))))
-                .map(released -> released.totals().held())
-                .orElse(0);
+        Optional<Integer> held = plan.flatMap(_ -> plans.complete(fleet, new PlanScope.Through(month.minusMonths(1))))
+                .map(released -> released.totals().held());
         return fleets.scan(fleet, in -> {
             FleetPlan settings = in.fleets().plan(in.sql(), in.row());
             TableFindings tables =
@@ -60,14 +59,14 @@ record Outlooks(LiveFleets fleets, LivePlans plans) {
             List<Saving> savings = savings(in, settings);
             boolean paused = new PauseTables(in.sql(), in.fleet()).find().isPresent();
             return new FleetOutlook(
-                    plan.isPresent(),
+                    held.isPresent(),
                     paused,
                     grouped.flatMap(found -> PatchNight.of(found).stream().findFirst())
                             .orElse(null),
                     restart.orElse(null),
                     restart.flatMap(night -> plan.map(night::restartsAfterMidnight))
                             .orElse(0),
-                    held,
+                    held.orElse(0),
                     month,
                     savings.stream().mapToLong(Saving::restarts).sum(),
                     byName(savings, in.known().topology()));
