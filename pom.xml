@@ -1239,9 +1239,6 @@
         <quarkus.native.enabled>true</quarkus.native.enabled>
         <!-- The default needs AVX2, which a virtual machine in processor compatibility mode may lack. -->
         <quarkus.native.march>compatibility</quarkus.native.march>
-        <!-- Swagger UI's source maps have 2 MB, and are never served. The setting is deprecated, but has no
-             replacement: github.com/quarkusio/quarkus/pull/50445 -->
-        <quarkus.native.resources.excludes>**/openapi-ui/*.map</quarkus.native.resources.excludes>
         <quarkus.package.jar.enabled>false</quarkus.package.jar.enabled>
       </properties>
     </profile>
