@@ -171,14 +171,8 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
         }
         int ring = unit.unit().ring();
         SelectedUpdate urgent = urgent(node, member, ring);
-        Offer due = urgent != null
-                ? urgent.offer()
-                : new LiveSelector(in.selector(gates))
-                        .select(node, member, ring, in.minute())
-                        .map(next -> next.update().offer())
-                        .orElse(null);
-        Mark.Event known = marks.first(Mark.Kind.MISSED_WINDOW);
-        if (due == null || (known != null && known.at() >= due.appears())) {
+        Offer due = urgent != null ? urgent.offer() : openOffer(in, gates, unit, node);
+        if (due == null || hasMissed(marks, due)) {
             return marks;
         }
         long from = Math.max(since, gates.opens(due, ring, member));
@@ -194,6 +188,27 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
         return ends <= in.minute() && !isInstalling(in, unit, node)
                 ? marks.with(new Mark.Event(Mark.Kind.MISSED_WINDOW, null, in.minute(), false))
                 : marks;
+    }
+
+    private static @Nullable Offer openOffer(LiveView in, RolloutGates gates, UnitSnapshot unit, Node node) {
+        return new LiveSelector(in.selector(gates))
+                .select(node, unit.unit().member(node.machine()), unit.unit().ring(), in.minute())
+                .map(next -> next.update().offer())
+                .orElse(null);
+    }
+
+    private static boolean hasMissed(Marks marks, Offer offer) {
+        Mark.Event known = marks.first(Mark.Kind.MISSED_WINDOW);
+        return known != null && known.at() >= offer.appears();
+    }
+
+    /// A superseded machine may wait for weeks until a later update opens to it, which wakes its unit.
+    private static boolean mayMissWindow(LiveView in, RolloutGates gates, UnitSnapshot unit, Node node) {
+        if (!node.marks().has(Mark.Kind.SUPERSEDED) || !gates.expedited().isEmpty()) {
+            return true;
+        }
+        Offer due = openOffer(in, gates, unit, node);
+        return due != null && !hasMissed(node.marks(), due);
     }
 
     /// The update that an expedite lets the machine begin now, whatever its window; or null.
@@ -226,7 +241,8 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
         }
         long next = Minutes.NEVER;
         for (Node node : unit.nodes()) {
-            if (isStuck(held) || node.marks().troubledSince() < Minutes.NEVER) {
+            if (isStuck(held)
+                    || (node.marks().troubledSince() < Minutes.NEVER && mayMissWindow(in, gates, unit, node))) {
                 next = Math.min(next, turnEnds(in, unit, in.minute(), 0));
                 if (!gates.expedited().isEmpty() && !node.marks().has(Mark.Kind.MISSED_WINDOW)) {
                     // On the hour, so that deciding the unit again does not postpone its review.

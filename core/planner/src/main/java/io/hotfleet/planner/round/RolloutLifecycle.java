@@ -296,7 +296,7 @@ final class RolloutLifecycle {
     private void wake(Rollout rollout, RolloutProgress progress) {
         if (!rollout.state().ended()
                 || progress.total().done() < progress.total().machines()) {
-            holds.wakeAll(minute);
+            new ProductUnits(in, counts, rollout).wakeAll();
         }
     }
 
