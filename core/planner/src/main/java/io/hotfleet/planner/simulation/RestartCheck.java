@@ -3,11 +3,16 @@ package io.hotfleet.planner.simulation;
 import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.domain.time.Minutes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What an agent checks before it begins work that needs a restart, and again just before that restart: its cluster's
@@ -20,6 +25,7 @@ public final class RestartCheck {
 
     private final Map<String, List<Peers>> peersOf = new HashMap<>();
     private final Map<String, List<Hosting>> witnessHostsOf = new HashMap<>();
+    private final Set<String> clusterNodes = new HashSet<>();
 
     /// Machines that do not restart while one of them has an outage. Scenarios store it as JSON.
     ///
@@ -42,13 +48,31 @@ public final class RestartCheck {
     public RestartCheck(List<Peers> all, List<Hosting> hosts) {
         for (Peers peers : all) {
             peers.machines().forEach(machine -> add(peersOf, machine, peers));
+            if (peers.cluster()) {
+                clusterNodes.addAll(peers.machines());
+            }
             String host = peers.witnessHost();
             if (host != null) {
                 add(peersOf, host, new Peers(peers.machines(), 0, false, null));
+                Peers ofNodes = new Peers(List.of(host), 0, false, null);
+                peers.machines().forEach(node -> add(peersOf, node, ofNodes));
             }
         }
         hosts.forEach(host ->
                 host.witnessed().stream().flatMap(List::stream).forEach(node -> add(witnessHostsOf, node, host)));
+    }
+
+    /// A check for one machine alone, which is much cheaper to build in a large fleet.
+    public static RestartCheck of(String machine, List<Peers> all, List<Hosting> hosts) {
+        Set<String> related = all.stream()
+                .filter(peers -> peers.machines().contains(machine) || machine.equals(peers.witnessHost()))
+                .flatMap(peers -> Stream.concat(peers.machines().stream(), Stream.ofNullable(peers.witnessHost())))
+                .collect(Collectors.toSet());
+        return new RestartCheck(
+                all.stream()
+                        .filter(peers -> !Collections.disjoint(related, peers.machines()))
+                        .toList(),
+                hosts);
     }
 
     /// Empty if the machine may restart.
@@ -58,7 +82,7 @@ public final class RestartCheck {
                 return Optional.of(NO_WITNESS);
             }
             for (String peer : peers.machines()) {
-                long back = lastReturn(site.downtimes(peer), minute, down -> counts(down, peers.cluster()));
+                long back = lastReturn(site.downtimes(peer), minute, down -> counts(down, clusterNodes.contains(peer)));
                 if (back > minute) {
                     String reason = peer + " is down";
                     return Optional.of(
@@ -80,10 +104,10 @@ public final class RestartCheck {
                         .anyMatch(host -> lastReturn(site.downtimes(host.host()), minute, host::stopsGuests) > minute);
     }
 
-    /// Only the nodes of its own cluster see that a machine has left it.
-    private static boolean counts(Downtime down, boolean sameCluster) {
+    /// While a node is outside its cluster, its related machines are refused the renewal of their slots.
+    private static boolean counts(Downtime down, boolean needsClusterService) {
         return down.reason() != Downtime.Reason.UPDATE
-                && (sameCluster || down.reason() != Downtime.Reason.CLUSTER_SERVICE);
+                && (needsClusterService || down.reason() != Downtime.Reason.CLUSTER_SERVICE);
     }
 
     /// The agent cannot see a machine that fails in the minute of its check.

@@ -49,6 +49,22 @@ class InMemoryScenarioTest {
     }
 
     @Test
+    void aWitnessHostDoesNotRestartIfANodeLeavesTheClusterDuringItsInstallation() {
+        ScenarioVerdict verdict = run("""
+                clusters: [{name: db, nodes: 2, witness: file-share, witnessHost: files}]
+                servers: [{name: files, product: windows-server-2019}]
+                assumptions: {hotpatchInstall: {fixed: 2m}, cumulativeInstall: {fixed: 25m}}
+                policy: {clusterSoak: 30m, outOfBand: none, rings: [{name: all, share: 100%}]}
+                scenario: {from: 2026-11, faulty: ["KB5131077:cluster-service"]}
+                """);
+
+        assertThat(verdict.figures())
+                .containsEntry("harmed", 1L)
+                .containsEntry("restartsPerMachine", 0L)
+                .containsEntry("quorumLosses", 0L);
+    }
+
+    @Test
     void drainsFillTheWindow() {
         ScenarioVerdict verdict = run("""
                 clusters:

@@ -66,10 +66,7 @@ class CommandChecks {
             return Optional.empty();
         }
         String machine = command.machine();
-        List<RestartCheck.Peers> own = script.peers().stream()
-                .filter(peers -> peers.machines().contains(machine) || machine.equals(peers.witnessHost()))
-                .toList();
-        return new RestartCheck(own, script.hosts())
+        return RestartCheck.of(machine, script.peers(), script.hosts())
                 .refusal(machine, Minutes.notBefore(present.nowSeconds()), new RestartCheck.Surroundings() {
                     @Override
                     public List<Downtime> downtimes(String peer) {
