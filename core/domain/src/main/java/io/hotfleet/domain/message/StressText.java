@@ -33,6 +33,8 @@ public enum StressText implements MessageCode {
     STRESS_NO_REMEDY(
             "No setting, witness or further member that was tried helps.",
             "Keine der erprobten Einstellungen, Zeugen und weiteren Mitglieder hilft."),
+    STRESS_NO_SOAK_HELPS(
+            "No soak or gate that was tried helps.", "Keine der erprobten Einstellungen der Richtlinie hilft."),
     STRESS_REMAINS("It then still stops {0}.", "Ein Ausfall bleibt möglich, {0}."),
     STRESS_SOAK("set clusterSoak: {0}", "clusterSoak: {0} setzen"),
     STRESS_GROUP("put {0} into one neverTogether group", "{0} in eine neverTogether-Gruppe aufnehmen"),

@@ -102,8 +102,9 @@ public record StressSections(StressReport report) {
                 pairs.add(text(StressText.STRESS_PAIR.of(subject.name(), minutes)));
             } else if (failure != null) {
                 Message advice = minutes == 0
-                        ? advice(failure)
-                        : CommonText.SPACED.of(StressText.STRESS_AT_RISK.of(minutes), advice(failure));
+                        ? advice(failure, StressText.STRESS_NO_REMEDY)
+                        : CommonText.SPACED.of(
+                                StressText.STRESS_AT_RISK.of(minutes), advice(failure, StressText.STRESS_NO_REMEDY));
                 sentences.add(StressText.STRESS_LINE.of(subject.name(), failure.message(), advice));
             }
             if (!sentences.isEmpty()) {
@@ -124,7 +125,9 @@ public record StressSections(StressReport report) {
         for (Subject subject : report.subjects()) {
             Weakness faulty = subject.faultyUpdate();
             if (faulty != null) {
-                names.computeIfAbsent(List.of(faulty.message(), advice(faulty)), absent -> new ArrayList<>())
+                names.computeIfAbsent(
+                                List.of(faulty.message(), advice(faulty, StressText.STRESS_NO_SOAK_HELPS)),
+                                absent -> new ArrayList<>())
                         .add(subject.name());
             }
         }
@@ -154,9 +157,9 @@ public record StressSections(StressReport report) {
         return lines;
     }
 
-    private static Message advice(Weakness weakness) {
+    private static Message advice(Weakness weakness, StressText withoutRemedy) {
         if (weakness.remedy() == null) {
-            return StressText.STRESS_NO_REMEDY.of();
+            return withoutRemedy.of();
         }
         Message remedy = StressText.STRESS_REMEDY.of(weakness.remedy());
         return weakness.remaining() == null
