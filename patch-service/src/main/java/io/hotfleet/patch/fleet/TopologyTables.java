@@ -2,6 +2,7 @@ package io.hotfleet.patch.fleet;
 
 import io.hotfleet.domain.ring.RingAssignment;
 import io.hotfleet.patch.planner.store.GroupTables;
+import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.topology.TopologyBuilder;
@@ -15,8 +16,10 @@ final class TopologyTables {
             select machine, name, unit, product, roles, window_text, update_source, unknown_since, reported_roles,
                    claimed_cluster, claimed_product, claim_dismissed
             from machine where fleet = $1 order by machine""";
-    private static final String CLUSTERS =
-            "select unit, name, nodes, roles, window_text, witness_host from cluster where fleet = $1 order by unit";
+    private static final String CLUSTERS = """
+            select c.unit, c.name, c.nodes, c.roles, c.window_text, c.witness_host, s.witness, s.voteless, s.dynamic, s.pool
+            from cluster c cross join lateral (select * from cluster_state where fleet = $1 and unit = c.unit offset 0) s
+            where c.fleet = $1 order by c.unit""";
 
     /// A fleet of an earlier data format has no basis until its first round.
     private static final String RINGS = """
@@ -52,13 +55,14 @@ final class TopologyTables {
                     reading.cluster(
                             row.getInteger(0), row.getString(1), row.getArrayOfStrings(2), row.getArrayOfStrings(3));
                     reading.window(row.getInteger(0), row.getString(4));
-                    if (row.getString(5) != null) {
-                        reading.witness(
-                                row.getInteger(0),
-                                row.getString(1),
-                                List.of(row.getArrayOfStrings(2)),
-                                row.getString(5));
-                    }
+                    List<String> nodes = List.of(row.getArrayOfStrings(2));
+                    Quorum.Mode mode = new Quorum.Mode(row.getBoolean(8), row.getBoolean(9));
+                    reading.quorum(
+                            row.getInteger(0),
+                            row.getString(1),
+                            nodes,
+                            Quorum.of(nodes.size(), row.getBoolean(6), row.getLong(7), mode),
+                            row.getString(5));
                 },
                 fleet.number());
         if (definition.live() && definition.policy().rings().size() > 1) {

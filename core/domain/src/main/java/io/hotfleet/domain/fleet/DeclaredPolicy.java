@@ -2,6 +2,7 @@ package io.hotfleet.domain.fleet;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.catalog.MissedBaseline;
+import io.hotfleet.domain.cluster.Placement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,11 @@ public record DeclaredPolicy(
 
         Policy.@Nullable PilotRoles pilotRoles,
         @Nullable String hotpatchSchedule,
-        @Nullable Map<String, String> extraWindows) {
+        @Nullable Map<String, String> extraWindows,
+        @Nullable List<Placement> placements,
+
+        @Schema(maxItems = Policy.ALLOWED_OUTAGES_MAX) @Nullable
+        List<String> allowOutages) {
 
     public static final DeclaredPolicy NONE = of(setting -> null);
 
@@ -101,7 +106,9 @@ public record DeclaredPolicy(
                 PolicySetting.FREEZES.from(values),
                 PolicySetting.PILOT_ROLES.from(values),
                 PolicySetting.HOTPATCH_SCHEDULE.from(values),
-                PolicySetting.EXTRA_WINDOWS.from(values));
+                PolicySetting.EXTRA_WINDOWS.from(values),
+                PolicySetting.PLACEMENTS.from(values),
+                PolicySetting.ALLOW_OUTAGES.from(values));
     }
 
     public boolean states(PolicySetting<?> setting) {

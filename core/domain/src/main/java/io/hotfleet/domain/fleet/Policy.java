@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.hotfleet.domain.Names;
 import io.hotfleet.domain.Product;
 import io.hotfleet.domain.catalog.MissedBaseline;
+import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import java.time.Duration;
@@ -51,6 +52,8 @@ import org.jspecify.annotations.NullUnmarked;
 /// @param hotpatchSchedule a schedule or its name, which hotpatches may use beside a machine's window
 /// @param extraWindows by ring, a schedule or its name that the machines which the ring names have
 ///     beside their own window
+/// @param placements the declared hosts, racks and sites; null for none
+/// @param allowOutages the services that may stop for a host's restart that cannot avoid it; null for none
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @NullUnmarked
 public record Policy(
@@ -82,7 +85,9 @@ public record Policy(
         @Schema(maxItems = ScheduleRules.ENTRIES_MAX) List<Freeze> freezes,
         PilotRoles pilotRoles,
         String hotpatchSchedule,
-        Map<String, String> extraWindows) {
+        Map<String, String> extraWindows,
+        List<Placement> placements,
+        @Schema(maxItems = ALLOWED_OUTAGES_MAX) List<String> allowOutages) {
 
     public static final int SLOTS_MAX = 10_000;
     public static final int RINGS_MAX = 100;
@@ -91,6 +96,7 @@ public record Policy(
     public static final int PER_ROLE_MAX = 100;
     public static final int MINUTES_MAX = 527_040;
     public static final int EVERYDAY_MAX = 200;
+    public static final int ALLOWED_OUTAGES_MAX = 1_000;
 
     /// The statistics need 16 whole hours after an installation, and an agent sends each hour after its end.
     public static final Duration VERDICT_SOAK = Duration.ofHours(18);
@@ -364,6 +370,8 @@ public record Policy(
                 null,
                 null,
                 null,
+                null,
+                null,
                 null);
     }
 
@@ -397,7 +405,9 @@ public record Policy(
                 PolicySetting.FREEZES.from(values),
                 PolicySetting.PILOT_ROLES.from(values),
                 PolicySetting.HOTPATCH_SCHEDULE.from(values),
-                PolicySetting.EXTRA_WINDOWS.from(values));
+                PolicySetting.EXTRA_WINDOWS.from(values),
+                PolicySetting.PLACEMENTS.from(values),
+                PolicySetting.ALLOW_OUTAGES.from(values));
     }
 
     /// @param value null for the default
@@ -531,6 +541,14 @@ public record Policy(
 
     public Map<String, String> allExtraWindows() {
         return extraWindows == null ? Map.of() : extraWindows;
+    }
+
+    public List<Placement> allPlacements() {
+        return placements == null ? List.of() : placements;
+    }
+
+    public boolean allowsOutageOf(String service) {
+        return allowOutages != null && allowOutages.stream().anyMatch(service::equalsIgnoreCase);
     }
 
     public List<Freeze> allFreezes() {

@@ -1,6 +1,7 @@
 package io.hotfleet.domain.fleet;
 
 import io.hotfleet.domain.catalog.MissedBaseline;
+import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.fleet.SettingType.Checks;
 import io.hotfleet.domain.fleet.SettingType.Choice;
 import io.hotfleet.domain.fleet.SettingType.Count;
@@ -294,6 +295,25 @@ public final class PolicySetting<T> {
             .limitedTo(Scope.LIVE_ONLY)
             .shownIn(FormPart.SPECIAL_CASES)
             .weakenedBy(Weakening.choosing(Policy.PilotRoles.DECLARED));
+
+    public static final PolicySetting<List<Placement>> PLACEMENTS = new PolicySetting<>(
+                    "placements", new SettingType.Placements(), Policy::placements, DeclaredPolicy::placements)
+            .labelled("Hosts, racks and sites", "Hosts, Racks und Standorte")
+            .described("What each machine and witness goes down with.")
+            .byDefault(List.of())
+            .asOwnSection()
+            .weakenedBy(Weakening.removingEntries());
+
+    public static final PolicySetting<List<String>> ALLOW_OUTAGES = new PolicySetting<>(
+                    "allowOutages", Texts.SERVICES, Policy::allowOutages, DeclaredPolicy::allowOutages)
+            .labelled(
+                    "Services that may stop for a host's restart",
+                    "Dienste, die für den Neustart eines Hosts ausfallen dürfen")
+            .described(
+                    "The clusters and groups that may stop for a host's restart that cannot avoid it. Controllers that are known by their role are called domain-controllers.")
+            .byDefault(List.of())
+            .shownIn(FormPart.SPECIAL_CASES)
+            .weakenedBy(Weakening.addingEntries());
 
     public static final List<PolicySetting<?>> ALL = List.copyOf(DEFINED);
 

@@ -2,6 +2,8 @@ package io.hotfleet.domain.fleet;
 
 import io.hotfleet.domain.Kb;
 import io.hotfleet.domain.Spelling;
+import io.hotfleet.domain.cluster.Placement;
+import io.hotfleet.windows.HostName;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -81,6 +83,12 @@ public sealed interface SettingType<T> {
                 "an event's SOURCE or SOURCE/ID, such as MSSQLSERVER/17806, or a program such as backup.exe",
                 "MSSQLSERVER/17806");
 
+        public static final Texts SERVICES = new Texts(
+                Policy.ALLOWED_OUTAGES_MAX,
+                Pattern.compile(HostName.SPELLING),
+                "the name of a cluster or a group, or domain-controllers",
+                "domain-controllers");
+
         public boolean accepts(String text) {
             return pattern.matcher(text).matches();
         }
@@ -134,6 +142,8 @@ public sealed interface SettingType<T> {
             }
         }
     }
+
+    record Placements() implements SettingType<List<Placement>> {}
 
     record Gate() implements SettingType<FailureGate> {
         @Override

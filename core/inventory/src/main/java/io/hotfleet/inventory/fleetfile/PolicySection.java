@@ -109,6 +109,8 @@ final class PolicySection {
                         .toList();
             case SettingType.Rings() -> RingEntries.rings(value, inventory);
             case SettingType.Orders() -> RingEntries.order(value);
+            case SettingType.Placements() ->
+                throw value.place().invalid("is not a section; use runsOn or failsTogether");
             case SettingType.Gate() -> failureGate(value);
             case SettingType.Checks() -> HealthCheckEntries.read(value);
             case SettingType.Tables() -> TablesSection.read(value, inventory);

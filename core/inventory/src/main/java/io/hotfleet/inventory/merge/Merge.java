@@ -2,6 +2,7 @@ package io.hotfleet.inventory.merge;
 
 import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
@@ -161,6 +162,19 @@ public final class Merge {
         DeclaredPolicy policy = rings.policy(windows.stated(), lookup, clusterMerge::name, patchGroups);
         if (!selection.given().contains(TableChoices.ONLY)) {
             policy = new FindingsMerge(files, described, lookup, tables, live, prunes).added(policy, patchGroups);
+        }
+        if (!domains.toList().isEmpty()) {
+            policy = policy.with(
+                    PolicySetting.PLACEMENTS,
+                    domains.toList().stream()
+                            .map(one -> new Placement(
+                                    Placement.Kind.FAILS_TOGETHER,
+                                    one.name(),
+                                    one.host(),
+                                    one.machines(),
+                                    one.witnesses(),
+                                    List.of()))
+                            .toList());
         }
         return rings.checked(new Fleet(
                 name(files),

@@ -21,7 +21,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// Which machines of a fleet are *related*, that is, must not be unavailable at the same time although they may belong
+/// The one model of what depends on what in a fleet: its services and placements ([ServiceMap]), its order, and the
+/// relations between machines that follow from them.
+///
+/// Machines are *related* if they must not be unavailable at the same time although they may belong
 /// to different units: the host of a cluster's witness and each node of that cluster, and the machines of a group. The
 /// relation is symmetric but not transitive: two clusters whose witnesses share a host are not related to each other.
 ///
@@ -34,13 +37,14 @@ import org.jspecify.annotations.NullMarked;
 /// Only registered machines appear here. Immutable once built. [RelatedMachines] is the rule that enforces it.
 @NullMarked
 public final class Dependencies {
-    public static final Dependencies NONE = new Builder().build();
+    public static final Dependencies NONE = new Builder().build(ServiceMap.NONE);
 
     private final Map<Integer, List<Tie>> ties;
     private final Map<Integer, Integer> hostOfCluster;
     private final Map<Integer, List<Integer>> clustersOfHost;
     private final Map<Integer, Integer> serverOfCluster;
     private final List<Group> groups;
+    private final ServiceMap serviceMap;
     private final Map<Integer, List<Tie>> tiesOfUnit;
     private final BitSet relatedMachines = new BitSet();
     private final BitSet relatedUnits = new BitSet();
@@ -85,7 +89,8 @@ public final class Dependencies {
         }
     }
 
-    private Dependencies(Builder built) {
+    private Dependencies(Builder built, ServiceMap serviceMap) {
+        this.serviceMap = serviceMap;
         ties = built.ties;
         tiesOfUnit = new LinkedHashMap<>(built.tiesOfUnit);
         ties.keySet().forEach(relatedMachines::set);
@@ -96,6 +101,11 @@ public final class Dependencies {
         groups = List.copyOf(built.groups);
     }
 
+    public ServiceMap serviceMap() {
+        return serviceMap;
+    }
+
+    /// Whether no machine is related to another.
     public boolean isEmpty() {
         return ties.isEmpty();
     }
@@ -269,8 +279,10 @@ public final class Dependencies {
         }
 
         public void claimedCluster(String name, List<Place> nodes) {
-            Tie tie = Tie.of(WaitText.SAME_CLAIM.of(name), nodes, Side.CLAIM);
-            nodes.forEach(node -> add(node, tie));
+            if (nodes.size() > 1) {
+                Tie tie = Tie.of(WaitText.SAME_CLAIM.of(name), nodes, Side.CLAIM);
+                nodes.forEach(node -> add(node, tie));
+            }
         }
 
         public void order(List<Place> first, List<Place> then) {
@@ -280,8 +292,8 @@ public final class Dependencies {
             then.forEach(place -> add(place, toFirst));
         }
 
-        public Dependencies build() {
-            return new Dependencies(this);
+        public Dependencies build(ServiceMap serviceMap) {
+            return new Dependencies(this, serviceMap);
         }
 
         private void add(Place place, Tie tie) {

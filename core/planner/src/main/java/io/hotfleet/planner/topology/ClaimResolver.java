@@ -54,16 +54,23 @@ final class ClaimResolver {
         return open;
     }
 
-    /// By the cluster's name. The nodes of a declared cluster are never among them, so no claim can hold those.
-    Map<String, List<Dependencies.Place>> undeclaredNodes(int[] unitOf) {
+    /// The stand-alone machines that name a cluster.
+    ///
+    /// @param byCluster ignores the case of the cluster's name
+    record Claimants(Map<String, List<Dependencies.Place>> byCluster) {
+        List<Dependencies.Place> of(String cluster) {
+            return byCluster.getOrDefault(cluster, List.of());
+        }
+    }
+
+    Claimants claimants(MachineIndex machines) {
         Map<String, List<Dependencies.Place>> nodes = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         claims.forEach((machine, claim) -> {
             if (claim.cluster() != null && !claim.dismissed() && !clusterOfClaimant.containsKey(machine)) {
                 nodes.computeIfAbsent(claim.cluster(), absent -> new ArrayList<>())
-                        .add(new Dependencies.Place(machine, unitOf[machine]));
+                        .add(machines.place(machine));
             }
         });
-        nodes.values().removeIf(some -> some.size() < 2);
-        return nodes;
+        return new Claimants(nodes);
     }
 }

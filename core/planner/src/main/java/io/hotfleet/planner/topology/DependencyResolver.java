@@ -1,126 +1,216 @@
 package io.hotfleet.planner.topology;
 
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.cluster.Dependencies.Place;
-import io.hotfleet.windows.HostName;
+import io.hotfleet.planner.cluster.Placements;
+import io.hotfleet.planner.cluster.Quorum;
+import io.hotfleet.planner.cluster.Service;
+import io.hotfleet.planner.cluster.ServiceMap;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/// Finds the registered machines behind the names of witness hosts and group members.
-///
-/// A name that matches no machine exactly stands for every machine that [HostName#mayBeOne] accepts, so that `FS-01`
-/// still protects `fs-01.example.com`. A name that matches none is ignored until such a machine is registered.
-/// A witness's host can also be the name of another cluster.
+/// Turns the clusters, groups, roles, claims and placements of a fleet into its [Dependencies]. An instance serves one
+/// topology.
 @NullMarked
 final class DependencyResolver {
-    private final List<Witness> witnesses = new ArrayList<>();
-    private final List<MachineGroup> groups = new ArrayList<>();
+    private final MachineIndex machines;
+    private final Collection<ListedCluster> clusters;
+    private final ClaimResolver.Claimants claimants;
+    private final Policy policy;
+    private final Map<String, Integer> clusterUnits = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<Integer, ListedCluster> clusterOfUnit = new HashMap<>();
+    private final Dependencies.Builder builder = new Dependencies.Builder();
+    private final List<Service> services = new ArrayList<>();
 
-    private final List<Order> orders = new ArrayList<>();
+    /// @param nodes in order of name; they need not be registered
+    /// @param witnessHost a machine or another cluster; null if it is unknown
+    record ListedCluster(
+            int unit,
+            String name,
+            List<String> nodes,
+            Quorum quorum,
+            @Nullable String witnessHost) {}
 
-    private List<Place> controllers = List.of();
-
-    private record Order(List<Place> first, List<Place> then) {}
-
-    private record Witness(String cluster, int unit, List<String> nodes, String host) {}
-
-    void witness(String cluster, int unit, List<String> nodes, String host) {
-        witnesses.add(new Witness(cluster, unit, nodes, host));
+    DependencyResolver(
+            MachineIndex machines,
+            Collection<ListedCluster> clusters,
+            ClaimResolver.Claimants claimants,
+            Policy policy) {
+        this.machines = machines;
+        this.clusters = clusters;
+        this.claimants = claimants;
+        this.policy = policy;
+        for (ListedCluster cluster : clusters) {
+            clusterUnits.put(cluster.name(), cluster.unit());
+            clusterOfUnit.put(cluster.unit(), cluster);
+        }
     }
 
-    void group(MachineGroup group) {
-        groups.add(group);
+    /// Call it once, before [#resolve].
+    ServiceMap services(List<MachineGroup> groups, List<Place> controllers) {
+        Placements placements = placements();
+        Map<Integer, List<Place>> witnessCarriers = witnessCarriers(placements);
+        clusters.forEach(cluster -> addCluster(cluster, witnessCarriers.getOrDefault(cluster.unit(), List.of())));
+        claimants.byCluster().forEach(this::addClaimed);
+        Set<Place> isController = Set.copyOf(controllers);
+        groups.stream()
+                .sorted(Comparator.comparing(MachineGroup::name))
+                .forEach(group -> addGroup(group, isController));
+        addControllers(controllers);
+        return new ServiceMap(List.copyOf(services), placements);
     }
 
     void order(List<Place> first, List<Place> then) {
-        orders.add(new Order(first, then));
+        builder.order(first, then);
     }
 
-    /// The domain controllers, which are kept apart even if no group lists them.
-    void controllers(List<Place> all) {
-        controllers = all;
-    }
-
-    /// @param unitOf by machine number
-    /// @param claimed see [ClaimResolver#undeclaredNodes]
-    Dependencies resolve(Names names, Names clusterNames, int[] unitOf, Map<String, List<Place>> claimed) {
-        if (claimed.isEmpty()
-                && witnesses.isEmpty()
-                && groups.isEmpty()
-                && orders.isEmpty()
-                && controllers.size() < 2) {
-            return Dependencies.NONE;
+    Dependencies resolve(ServiceMap map, List<Place> controllers) {
+        if (policy.hasAutoGate() && policy.coordinated()) {
+            builder.controllers(controllers);
         }
-        Map<String, List<Place>> places = places(names, unitOf);
-        Dependencies.Builder builder = new Dependencies.Builder();
-        for (Witness witness : witnesses) {
-            List<Place> nodes = witness.nodes().stream()
-                    .map(names::find)
-                    .filter(machine -> machine != 0)
-                    .map(machine -> new Place(machine, unitOf[machine]))
-                    .toList();
-            for (Place host : places.getOrDefault(witness.host(), List.of())) {
-                builder.witness(witness.cluster(), witness.unit(), nodes, host);
+        claimants.byCluster().forEach(builder::claimedCluster);
+        return builder.build(map);
+    }
+
+    private Placements placements() {
+        if (policy.allPlacements().isEmpty()) {
+            return Placements.NONE;
+        }
+        PlacementResolver resolver = new PlacementResolver(machines, clusterUnits, nodesWithPeers());
+        policy.allPlacements().forEach(placement -> resolver.declare(placement, hosts(placement.host())));
+        return resolver.build();
+    }
+
+    /// A cluster of one node is that node, because its guests have nowhere else to go.
+    private List<Place> hosts(@Nullable String name) {
+        if (name == null) {
+            return List.of();
+        }
+        ListedCluster cluster = clusterOfUnit.get(clusterUnits.getOrDefault(name, 0));
+        if (cluster == null || machines.exactly(name).isPresent()) {
+            return machines.find(name);
+        }
+        return cluster.nodes().size() == 1 ? nodes(cluster) : List.of();
+    }
+
+    private Set<Integer> nodesWithPeers() {
+        List<Place> found = new ArrayList<>();
+        for (ListedCluster cluster : clusters) {
+            if (cluster.nodes().size() > 1) {
+                found.addAll(nodes(cluster));
             }
-            int server = clusterNames.find(witness.host());
-            if (server != 0 && server != witness.unit() && !places.containsKey(witness.host())) {
-                builder.witnessCluster(witness.unit(), server);
+        }
+        claimants.byCluster().forEach((name, nodes) -> {
+            if (nodes.size() > 1 || clusterUnits.containsKey(name)) {
+                found.addAll(nodes);
             }
-        }
-        groups.sort(Comparator.comparing(MachineGroup::name));
-        for (MachineGroup group : groups) {
-            List<Place> members = group.machines().stream()
-                    .flatMap(name -> places.getOrDefault(name, List.of()).stream())
-                    .toList();
-            builder.group(
-                    group,
-                    members,
-                    group.machines().stream()
-                            .filter(name -> !places.containsKey(name))
-                            .toList());
-        }
-        orders.forEach(order -> builder.order(order.first(), order.then()));
-        builder.controllers(controllers);
-        claimed.forEach(builder::claimedCluster);
-        return builder.build();
+        });
+        return found.stream().map(Place::machine).collect(Collectors.toSet());
     }
 
-    /// Has no entry for a name that matches no machine.
-    private Map<String, List<Place>> places(Names names, int[] unitOf) {
-        Map<String, List<Place>> places = new HashMap<>();
-        Map<String, Collection<String>> inexactByStem = new HashMap<>();
-        Stream.concat(
-                        witnesses.stream().map(Witness::host),
-                        groups.stream().flatMap(group -> group.machines().stream()))
-                .distinct()
-                .forEach(name -> {
-                    int machine = names.find(name);
-                    if (machine == 0) {
-                        inexactByStem
-                                .computeIfAbsent(HostName.stem(name), unused -> new ArrayList<>())
-                                .add(name);
-                    } else {
-                        places.put(name, List.of(new Place(machine, unitOf[machine])));
-                    }
-                });
-        for (int machine = 1; !inexactByStem.isEmpty() && machine <= names.last(); machine++) {
-            if (names.has(machine)) {
-                String registered = names.of(machine);
-                for (String name : inexactByStem.getOrDefault(HostName.stem(registered), List.of())) {
-                    if (HostName.mayBeOne(name, registered)) {
-                        places.computeIfAbsent(name, unused -> new ArrayList<>())
-                                .add(new Place(machine, unitOf[machine]));
-                    }
+    /// By cluster, the hosts on which its witness stays during their restart.
+    private Map<Integer, List<Place>> witnessCarriers(Placements placements) {
+        Map<Integer, List<Place>> carriers = new HashMap<>();
+        for (Placements.Domain domain : placements.domains()) {
+            if (domain.host() != 0 && !placements.drains(domain.host())) {
+                for (int cluster : domain.witnesses()) {
+                    carriers.computeIfAbsent(cluster, absent -> new ArrayList<>())
+                            .add(machines.place(domain.host()));
                 }
             }
         }
-        return places;
+        return carriers;
+    }
+
+    private void addCluster(ListedCluster cluster, List<Place> witnessCarriers) {
+        List<Place> nodes = nodes(cluster);
+        Set<Place> witnessHosts = new LinkedHashSet<>(witnessCarriers);
+        int server = 0;
+        if (cluster.witnessHost() != null) {
+            List<Place> named = machines.find(cluster.witnessHost());
+            witnessHosts.addAll(named);
+            int other = clusterUnits.getOrDefault(cluster.witnessHost(), 0);
+            if (named.isEmpty() && other != 0 && other != cluster.unit()) {
+                server = other;
+                builder.witnessCluster(cluster.unit(), server);
+            }
+        }
+        witnessHosts.forEach(host -> builder.witness(cluster.name(), cluster.unit(), nodes, host));
+        if (cluster.nodes().size() > 1) {
+            List<Integer> positions = IntStream.range(0, cluster.nodes().size())
+                    .filter(position ->
+                            machines.exactly(cluster.nodes().get(position)).isPresent())
+                    .boxed()
+                    .toList();
+            Service.Votes votes = new Service.Votes(
+                    cluster.unit(),
+                    cluster.quorum(),
+                    positions,
+                    List.copyOf(witnessHosts),
+                    server,
+                    claimants.of(cluster.name()));
+            services.add(new Service(cluster.name(), Service.Kind.CLUSTER, nodes, votes));
+        }
+    }
+
+    private void addClaimed(String name, List<Place> nodes) {
+        if (nodes.size() > 1 && nodes.size() <= Quorum.NODES_MAX && !clusterUnits.containsKey(name)) {
+            List<Integer> positions = IntStream.range(0, nodes.size()).boxed().toList();
+            Service.Votes votes =
+                    new Service.Votes(0, Quorum.of(nodes.size(), true), positions, List.of(), 0, List.of());
+            services.add(new Service(name, Service.Kind.CLAIMED_CLUSTER, nodes, votes));
+        }
+    }
+
+    private void addGroup(MachineGroup group, Set<Place> controllers) {
+        List<Place> members = machines.findAll(group.machines());
+        builder.group(
+                group,
+                members,
+                group.machines().stream()
+                        .filter(name -> machines.find(name).isEmpty())
+                        .toList());
+        Service.Kind kind =
+                switch (group.kind()) {
+                    case AVAILABILITY_GROUP -> Service.Kind.AVAILABILITY_GROUP;
+                    case DOMAIN_CONTROLLERS -> Service.Kind.CONTROLLER_GROUP;
+                    case GENERAL ->
+                        controllers.containsAll(members) ? Service.Kind.CONTROLLER_GROUP : Service.Kind.GENERAL_GROUP;
+                };
+        if (members.size() > 1) {
+            services.add(new Service(group.name(), kind, members, null));
+        }
+    }
+
+    private void addControllers(List<Place> controllers) {
+        Set<Place> grouped = new HashSet<>();
+        for (Service service : services) {
+            if (service.kind() == Service.Kind.CONTROLLER_GROUP) {
+                grouped.addAll(service.members());
+            }
+        }
+        if (controllers.size() > 1 && !grouped.containsAll(controllers)) {
+            services.add(new Service(Service.CONTROLLERS, Service.Kind.CONTROLLERS_BY_ROLE, controllers, null));
+        }
+    }
+
+    private List<Place> nodes(ListedCluster cluster) {
+        return cluster.nodes().stream()
+                .flatMap(node -> machines.exactly(node).stream())
+                .toList();
     }
 }

@@ -106,9 +106,12 @@ public final class Roster {
                     .map(machines::get)
                     .filter(Objects::nonNull)
                     .forEach(node -> builder.window(node.unit(), window));
-            if (cluster.witnessHost() != null) {
-                builder.witness(cluster.unit(), cluster.name(), cluster.nodes(), cluster.witnessHost());
-            }
+            builder.quorum(
+                    cluster.unit(),
+                    cluster.name(),
+                    cluster.nodes(),
+                    cluster.state().quorum(),
+                    cluster.witnessHost());
         }
         groups.values().forEach(builder::group);
     }

@@ -9,6 +9,8 @@ import io.hotfleet.domain.ring.RingAssignment;
 import io.hotfleet.domain.ring.RingUnit;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.cluster.Dependencies;
+import io.hotfleet.planner.cluster.Quorum;
+import io.hotfleet.planner.cluster.ServiceMap;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.topology.Topology.Kind;
 import io.hotfleet.planner.topology.Topology.Machines;
@@ -41,7 +43,9 @@ public final class TopologyBuilder {
     private final Map<String, Integer> placeOfWindow = new HashMap<>();
     private final Map<String, Set<String>> roleSets = new HashMap<>();
     private final Map<Integer, Integer> keptRings = new HashMap<>();
-    private final DependencyResolver dependencies = new DependencyResolver();
+    private final List<DependencyResolver.ListedCluster> clusters = new ArrayList<>();
+    private final List<MachineGroup> groups = new ArrayList<>();
+    private final Map<Quorum, Quorum> quorums = new HashMap<>();
     private final ClaimResolver claims = new ClaimResolver();
     private boolean predatesReportedRoles;
 
@@ -170,14 +174,21 @@ public final class TopologyBuilder {
         keptRings.put(unit, ring);
     }
 
-    /// The host need not be registered.
-    public void witness(int unit, String cluster, List<String> nodes, String host) {
-        dependencies.witness(cluster, unit, nodes, host);
+    /// @param votes only its settings count, and not which nodes are up
+    /// @param witnessHost null if it is unknown; it need not be registered
+    public void quorum(int unit, String cluster, List<String> nodes, Quorum votes, String witnessHost) {
+        Quorum allUp = Quorum.of(nodes.size(), votes.witness(), votes.voteless(), votes.mode());
+        clusters.add(new DependencyResolver.ListedCluster(
+                unit,
+                cluster,
+                nodes.stream().sorted().toList(),
+                quorums.computeIfAbsent(allUp, same -> same),
+                witnessHost));
     }
 
     /// Its machines need not be registered.
     public void group(MachineGroup group) {
-        dependencies.group(group);
+        groups.add(group);
     }
 
     public Topology build(int revision, Policy policy, long seed) {
@@ -185,6 +196,10 @@ public final class TopologyBuilder {
                 names, unitOf, kindOf, List.copyOf(kinds), predatesReportedRoles, claims.open(machine -> kinds.get(
                                 kindOf[machine])
                         .product()));
+        MachineIndex index = new MachineIndex(names, unitOf);
+        DependencyResolver dependencies = new DependencyResolver(index, clusters, claims.claimants(index), policy);
+        List<Dependencies.Place> controllers = withRole(MachineRole.DOMAIN_CONTROLLER, index);
+        ServiceMap services = dependencies.services(groups, controllers);
         int[] starts = starts();
         Units units = new Units(
                 clusterNames,
@@ -210,22 +225,23 @@ public final class TopologyBuilder {
             assignment.order().forEach(step -> dependencies.order(all.places(step.first()), all.places(step.then())));
             units = units.assigned(assignment);
         }
-        if (policy.hasAutoGate() && policy.coordinated()) {
-            dependencies.controllers(IntStream.rangeClosed(1, names.last())
-                    .filter(machine -> names.has(machine)
-                            && machines.kind(machine).roles().contains(MachineRole.DOMAIN_CONTROLLER))
-                    .mapToObj(machine -> new Dependencies.Place(machine, unitOf[machine]))
-                    .toList());
-        }
         return new Topology(
                 revision,
                 machines,
                 units,
-                dependencies.resolve(names, clusterNames, unitOf, claims.undeclaredNodes(unitOf)),
+                dependencies.resolve(services, controllers),
                 policy.windowsOfRings(),
                 IntStream.range(0, policy.rings().size())
                         .mapToObj(ring -> ExtraWindows.ofRing(policy, ring))
                         .toList());
+    }
+
+    private List<Dependencies.Place> withRole(String role, MachineIndex index) {
+        return IntStream.rangeClosed(1, names.last())
+                .filter(machine ->
+                        names.has(machine) && kinds.get(kindOf[machine]).roles().contains(role))
+                .mapToObj(index::place)
+                .toList();
     }
 
     private static int[] holding(int[] table, int index) {

@@ -197,9 +197,12 @@ public final class InMemoryFleet {
                 topology.window(cluster.unit(), text(spec.window()));
                 topology.cluster(
                         cluster.unit(), spec.name(), spec.nodes().toArray(String[]::new), spec.typesAndCounts());
-                if (spec.witness() && spec.witnessHost() != null) {
-                    topology.witness(cluster.unit(), spec.name(), spec.nodes(), spec.witnessHost());
-                }
+                topology.quorum(
+                        cluster.unit(),
+                        spec.name(),
+                        spec.nodes(),
+                        spec.initialState().quorum(),
+                        spec.witness() ? spec.witnessHost() : null);
                 states[cluster.unit()] = spec.initialState();
             }
             Topology built = topology.build(

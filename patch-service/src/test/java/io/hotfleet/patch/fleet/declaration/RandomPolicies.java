@@ -1,5 +1,6 @@
 package io.hotfleet.patch.fleet.declaration;
 
+import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.fleet.FailureGate;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.HealthCheck;
@@ -39,6 +40,7 @@ record RandomPolicies(SplittableRandom random) {
             case SettingType.Minutes() -> minutes();
             case SettingType.Texts texts -> some(() -> any(texts.example(), texts.example(), name()));
             case SettingType.Rings() -> rings();
+            case SettingType.Placements() -> List.of(Placement.on("esx-1", List.of(machine()), List.of()));
             case SettingType.Orders() -> some(() -> new Policy.Order(List.of(machine()), List.of(machine())));
             case SettingType.Gate() ->
                 any(

@@ -1,0 +1,97 @@
+package io.hotfleet.planner.cluster;
+
+import io.hotfleet.domain.cluster.Placement;
+import io.hotfleet.planner.cluster.Dependencies.Place;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// What the registered machines and the witnesses of a fleet go down with. It has no cycle, and is immutable.
+@NullMarked
+public final class Placements {
+    public static final Placements NONE = new Placements(List.of(), List.of(), Set.of());
+
+    private final List<Guest> guests;
+    private final List<Domain> domains;
+    private final Set<Integer> clusteredHosts;
+    private final Map<Integer, List<Guest>> byHost = new HashMap<>();
+    private final Map<Integer, List<Guest>> byMachine = new HashMap<>();
+    private final Map<Integer, List<Domain>> domainsOfHost = new HashMap<>();
+
+    /// A machine on a host that is a machine of the fleet. One that is both declared and reported appears twice.
+    ///
+    /// @param stays false if it moves to another node before its host restarts
+    /// @param report null if it is declared
+    public record Guest(
+            Place place,
+            Place host,
+            boolean stays,
+            @Nullable ReportedVm report) {}
+
+    /// A declared placement with the registered machines behind its names.
+    ///
+    /// @param witnesses the units of the clusters whose witness is there
+    /// @param host 0 unless it is a machine of the fleet
+    /// @param hostCluster the unit of the cluster on whose nodes it runs, if it names a cluster; otherwise 0
+    public record Domain(Placement spec, List<Place> machines, List<Integer> witnesses, int host, int hostCluster) {}
+
+    /// @param clusteredHosts the hosts whose declared or claimed cluster has another node
+    public Placements(List<Guest> guests, List<Domain> domains, Set<Integer> clusteredHosts) {
+        this.guests = guests;
+        this.domains = domains;
+        this.clusteredHosts = clusteredHosts;
+        for (Guest guest : guests) {
+            byHost.computeIfAbsent(guest.host().machine(), absent -> new ArrayList<>())
+                    .add(guest);
+            byMachine
+                    .computeIfAbsent(guest.place().machine(), absent -> new ArrayList<>(1))
+                    .add(guest);
+        }
+        for (Domain domain : domains) {
+            domainsOfHost
+                    .computeIfAbsent(domain.host(), absent -> new ArrayList<>())
+                    .add(domain);
+        }
+    }
+
+    public List<Guest> guests() {
+        return guests;
+    }
+
+    public List<Domain> domains() {
+        return domains;
+    }
+
+    /// Without the guests of those guests.
+    public List<Guest> guestsOf(int host) {
+        return byHost.getOrDefault(host, List.of());
+    }
+
+    /// Several if the declaration and the reports disagree.
+    public List<Guest> hostsOf(int machine) {
+        return byMachine.getOrDefault(machine, List.of());
+    }
+
+    /// @param host 0 for the domains that are on no single machine of the fleet
+    public List<Domain> domainsOn(int host) {
+        return domainsOfHost.getOrDefault(host, List.of());
+    }
+
+    /// Whether the host moves its clustered roles to another node before it restarts.
+    public boolean drains(int host) {
+        return clusteredHosts.contains(host);
+    }
+
+    public boolean isReportedRunning(int machine) {
+        return hostsOf(machine).stream()
+                .anyMatch(guest -> guest.report() != null && guest.report().running());
+    }
+
+    public boolean isReportedStopped(int machine) {
+        return hostsOf(machine).stream().anyMatch(guest -> guest.report() != null) && !isReportedRunning(machine);
+    }
+}

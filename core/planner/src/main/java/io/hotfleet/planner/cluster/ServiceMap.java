@@ -1,0 +1,136 @@
+package io.hotfleet.planner.cluster;
+
+import io.hotfleet.planner.cluster.Dependencies.Place;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/// The services of a fleet and where their members run. It answers "what is down if these are down?". Immutable.
+@NullMarked
+public final class ServiceMap {
+    public static final ServiceMap NONE = new ServiceMap(List.of(), Placements.NONE);
+
+    private final List<Service> services;
+    private final Placements placements;
+    private final Map<Integer, List<Service>> byMachine = new HashMap<>();
+    private final Map<Integer, Service> byCluster = new HashMap<>();
+    private final Map<Integer, List<Integer>> witnessesOnCluster = new HashMap<>();
+
+    /// @param machines those that were given, and all that go down with them
+    /// @param witnesses the units of the clusters whose witness goes down with a host or with another cluster
+    public record Loss(Set<Integer> machines, Set<Integer> witnesses, List<Service> services) {}
+
+    public ServiceMap(List<Service> services, Placements placements) {
+        this.services = services;
+        this.placements = placements;
+        for (Service service : services) {
+            Stream.concat(service.participants().stream(), service.claimants().stream())
+                    .distinct()
+                    .forEach(place -> byMachine
+                            .computeIfAbsent(place.machine(), absent -> new ArrayList<>(1))
+                            .add(service));
+            Service.Votes votes = service.votes();
+            if (votes != null && votes.cluster() != 0) {
+                byCluster.put(votes.cluster(), service);
+                if (votes.witnessCluster() != 0) {
+                    witnessesOnCluster
+                            .computeIfAbsent(votes.witnessCluster(), absent -> new ArrayList<>())
+                            .add(votes.cluster());
+                }
+            }
+        }
+    }
+
+    /// Clusters in order of number, then claimed clusters and groups in order of name, then the controllers.
+    public List<Service> services() {
+        return services;
+    }
+
+    /// Those of which the machine is a member, a host of the witness or a claimant.
+    public List<Service> servicesOf(int machine) {
+        return byMachine.getOrDefault(machine, List.of());
+    }
+
+    public Placements placements() {
+        return placements;
+    }
+
+    /// What is down if these machines go down together, in a fleet in which everything else is up. A host saves or
+    /// turns off its guests, so they count as failed. A cluster that stops takes all its guests down.
+    ///
+    /// @param restarting they first hand over their votes, and the guests that can migrate
+    public Loss lossOf(Set<Integer> restarting, Set<Integer> failed) {
+        Loss loss = new Loss(new TreeSet<>(), new TreeSet<>(), new ArrayList<>());
+        failed.forEach(machine -> takeDown(machine, false, loss));
+        restarting.forEach(machine -> takeDown(machine, true, loss));
+        int stoppedBefore;
+        do {
+            stoppedBefore = loss.services().size();
+            for (Service service : affectedBy(loss)) {
+                boolean losesWitness = service.votes() != null
+                        && loss.witnesses().contains(service.votes().cluster());
+                if (!loss.services().contains(service)
+                        && !service.survives(loss.machines(), restarting, losesWitness)) {
+                    stop(service, loss);
+                }
+            }
+        } while (loss.services().size() > stoppedBefore);
+        return loss;
+    }
+
+    private Set<Service> affectedBy(Loss loss) {
+        Set<Service> affected = new LinkedHashSet<>();
+        loss.machines().forEach(machine -> affected.addAll(servicesOf(machine)));
+        loss.witnesses().stream().map(byCluster::get).filter(Objects::nonNull).forEach(affected::add);
+        return affected;
+    }
+
+    private void takeDown(int machine, boolean isOrderly, Loss loss) {
+        if (!loss.machines().add(machine)) {
+            return;
+        }
+        for (Placements.Guest guest : placements.guestsOf(machine)) {
+            if (guest.stays()) {
+                takeDown(guest.place().machine(), false, loss);
+            }
+        }
+        if (!isOrderly || !placements.drains(machine)) {
+            takeDownMovable(machine, loss);
+        }
+    }
+
+    /// The guests and witnesses that a drain would move to another node.
+    private void takeDownMovable(int host, Loss loss) {
+        for (Placements.Guest guest : placements.guestsOf(host)) {
+            if (!guest.stays()) {
+                takeDown(guest.place().machine(), false, loss);
+            }
+        }
+        placements.domainsOn(host).forEach(domain -> loss.witnesses().addAll(domain.witnesses()));
+    }
+
+    private void stop(Service service, Loss loss) {
+        loss.services().add(service);
+        Service.Votes votes = service.votes();
+        if (votes == null) {
+            return;
+        }
+        service.members().forEach(node -> takeDownMovable(node.machine(), loss));
+        loss.witnesses().addAll(witnessesOnCluster.getOrDefault(votes.cluster(), List.of()));
+        for (Placements.Domain domain : placements.domainsOn(0)) {
+            if (domain.hostCluster() != 0 && domain.hostCluster() == votes.cluster()) {
+                for (Place guest : domain.machines()) {
+                    takeDown(guest.machine(), false, loss);
+                }
+                loss.witnesses().addAll(domain.witnesses());
+            }
+        }
+    }
+}
