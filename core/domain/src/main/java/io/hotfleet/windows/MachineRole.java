@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 /// `hyperv` or the name of a Windows feature; all of these mean the same.
 public final class MachineRole {
     public static final String DOMAIN_CONTROLLER = "domain-controller";
+    public static final String HYPER_V = "hyper-v";
 
     /// Those that decide something: whether a release restarts the machine, or whom a known issue concerns.
     public static final List<String> DECIDING =

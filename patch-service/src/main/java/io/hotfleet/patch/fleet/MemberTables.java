@@ -51,7 +51,7 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
             "select unit, name, witness, roles, window_text, nodes, witness_host from cluster where fleet = $1";
     private static final String MACHINES = """
             select machine, unit, name, product, roles, window_text, update_source, unknown_since, reported_roles,
-                   claimed_cluster, claimed_product, claim_dismissed
+                   claimed_cluster, claimed_product, claim_dismissed, hardware_id, vms
             from machine where fleet = $1""";
     private static final String HAS_CLUSTER =
             "select from cluster where fleet = $1 and lower(name) = lower($2 collate \"C\")";
@@ -67,7 +67,7 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
 
     private static final String MACHINE = """
             update machine set roles = $3, update_source = $4, window_text = $5, reported_roles = $6, unit = $7,
-                   product = $8, claimed_cluster = $9, claimed_product = $10, claim_dismissed = $11
+                   product = $8, claimed_cluster = $9, claimed_product = $10, claim_dismissed = $11, hardware_id = $12, vms = $13
             where fleet = $1 and machine = $2""";
     private static final String START =
             "update machine set baseline = $3, on_track = $4, unknown_since = $5 where fleet = $1 and machine = $2";
@@ -220,7 +220,9 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
                 one.product(),
                 one.claim().cluster(),
                 one.claim().product(),
-                one.claim().dismissed()));
+                one.claim().dismissed(),
+                one.hardware().id(),
+                HardwareColumns.vms(one.hardware())));
         if (!edit.conversions.isEmpty()) {
             new ConversionTables(sql, row).save(edit.conversions);
         }
@@ -246,6 +248,16 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
         edit.removedGroups.forEach(new GroupTables(sql, fleet())::remove);
         edit.groups.forEach(new GroupTables(sql, fleet())::put);
         sql.write(CHANGED, fleet(), edit.newUnits, edit.newMachines.size());
+    }
+
+    @Override
+    public void noteHardware(RegisteredMachine machine) {
+        sql.write(
+                "update machine set hardware_id = $3, vms = $4 where fleet = $1 and machine = $2",
+                fleet(),
+                machine.number(),
+                machine.hardware().id(),
+                HardwareColumns.vms(machine.hardware()));
     }
 
     @Override
@@ -376,7 +388,8 @@ public record MemberTables(Transaction sql, FleetRow row, Fleets fleets) impleme
                 one.getString(5),
                 one.getString(6),
                 one.getInteger(7) == null ? Minutes.NEVER : one.getInteger(7),
-                claim(one));
+                claim(one),
+                HardwareColumns.read(one));
     }
 
     static MachineClaim claim(Row machine) {

@@ -5,7 +5,9 @@ import io.hotfleet.planner.state.Liveness;
 import io.hotfleet.postgres.Transaction;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -14,6 +16,20 @@ import org.jspecify.annotations.NullMarked;
 public record PostgresLiveness(Transaction sql, LiveFleet fleet) implements Liveness {
     private static final String NEVER_SEEN =
             "select machine from heartbeat where fleet = $1 and machine = any($2) and seen_ms = 0";
+
+    private static final String LAST_SEEN = """
+            select machine, seen_ms from heartbeat
+            where fleet = $1 and machine = any($2) and seen_ms <> 0 and not (select simulated from live_fleet where fleet = $1)""";
+
+    @Override
+    public Map<Integer, Long> lastSeen(List<Integer> machines) {
+        Map<Integer, Long> found = new HashMap<>();
+        if (fleet.heartbeatSeconds() != null) {
+            sql.rows(LAST_SEEN, fleet.number(), machines.toArray(Integer[]::new))
+                    .forEach(row -> found.put(row.getInteger(0), row.getLong(1)));
+        }
+        return found;
+    }
 
     @Override
     public Supplier<List<Integer>> neverSeen(List<Integer> machines) {

@@ -20,6 +20,7 @@ import io.hotfleet.patch.leadership.Terms;
 import io.hotfleet.patch.testing.Api;
 import io.hotfleet.patch.testing.MovableClock;
 import io.hotfleet.patch.testing.SpecBodies;
+import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.planner.entitlement.Entitlement;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.NodeReport;
@@ -134,6 +135,18 @@ final class RestFleetUnderTest implements FleetUnderTest {
     public void register(MachineSpec machine) {
         names.add(machine.name());
         put("/machines", List.of(SpecBodies.body(machine)));
+    }
+
+    @Override
+    public void reportGuests(int host, List<ReportedVm> vms) {
+        put(
+                "/machines/" + name(host) + "/agent/guests",
+                Map.of(
+                        "vms",
+                        vms.stream()
+                                .map(vm ->
+                                        Map.of("name", vm.name(), "running", vm.running(), "clustered", vm.clustered()))
+                                .toList()));
     }
 
     @Override

@@ -9,8 +9,8 @@ public enum ClaimText implements MessageCode {
             "{0} {0|machine reports|machines report} a cluster membership that is not on record",
             "{0} {0|Computer meldet|Computer melden} eine Clustermitgliedschaft, die nicht eingetragen ist"),
     CAUSE_CLUSTER_CLAIMED(
-            "Their agents name the failover cluster {0}. Stand-alone machines that name it restart one at a time, but Hotfleet does not count their votes or wait for the declared nodes.",
-            "Ihre Agenten nennen den Failovercluster {0}. Eigenständige Server, die ihn nennen, starten nacheinander neu, aber Hotfleet zählt weder ihre Stimmen, noch wartet es auf die eingetragenen Knoten."),
+            "Their agents name the failover cluster {0}. Stand-alone machines that name it restart one at a time, and only while its declared nodes are up and idle, but Hotfleet does not count their votes.",
+            "Ihre Agenten nennen den Failovercluster {0}. Eigenständige Server, die ihn nennen, starten nacheinander neu, und nur solange seine eingetragenen Knoten laufen und nicht aktualisiert werden. Ihre Stimmen zählt Hotfleet aber nicht."),
     DO_RECORD_CLUSTER(
             "Record them as its nodes, or dismiss the claim if they are none. A new cluster needs its witness.",
             "Tragen Sie sie als seine Knoten ein, oder verwerfen Sie die Angabe, wenn sie keine sind. Ein neuer Cluster braucht seinen Zeugen."),

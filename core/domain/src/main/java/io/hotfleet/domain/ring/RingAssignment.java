@@ -216,7 +216,8 @@ public final class RingAssignment {
             }
             sizes[ring]++;
             int kept = units.get(rest.get(place)).kept();
-            chosen[rest.get(place)] = kept == RingUnit.NEW ? withPlainShare(ring, broad) : Math.min(kept, broad);
+            int first = units.get(rest.get(place)).mayBePilot() ? withPlainShare(ring, broad) : broad;
+            chosen[rest.get(place)] = kept == RingUnit.NEW ? first : Math.min(kept, broad);
         }
     }
 
@@ -289,7 +290,8 @@ public final class RingAssignment {
         BitSet anchored = wanted > 0 ? anchoredByOrder() : new BitSet();
         for (int i = 0; i < candidates.size() && taken < wanted; i++) {
             int unit = candidates.get(i);
-            if (rings[unit] <= ring || earliest[unit] > ring || isNamed(unit) || !allowed.test(unit)) {
+            boolean isFree = rings[unit] > ring && earliest[unit] <= ring && !isNamed(unit);
+            if (!isFree || !allowed.test(unit) || !units.get(unit).mayBePilot()) {
                 continue;
             }
             if (mayMove(unit, ring) && !anchored.get(unit)) {

@@ -13,13 +13,19 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param window null for any time
 /// @param kept its [RingAssignment#kept] ring of the previous assignment; [#NEW] if it has none
+/// @param mayBePilot false if it cannot restart, and so cannot try every update
 public record RingUnit(
         String name,
         boolean cluster,
         List<Server> servers,
         @Nullable MaintenanceWindow window,
-        int kept) {
+        int kept,
+        boolean mayBePilot) {
     public static final int NEW = -1;
+
+    public RingUnit(String name, boolean cluster, List<Server> servers, @Nullable MaintenanceWindow window, int kept) {
+        this(name, cluster, servers, window, kept, true);
+    }
 
     /// The update that a machine gets in a hotpatch month.
     public enum Takes {

@@ -54,7 +54,7 @@ final class RequestReader {
         this.units = new WorkingSet(in.state(), in.topology());
         Set<Integer> numbers = new TreeSet<>();
         machines.forEach(member -> numbers.add(in.topology().unitNumberOf(member.number())));
-        numbers.addAll(in.topology().dependencies().connected(numbers));
+        numbers.addAll(in.topology().dependencies().readFor(numbers));
         units.prefetch(numbers);
         Restraints restraints = in.state().restraints().restraints(numbers).get();
         List<Integer> neverSeen = in.state()
@@ -67,7 +67,8 @@ final class RequestReader {
                 restraints,
                 new RelatedMachines(in.topology().dependencies(), units, restraints, Set.of(), fleet),
                 Set.of(),
-                Set.copyOf(neverSeen));
+                Set.copyOf(neverSeen),
+                in.patience().grace());
         UpdateSelector selector = in.selector(in.gates(rollouts));
         this.planner = new UnitDecider(selector, rules);
         this.steps = new RequestSteps(selector, rules, in.minute());

@@ -202,7 +202,8 @@ final class Leftovers {
         }
         Optional<Obstacle> own = unit.held();
         if (own.isPresent()) {
-            return Why.waits(own.get().code(), own.get().message());
+            return new Why(
+                    own.get().code().name(), own.get().message(), own.get().code() == WaitCode.HOST_HELD);
         }
         if (rollout.failedHealthCheck()) {
             return Why.waits(WaitCode.ROLLOUT_HELD, rollout.waiting().message());

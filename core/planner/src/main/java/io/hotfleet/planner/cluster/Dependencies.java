@@ -28,7 +28,10 @@ import org.jspecify.annotations.NullMarked;
 /// to different units: the host of a cluster's witness and each node of that cluster, and the machines of a group. The
 /// relation is symmetric but not transitive: two clusters whose witnesses share a host are not related to each other.
 ///
-/// Stand-alone machines that report the same cluster are related like those of a group.
+/// Stand-alone machines that report the same cluster are related like those of a group. If that cluster is declared,
+/// they also need its nodes, but the nodes do not need them.
+///
+/// Hosts and their guests count as related, but have no links: [HostedMachines] has what they wait for.
 ///
 /// The two sides of an order are related too, but a machine in `first` does not need those in `then` to be up.
 ///
@@ -37,7 +40,7 @@ import org.jspecify.annotations.NullMarked;
 /// Only registered machines appear here. Immutable once built. [RelatedMachines] is the rule that enforces it.
 @NullMarked
 public final class Dependencies {
-    public static final Dependencies NONE = new Builder().build(ServiceMap.NONE);
+    public static final Dependencies NONE = new Builder().build(ServiceMap.NONE, HostedMachines.NONE);
 
     private final Map<Integer, List<Tie>> ties;
     private final Map<Integer, Integer> hostOfCluster;
@@ -45,6 +48,7 @@ public final class Dependencies {
     private final Map<Integer, Integer> serverOfCluster;
     private final List<Group> groups;
     private final ServiceMap serviceMap;
+    private final HostedMachines hosts;
     private final Map<Integer, List<Tie>> tiesOfUnit;
     private final BitSet relatedMachines = new BitSet();
     private final BitSet relatedUnits = new BitSet();
@@ -63,12 +67,14 @@ public final class Dependencies {
         WITNESS,
         GROUP,
         CLAIM,
+        CLAIMED_NODES,
+        CLAIMANTS,
         CONTROLLERS,
         FIRST,
         THEN;
 
         boolean isNeeded() {
-            return this != THEN && this != CONTROLLERS;
+            return this != THEN && this != CONTROLLERS && this != CLAIMANTS;
         }
     }
 
@@ -87,10 +93,21 @@ public final class Dependencies {
             places.forEach(place -> unitByMachine.put(place.machine(), place.unit()));
             return new Tie(why, unitByMachine, List.copyOf(new TreeSet<>(unitByMachine.values())), side);
         }
+
+        void addLinks(int machine, List<Link> links) {
+            unitByMachine.forEach((other, unit) -> {
+                if (other != machine) {
+                    links.add(new Link(other, unit, why, side.isNeeded()));
+                }
+            });
+        }
     }
 
-    private Dependencies(Builder built, ServiceMap serviceMap) {
+    private Dependencies(Builder built, ServiceMap serviceMap, HostedMachines hosts) {
         this.serviceMap = serviceMap;
+        this.hosts = hosts;
+        relatedMachines.or(hosts.machines());
+        hosts.units().forEach(unit -> built.tiesOfUnit.putIfAbsent(unit, List.of()));
         ties = built.ties;
         tiesOfUnit = new LinkedHashMap<>(built.tiesOfUnit);
         ties.keySet().forEach(relatedMachines::set);
@@ -105,9 +122,13 @@ public final class Dependencies {
         return serviceMap;
     }
 
+    public HostedMachines hosts() {
+        return hosts;
+    }
+
     /// Whether no machine is related to another.
     public boolean isEmpty() {
-        return ties.isEmpty();
+        return relatedMachines.isEmpty();
     }
 
     public boolean hasMachine(int machine) {
@@ -127,11 +148,9 @@ public final class Dependencies {
     public List<Link> links(int machine) {
         List<Link> links = new ArrayList<>();
         for (Tie tie : ties.getOrDefault(machine, List.of())) {
-            tie.unitByMachine().forEach((other, unit) -> {
-                if (other != machine) {
-                    links.add(new Link(other, unit, tie.why(), tie.side().isNeeded()));
-                }
-            });
+            if (tie.side() != Side.CLAIMANTS) {
+                tie.addLinks(machine, links);
+            }
         }
         return links;
     }
@@ -144,18 +163,29 @@ public final class Dependencies {
                 : ties(machine, Side.FIRST).map(Tie::units).toList();
     }
 
-    /// For each of the machine's groups, the units of its members by machine.
-    public List<SortedMap<Integer, Integer>> groupsOf(int machine) {
-        return ties(machine, Side.GROUP).map(Tie::unitByMachine).toList();
-    }
-
     /// The domain controllers from which only their role keeps this one apart.
     public List<Link> controllers(int machine) {
-        return ties(machine, Side.CONTROLLERS)
-                .flatMap(tie -> tie.unitByMachine().entrySet().stream()
-                        .filter(other -> other.getKey() != machine)
-                        .map(other -> new Link(other.getKey(), other.getValue(), tie.why(), false)))
-                .toList();
+        return linksOn(Side.CONTROLLERS, machine);
+    }
+
+    /// The nodes of the declared cluster that this machine claims.
+    public List<Link> claimedNodes(int machine) {
+        return linksOn(Side.CLAIMED_NODES, machine);
+    }
+
+    /// The stand-alone machines that claim this node's cluster.
+    public List<Link> claimants(int machine) {
+        return linksOn(Side.CLAIMANTS, machine);
+    }
+
+    private List<Link> linksOn(Side side, int machine) {
+        List<Link> links = new ArrayList<>();
+        for (Tie tie : ties.getOrDefault(machine, List.of())) {
+            if (tie.side() == side) {
+                tie.addLinks(machine, links);
+            }
+        }
+        return links;
     }
 
     private Stream<Tie> ties(int machine, Side side) {
@@ -166,7 +196,7 @@ public final class Dependencies {
     public Optional<Link> link(int machine, int other) {
         for (Tie tie : ties.getOrDefault(machine, List.of())) {
             Integer unit = tie.unitByMachine().get(other);
-            if (unit != null && other != machine) {
+            if (unit != null && other != machine && tie.side() != Side.CLAIMANTS) {
                 return Optional.of(new Link(other, unit, tie.why(), tie.side().isNeeded()));
             }
         }
@@ -188,6 +218,24 @@ public final class Dependencies {
             }
         }
         found.sort(null);
+        return found;
+    }
+
+    /// These units, and all whose state a decision about them may read. That includes what their neighbours wait for,
+    /// because a unit yields only to one that is ready.
+    public Set<Integer> readFor(Collection<Integer> units) {
+        Set<Integer> neighbours = hosts.withNeighbours(units);
+        neighbours.addAll(connected(neighbours));
+        return hosts.withNeighbours(neighbours);
+    }
+
+    /// The units whose state decides whether a machine of this unit may restart.
+    public Set<Integer> unitsBeside(int machine, int unit) {
+        Set<Integer> found = hosts.withNeighbours(List.of(unit));
+        ties.getOrDefault(machine, List.of()).forEach(tie -> found.addAll(tie.units()));
+        for (Service service : hasMachine(machine) ? serviceMap.servicesOf(machine) : List.<Service>of()) {
+            service.participants().forEach(place -> found.add(place.unit()));
+        }
         return found;
     }
 
@@ -278,7 +326,14 @@ public final class Dependencies {
             }
         }
 
-        public void claimedCluster(String name, List<Place> nodes) {
+        /// @param declared the cluster's registered nodes; empty if it is not declared
+        public void claimedCluster(String name, List<Place> nodes, List<Place> declared) {
+            if (!declared.isEmpty()) {
+                Tie toDeclared = Tie.of(WaitText.SAME_CLAIM.of(name), declared, Side.CLAIMED_NODES);
+                Tie toClaimants = Tie.of(WaitText.SAME_CLAIM.of(name), nodes, Side.CLAIMANTS);
+                nodes.forEach(node -> add(node, toDeclared));
+                declared.forEach(node -> add(node, toClaimants));
+            }
             if (nodes.size() > 1) {
                 Tie tie = Tie.of(WaitText.SAME_CLAIM.of(name), nodes, Side.CLAIM);
                 nodes.forEach(node -> add(node, tie));
@@ -292,8 +347,8 @@ public final class Dependencies {
             then.forEach(place -> add(place, toFirst));
         }
 
-        public Dependencies build(ServiceMap serviceMap) {
-            return new Dependencies(this, serviceMap);
+        public Dependencies build(ServiceMap serviceMap, HostedMachines hosts) {
+            return new Dependencies(this, serviceMap, hosts);
         }
 
         private void add(Place place, Tie tie) {

@@ -1,6 +1,9 @@
 package io.hotfleet.planner.decision;
 
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.cluster.Dependencies;
+import io.hotfleet.planner.cluster.HostedMachines;
+import io.hotfleet.planner.cluster.Service;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
@@ -9,12 +12,15 @@ import io.hotfleet.planner.policy.Offer.Dated;
 import io.hotfleet.planner.restart.RestartRules;
 import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.unit.UnitSnapshot;
-import java.util.Map;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Under the automatic gate, one machine of a group gets a Windows update first, and the others wait until it has had
-/// it for `clusterSoak`. The updates of one day count as one, whatever their products.
+/// Under the automatic gate, one machine of a service gets a Windows update first, and the others wait until it has had
+/// it for `clusterSoak`. The host of a cluster's witness counts as one of them, and the hosts of a service's members
+// soak
+/// among themselves. Claimed nodes wait for each other, as declared ones do. The updates of one day count as one,
+// whatever their products.
 ///
 /// @param expedite null unless the update's rollout is expedited
 @NullMarked
@@ -32,19 +38,44 @@ record GroupSoak(
                 || minutes() == 0) {
             return 0;
         }
-        return rules.related().dependencies().groupsOf(member.number()).stream()
-                .mapToLong(group -> end(group, member, minute))
-                .max()
-                .orElse(0);
+        Dependencies dependencies = rules.related().dependencies();
+        long end = 0;
+        for (Service service : dependencies.serviceMap().servicesOf(member.number())) {
+            end = Math.max(end, endIn(service, member, minute));
+        }
+        for (HostedMachines.Stake stake : dependencies.hosts().stakes(member.number())) {
+            if (stake.via().machine() != member.number()) {
+                end = Math.max(end, afterFirst(stake.hosts(), member, minute));
+            }
+        }
+        return end;
     }
 
-    private long end(Map<Integer, Integer> unitByMachine, Member member, long minute) {
-        rules.related().units().prefetch(unitByMachine.values());
+    private long endIn(Service service, Member member, long minute) {
+        if (service.kind() == Service.Kind.CLAIMED_CLUSTER
+                || service.claimants().stream().anyMatch(claimant -> claimant.machine() == member.number())) {
+            return Math.max(
+                    afterEach(service.members(), member, minute), afterEach(service.claimants(), member, minute));
+        }
+        boolean isClusterAlone =
+                service.votes() != null && service.votes().witnessHosts().isEmpty();
+        return isClusterAlone ? 0 : afterFirst(service.participants(), member, minute);
+    }
+
+    private long afterEach(List<Dependencies.Place> nodes, Member member, long minute) {
+        long end = 0;
+        for (Dependencies.Place node : nodes) {
+            end = Math.max(end, afterFirst(List.of(node), member, minute));
+        }
+        return end;
+    }
+
+    private long afterFirst(List<Dependencies.Place> peers, Member member, long minute) {
         long first = Minutes.NEVER;
         long installing = 0;
-        for (Map.Entry<Integer, Integer> place : unitByMachine.entrySet()) {
-            UnitSnapshot unit = rules.related().units().unit(place.getValue());
-            Member peer = unit.unit().member(place.getKey());
+        for (Dependencies.Place place : peers) {
+            UnitSnapshot unit = rules.related().units().unit(place.unit());
+            Member peer = unit.unit().member(place.machine());
             Node node = unit.node(peer.number());
             if (contains(peer, node.kb())) {
                 first = Math.min(first, node.marks().installedAt());
@@ -65,7 +96,10 @@ record GroupSoak(
             return 0;
         }
         long expected = open.expectedEnd(plan.definition().assumptions());
-        boolean isAtWork = unit.node(peer.number()).online()
+        // A host may have only reported the guests for whose sake it is waited for.
+        boolean isAtWork = rules.related().dependencies().hosts().guestsOf(peer.number()).stream()
+                        .allMatch(HostedMachines.Carried::declared)
+                && unit.node(peer.number()).online()
                 && rules.restraints().slot(unit.unit()).isPresent();
         return isAtWork && expected <= minute ? minute + minutes() : expected;
     }

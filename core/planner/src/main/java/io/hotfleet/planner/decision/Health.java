@@ -104,13 +104,13 @@ public record Health(FleetPlan plan, RingGate gates, Restraints restraints) {
                     }
                 }
                 case OUTSIDE_CLUSTER -> {
-                    if (kb != null && mark.soon() && isWatched(mark, rollout, ring)) {
+                    if (kb != null && mark.soon() && !marks.isExcusedByHost() && isWatched(mark, rollout, ring)) {
                         found.add(new Evidence(
                                 Evidence.Weight.WEAK, kb, WaitText.IS_OUTSIDE_CLUSTER.of(), ignored, !accepted, mark));
                     }
                 }
                 case DOWN, SILENT -> {
-                    if (mark.kind() == Mark.Kind.SILENT && marks.has(Mark.Kind.OUTAGE)) {
+                    if (marks.isExcusedByHost() || (mark.kind() == Mark.Kind.SILENT && marks.has(Mark.Kind.OUTAGE))) {
                         continue;
                     }
                     String installing = installing(rollout, unit, member);

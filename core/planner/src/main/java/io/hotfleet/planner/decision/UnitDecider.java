@@ -12,6 +12,7 @@ import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.RequestStep;
+import io.hotfleet.planner.restart.HostTurns;
 import io.hotfleet.planner.restart.RestartRules;
 import io.hotfleet.planner.restart.RestartSlot;
 import io.hotfleet.planner.restart.Restraints;
@@ -45,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 ///    is held with the first obstacle, or rests.
 /// 5. If the unit is to wait, repeat these steps for the work that is exempt from windows or from a freeze. If it has
 ///    a request, repeat them for the requested work, whose command takes precedence.
-/// 6. A restart finally waits for its turn among the [RelatedMachines].
+/// 6. A restart finally waits for its turn among the [RelatedMachines], and any work for that among [HostTurns].
 ///
 /// The guarantees:
 ///
@@ -126,14 +127,25 @@ public final class UnitDecider {
 
     public Decision decide(UnitSnapshot unit, long minute) {
         Decision decision = decideOutOfTurn(unit, minute);
-        if (decision instanceof Act act
-                && act.command().restart()
-                && rules.related().concerns(act.command().machine())) {
-            Member member = unit.unit().member(act.command().machine());
-            Optional<Hold> wait = rules.related().turn(unit, member, minute, other -> readyToRestart(other, minute));
-            return wait.isPresent() ? wait.get() : decision;
+        if (!(decision instanceof Act act)
+                || !rules.related().concerns(act.command().machine())) {
+            return decision;
         }
-        return decision;
+        Command command = act.command();
+        Optional<Hold> wait = command.restart()
+                ? rules.related()
+                        .turn(
+                                unit,
+                                unit.unit().member(command.machine()),
+                                minute,
+                                other -> readyToRestart(other, minute))
+                : Optional.empty();
+        wait = wait.or(() -> new HostTurns(rules, this::readyToRestart).turn(unit, command, minute));
+        return wait.isPresent() ? wait.get() : decision;
+    }
+
+    public RestartRules rules() {
+        return rules;
     }
 
     /// The first minute after this one in which time alone may change what a live unit does; or NEVER. Call it after
@@ -248,7 +260,8 @@ public final class UnitDecider {
                             && passes.get(pass) == Pass.OTHERS
                             && (obstacle.code() == WaitCode.OTHER_UPDATE
                                     || obstacle.code() == WaitCode.OTHER_UPDATE_FAILED);
-                    held = held == null || isTrial ? obstacle : held;
+                    // A host that is held for good must not hide what its peers wait for.
+                    held = held == null || isTrial || held.code() == WaitCode.HOST_HELD ? obstacle : held;
                 } else if (work.retryAt(node, minute) > minute) {
                     retry = Math.min(retry, work.retryAt(node, minute));
                 } else if (!isTurnKept || !work.restart()) {
@@ -321,7 +334,8 @@ public final class UnitDecider {
         }
         // Another machine's short trial must not hide that this one cannot restart at all.
         Obstacle refusal = shared.doubt() == null ? null : rules.refusal(unit, work.member(), minute);
-        boolean hidesQuorum = refusal != null && refusal.code() == WaitCode.QUORUM;
+        boolean hidesQuorum =
+                refusal != null && (refusal.code() == WaitCode.QUORUM || refusal.code() == WaitCode.HOST_HELD);
         return !hidesQuorum && timing.windowTooShort(unit, shared, minute) == null ? shared : work;
     }
 
@@ -357,7 +371,11 @@ public final class UnitDecider {
                         || (work.action() == Action.INSTALL && work.selected() == null))) {
             return new Obstacle(WaitCode.NODE_REPORT, RolloutReason.REPORTS_ONLY.of(member.name()));
         }
-        Obstacle refusal = work.restart() ? rules.refusal(unit, member, minute) : null;
+        Obstacle awaited = rules.awaited(unit, member, work.restart(), minute);
+        if (awaited != null) {
+            return awaited;
+        }
+        Obstacle refusal = work.restart() ? rules.refusalBesideAwaited(unit, member, minute) : null;
         return refusal != null && refusal.code() != WaitCode.RELATED_MACHINE
                 ? refusal
                 : timing.windowTooShort(unit, work, minute);

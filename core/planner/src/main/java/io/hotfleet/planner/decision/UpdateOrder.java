@@ -113,14 +113,14 @@ final class UpdateOrder {
                 .map(step -> step.update().kb())
                 .filter(kb -> !selector.plan().blocks().has(kb));
         if (due.isPresent()) {
+            boolean isStuck = unit.nodes().stream().map(Node::marks).anyMatch(UpdateOrder::isStuck)
+                    || isHeldHost(member, due.get());
             return Optional.of(
                     node.hasGivenUp(due.get())
                             ? new Obstacle(
                                     WaitCode.ORDER_FAILED, WaitText.FIRST_FAILED.of(member.name(), due.get(), id))
                             : new Obstacle(
-                                    unit.nodes().stream().map(Node::marks).anyMatch(UpdateOrder::isStuck)
-                                            ? WaitCode.ORDER_FAILED
-                                            : WaitCode.ORDER,
+                                    isStuck ? WaitCode.ORDER_FAILED : WaitCode.ORDER,
                                     WaitText.FIRST_PENDING.of(member.name(), due.get())));
         }
         // An agent returns its slot only when its health checks have passed.
@@ -130,12 +130,17 @@ final class UpdateOrder {
                 .map(slot -> new Obstacle(WaitCode.SLOT, WaitText.FIRST_HOLDS_SLOT.of(member.name())));
     }
 
+    private boolean isHeldHost(Member member, String kb) {
+        return rules.related().dependencies().hosts().isHeld(member.number())
+                && selector.plan().isCumulative(member.product(), kb);
+    }
+
     /// Those that wait for such a machine, or for its peers, delay their batch no more than it does.
     private static boolean isStuck(Marks marks) {
         Mark.Deferrals series = marks.deferrals();
         return marks.isReportOnly()
                 || marks.has(Mark.Kind.MISSED_WINDOW)
-                || (marks.has(Mark.Kind.SILENT) && !marks.has(Mark.Kind.OUTAGE))
+                || (marks.has(Mark.Kind.SILENT) && !marks.has(Mark.Kind.OUTAGE) && !marks.isExcusedByHost())
                 || (series != null && series.last() - series.first() >= DEFERRING_MINUTES);
     }
 

@@ -10,6 +10,7 @@ import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.OpenRequest;
 import io.hotfleet.planner.policy.Blocks;
+import io.hotfleet.planner.restart.HostRules;
 import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.unit.SelectedUpdate;
 import io.hotfleet.planner.unit.UnitSnapshot;
@@ -63,6 +64,7 @@ public record WaitReasons(UnitDecider decider) {
         Member member = work.member();
         return Optional.ofNullable(decider.obstacle(unit, work, minute))
                 .or(() -> decider.timing.freezeOfCommand(unit, work, minute).map(WaitReasons::frozen))
+                .or(() -> decider.timing.freezeOnGuest(unit, work, minute).map(HostRules.GuestFreeze::obstacle))
                 .or(() -> open.others().isEmpty() ? Optional.empty() : decider.others.unwanted(unit))
                 .or(() -> open.restart() ? related(unit, member, minute) : Optional.empty());
     }
@@ -81,6 +83,8 @@ public record WaitReasons(UnitDecider decider) {
             if (work != null && request.steps().contains(work.step())) {
                 return Optional.ofNullable(decider.obstacle(unit, work, minute))
                         .or(() -> decider.timing.freeze(unit, work, minute).map(WaitReasons::frozen))
+                        .or(() ->
+                                decider.timing.freezeOnGuest(unit, work, minute).map(HostRules.GuestFreeze::obstacle))
                         .or(() -> delay(unit, node, work, minute));
             }
         }
@@ -127,7 +131,10 @@ public record WaitReasons(UnitDecider decider) {
     }
 
     private Optional<Obstacle> related(UnitSnapshot unit, Member member, long minute) {
-        return decider.rules.related().refusal(unit.unit(), member, minute);
+        return decider.rules
+                .related()
+                .refusal(unit.unit(), member, minute)
+                .or(() -> Optional.ofNullable(decider.rules.hosts().refusal(member, minute)));
     }
 
     private static Optional<Obstacle> because(WaitCode code, Message message) {

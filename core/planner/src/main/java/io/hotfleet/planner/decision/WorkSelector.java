@@ -243,7 +243,9 @@ final class WorkSelector {
         for (int i = 0; i < snapshot.nodes().size(); i++) {
             Node node = snapshot.nodes().get(i);
             Member member = snapshot.unit().members().get(i);
-            if (!node.online()) {
+
+            boolean isBackSoon = node.marks().restartsWithHost();
+            if (!node.online() && !isBackSoon) {
                 if (plan.removes(member.product(), node.kb())) {
                     return new Obstacle(WaitCode.NODE_DOWN, WaitText.REMOVES_WHEN_BACK.of(member.name(), node.kb()));
                 }

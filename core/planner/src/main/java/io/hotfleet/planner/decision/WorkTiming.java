@@ -11,6 +11,7 @@ import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.ReportMeaning;
+import io.hotfleet.planner.restart.HostRules;
 import io.hotfleet.planner.restart.RestartFence;
 import io.hotfleet.planner.restart.RestartRules;
 import io.hotfleet.planner.ring.Expedite;
@@ -90,6 +91,14 @@ final class WorkTiming {
         }
         FreezeCalendar.Period freeze =
                 decision instanceof Act ? freeze(unit, work, minute).orElse(null) : null;
+        Optional<HostRules.GuestFreeze> ofGuest =
+                decision instanceof Act && freeze == null ? freezeOnGuest(unit, work, minute) : Optional.empty();
+        if (ofGuest.isPresent()) {
+            return new Decision.Hold(
+                    ofGuest.get().period().end(),
+                    WaitCode.HOLD,
+                    ofGuest.get().obstacle().message());
+        }
         return freeze == null
                 ? decision
                 : new Wait(
@@ -102,6 +111,19 @@ final class WorkTiming {
     Optional<FreezeCalendar.Period> freeze(UnitSnapshot unit, Work work, long minute) {
         return freezesFor(unit, work, minute)
                 .during(unit.unit().ring(), minute, minute + minutes(longestSeconds(unit.unit(), work)));
+    }
+
+    /// The same for the guests that go down with the machine. Whatever passes its own freezes passes theirs too.
+    Optional<HostRules.GuestFreeze> freezeOnGuest(UnitSnapshot unit, Work work, long minute) {
+        if (!work.restart() || freezes.periods().isEmpty()) {
+            return Optional.empty();
+        }
+        return rules.hosts()
+                .freezeOnGuest(
+                        work.member(),
+                        freezesFor(unit, work, minute),
+                        minute,
+                        minute + minutes(longestSeconds(unit.unit(), work)));
     }
 
     /// The freezes that the work may not pass.

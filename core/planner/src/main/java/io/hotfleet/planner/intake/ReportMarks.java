@@ -165,7 +165,7 @@ public record ReportMarks(Supplier<FleetPlan> plan, ReportIntake.Sender sender, 
                                 ? Mark.Kind.UNEXPLAINED_RESTART
                                 : null;
                 };
-        if (kind == null || running == null) {
+        if (kind == null || running == null || (kind != Mark.Kind.STOP_ERROR && marks.isExcusedByHost())) {
             return marks;
         }
         boolean repeated = kind != Mark.Kind.STOP_ERROR

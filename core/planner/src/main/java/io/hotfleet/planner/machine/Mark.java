@@ -16,6 +16,8 @@ public sealed interface Mark
                 Mark.Unordered,
                 Mark.Ruled,
                 Mark.RequestResult,
+                Mark.ClaimTurn,
+                HostOutage,
                 OpenRequest {
 
     int REASON_CHARACTERS_MAX = 200;
@@ -184,6 +186,16 @@ public sealed interface Mark
         @Override
         public boolean replaces(Mark earlier) {
             return equals(earlier);
+        }
+    }
+
+    /// The declared nodes of the cluster that the machine claims wait for its restart, or have done so for this update.
+    ///
+    /// @param subject as [Command.Action#label]
+    record ClaimTurn(String subject, long until) implements Mark {
+        @Override
+        public boolean replaces(Mark earlier) {
+            return earlier instanceof ClaimTurn other && other.subject.equals(subject);
         }
     }
 }

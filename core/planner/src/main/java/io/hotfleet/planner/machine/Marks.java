@@ -151,15 +151,40 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
             since = Math.min(
                     since,
                     switch (entries.get(i)) {
-                        case Event event
-                        when event.kind() == Kind.DOWN || (event.kind() == Kind.SILENT && !has(Kind.OUTAGE)) ->
-                            event.at();
+                        case Event event when isOwnAbsence(event) -> event.at();
                         case Mark.Deferrals series -> series.first();
                         case Mark.ReportOnly mode -> mode.at();
                         default -> Minutes.NEVER;
                     });
         }
         return since;
+    }
+
+    /// NEVER if the machine is up.
+    public long downSince() {
+        Event down = first(has(Kind.DOWN) ? Kind.DOWN : Kind.SILENT);
+        return down == null ? Minutes.NEVER : down.at();
+    }
+
+    private boolean isOwnAbsence(Event event) {
+        boolean isAbsence = event.kind() == Kind.DOWN || (event.kind() == Kind.SILENT && !has(Kind.OUTAGE));
+        return isAbsence && !isExcusedByHost();
+    }
+
+    public @Nullable HostOutage hostOutage() {
+        return first(HostOutage.class);
+    }
+
+    /// See [HostOutage#excuses].
+    public boolean isExcusedByHost() {
+        HostOutage outage = hostOutage();
+        return outage != null && outage.excuses();
+    }
+
+    /// Whether the machine was up, and its host's restart is going as expected.
+    public boolean restartsWithHost() {
+        HostOutage outage = hostOutage();
+        return outage != null && outage.wasUp() && outage.isOnTime();
     }
 
     /// Keeps a power loss or unexplained restart only as the first of a possible series.
@@ -213,6 +238,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
                 .without(mark -> mark instanceof Mark.ReportOnly || mark instanceof Mark.Unordered)
                 .without(Kind.UNKNOWN_OFFER)
                 .without(mark -> mark instanceof OpenRequest || mark instanceof Mark.UnknownBuild)
+                .without(mark -> mark instanceof HostOutage || mark instanceof Mark.ClaimTurn)
                 .isEmpty();
     }
 
@@ -286,6 +312,8 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
             long at =
                     switch (entries.get(i)) {
                         case OpenRequest.Granted request -> request.until();
+                        case HostOutage outage -> outage.nextChange(minute);
+                        case Mark.ClaimTurn turn -> turn.until();
                         case Event event when event.kind() == Kind.SUPERSEDED -> event.at() + SUPERSEDED_MINUTES;
                         case Event event
                         when event.kind() == Kind.OUTAGE ->

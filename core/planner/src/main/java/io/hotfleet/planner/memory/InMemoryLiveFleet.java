@@ -15,6 +15,7 @@ import io.hotfleet.planner.action.OtherOffers;
 import io.hotfleet.planner.action.Restore;
 import io.hotfleet.planner.action.Steering;
 import io.hotfleet.planner.action.Wakeups;
+import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.planner.entitlement.Entitlement;
 import io.hotfleet.planner.entitlement.Entitlements;
 import io.hotfleet.planner.intake.AppliedReport;
@@ -32,6 +33,7 @@ import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.registry.MachineRemoval;
 import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.registry.PolicyChange;
+import io.hotfleet.planner.registry.ReportedGuests;
 import io.hotfleet.planner.registry.ResultingFleet;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.rollout.Findings;
@@ -141,6 +143,16 @@ public final class InMemoryLiveFleet implements FleetTransaction {
     /// The roles that the machine's facts have now.
     public void reportRoles(int machine, List<String> roles) {
         reportFacts(machine, new Membership.Reported(roles, null, null));
+    }
+
+    public void reportGuests(int host, List<ReportedVm> vms) {
+        new ReportedGuests(this)
+                .report(
+                        Objects.requireNonNull(state.registry()
+                                .roster
+                                .machines
+                                .get(member(host).name())),
+                        vms);
     }
 
     public void reportFacts(int machine, Membership.Reported facts) {

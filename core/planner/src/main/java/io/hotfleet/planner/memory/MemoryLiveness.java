@@ -182,6 +182,18 @@ final class MemoryLiveness implements Liveness {
         return () -> unknown;
     }
 
+    @Override
+    public Map<Integer, Long> lastSeen(List<Integer> machines) {
+        Map<Integer, Long> found = new HashMap<>();
+        for (int machine : machines) {
+            Row row = rows.get(machine);
+            if (row != null && row.seenMs != 0) {
+                found.put(machine, row.down ? 0 : row.seenMs);
+            }
+        }
+        return found;
+    }
+
     private List<Integer> select(List<Integer> machines, Predicate<Row> which) {
         List<Integer> found = new ArrayList<>();
         for (int machine : rows.isEmpty() ? List.<Integer>of() : machines) {

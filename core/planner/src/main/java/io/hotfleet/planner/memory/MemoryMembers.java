@@ -106,6 +106,11 @@ final class MemoryMembers implements MemberStore {
     }
 
     @Override
+    public void noteHardware(RegisteredMachine machine) {
+        roster.machines.put(machine.name(), machine);
+    }
+
+    @Override
     public void correct(List<MemberStore.Correction> corrections) {
         Roster.Edit edit = new Roster.Edit();
         for (MemberStore.Correction one : corrections) {

@@ -38,7 +38,7 @@ final class ClaimProblems {
                     .offering(ActionKind.RECORD_CLAIMS.action()));
         }
         Mark.Event left = node.marks().first(Mark.Kind.OUTSIDE_CLUSTER);
-        if (left != null) {
+        if (left != null && !node.marks().isExcusedByHost()) {
             found.add(Problem.of(
                             ProblemKind.OUTSIDE_CLUSTER,
                             "",

@@ -3,12 +3,14 @@ package io.hotfleet.planner.problem;
 import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.message.HostText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.ProblemText;
 import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.machine.HostOutage;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Member;
@@ -83,12 +85,16 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
         }
         Optional<Problem> absent = notBack().or(() -> seen || mayExist ? silent() : noAgent());
         absent.ifPresent(found::add);
+        Optional<Problem> heldHost = heldHost();
+        heldHost.ifPresent(found::add);
         if (absent.isEmpty() && node().online() && hasWork()) {
             reportOnly()
                     .or(this::deferred)
                     .or(this::frozen)
                     .or(() -> obstacle.get().flatMap(this::blocked))
-                    .or(() -> failed ? Optional.empty() : missedWindow().or(this::behind))
+                    .or(() -> failed || heldHost.isPresent()
+                            ? Optional.empty()
+                            : missedWindow().or(this::behind))
                     .ifPresent(found::add);
         }
         otherInstaller().ifPresent(found::add);
@@ -259,6 +265,19 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
 
     /// A machine is marked as silent only after its time for a restart, but as down as soon as it signs off.
     private Optional<Problem> notBack() {
+        HostOutage withHost = node().marks().hostOutage();
+        if (withHost != null && withHost.phase() == HostOutage.Phase.MISSING) {
+            return Optional.of(own(
+                            ProblemKind.NOT_BACK,
+                            "GUEST",
+                            HostText.CAUSE_GUEST_NOT_BACK.of(),
+                            HostText.DO_START_GUEST.of(),
+                            null)
+                    .from(downSince()));
+        }
+        if (node().marks().isExcusedByHost()) {
+            return Optional.empty();
+        }
         if (!node().online()
                 && isWorking()
                 && (node().marks().has(Mark.Kind.SILENT)
@@ -277,13 +296,24 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
     }
 
     private Optional<Problem> silent() {
-        if (node().online() || isWorking()) {
+        if (node().online() || isWorking() || node().marks().isExcusedByHost()) {
             return Optional.empty();
         }
         long since = downSince();
         long allowed = Problems.minutesOf(reader.in(), hasWork() ? Problems.ORDINARY_WAIT : IDLE_SILENCE);
         return plain(ProblemKind.SILENT, ProblemText.CAUSE_SILENT, ProblemText.DO_CHECK_MACHINE, since)
                 .map(problem -> problem.on(member.name(), since == Minutes.NEVER ? 0 : since + allowed));
+    }
+
+    /// It is listed before any restart is due, so that there is time to move a guest.
+    private Optional<Problem> heldHost() {
+        return reader.in()
+                .topology()
+                .dependencies()
+                .hosts()
+                .whyHeld(member)
+                .map(why -> own(
+                        ProblemKind.HOST_HELD, "", HostText.CAUSE_HOST_HELD.of(), HostText.DO_MOVE_GUEST.of(), why));
     }
 
     private Optional<Problem> noAgent() {
@@ -462,8 +492,7 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
     }
 
     private long downSince() {
-        Mark.Event down = node().marks().first(node().marks().has(Mark.Kind.DOWN) ? Mark.Kind.DOWN : Mark.Kind.SILENT);
-        return down == null ? Minutes.NEVER : down.at();
+        return node().marks().downSince();
     }
 
     private boolean isWorking() {

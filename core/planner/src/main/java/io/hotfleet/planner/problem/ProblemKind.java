@@ -2,6 +2,7 @@ package io.hotfleet.planner.problem;
 
 import io.hotfleet.domain.message.ClaimText;
 import io.hotfleet.domain.message.EmergencyText;
+import io.hotfleet.domain.message.HostText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.MessageCode;
 import io.hotfleet.domain.message.ProblemText;
@@ -38,6 +39,7 @@ public enum ProblemKind {
     PAUSED(ProblemText.TITLE_PAUSED, "hold"),
     DEADLINE_NEAR(ProblemText.TITLE_DEADLINE_NEAR, "deadline"),
     APPROVAL(ProblemText.TITLE_APPROVAL, "approval"),
+    HOST_HELD(HostText.TITLE_HOST_HELD, "hold"),
     CLUSTER_CLAIMED(ClaimText.TITLE_CLUSTER_CLAIMED, "hold"),
     PRODUCT_CLAIMED(ClaimText.TITLE_PRODUCT_CLAIMED, "hold"),
     MONTH_MISSING(ProblemText.TITLE_MONTH_MISSING, "hold"),
@@ -100,7 +102,7 @@ public enum ProblemKind {
             // The import is retried every 15 minutes.
             case IMPORT_FAILED -> Duration.ofHours(1);
             // An apply writes the two services one after the other.
-            case CLUSTER_CLAIMED, PRODUCT_CLAIMED -> Duration.ofMinutes(10);
+            case HOST_HELD, CLUSTER_CLAIMED, PRODUCT_CLAIMED -> Duration.ofMinutes(10);
             // A role may still be starting.
             case ROLE_OFFLINE -> Duration.ofMinutes(10);
             // The agent repeats a failed check after an hour.

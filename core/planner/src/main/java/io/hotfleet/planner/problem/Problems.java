@@ -210,6 +210,8 @@ public final class Problems {
                 .anyMatch(one -> one.kind() == ProblemKind.HELD && one.id().equals(hold))) {
             all.removeIf(one -> one.kind() == ProblemKind.BLOCKED && one.id().equals(hold));
         }
+        // A held host is one problem, however many rollouts it misses.
+        all.removeIf(one -> one.id().equals(WaitCode.HOST_HELD.name()));
         if (all.stream().anyMatch(one -> one.kind() == ProblemKind.RESTORED)) {
             all.removeIf(one -> one.id().equals(WaitCode.FLEET_PAUSED.name()));
         }

@@ -34,10 +34,12 @@ record Blame(UnitProgress unit, Member member) {
                 || (isAuto() && marks().stillHas(Mark.Ruling.TOLERATED));
     }
 
-    /// Whether an operator has decided that its ring does not wait for it, by name or by passing a freeze.
+    /// Whether an operator has decided that its ring does not wait for it, by name or by passing a freeze. Nor does
+    /// a ring wait for a host that may not restart.
     boolean isExcused() {
         return unit.isMarked(member, Mark.Ruling.EXCUSED)
                 || unit.isSpared(member)
+                || isHeldHost()
                 || (isAuto() && marks().stillHas(Mark.Ruling.EXCUSED) && isTroubled());
     }
 
@@ -130,6 +132,11 @@ record Blame(UnitProgress unit, Member member) {
                         .towards(offer, own.node(member.number()), member)
                         .filter(step -> step.update().restart())
                         .isPresent();
+    }
+
+    private boolean isHeldHost() {
+        return unit.reader().in().topology().dependencies().hosts().isHeld(member.number())
+                && unit.needsRestart(member);
     }
 
     private boolean isAuto() {

@@ -72,7 +72,7 @@ public final class MachineStates {
             return MachineState.NO_AGENT;
         }
         if (!node.online() || node.isOutsideCluster()) {
-            return MachineState.OFFLINE;
+            return node.marks().restartsWithHost() ? MachineState.RESTARTING : MachineState.OFFLINE;
         }
         // An update that was removed by hand counts as given up, but no attempt has failed.
         if (node.failure() != null

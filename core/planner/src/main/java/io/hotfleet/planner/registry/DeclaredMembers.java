@@ -13,6 +13,7 @@ import io.hotfleet.domain.track.Standing;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.topology.FleetModel;
+import io.hotfleet.planner.topology.MachineClaim;
 import io.hotfleet.planner.topology.MachineSpec;
 import io.hotfleet.planner.topology.RegisteredCluster;
 import io.hotfleet.planner.topology.RegisteredMachine;
@@ -204,7 +205,7 @@ final class DeclaredMembers {
         if (moves && machine != null) {
             // A node that leaves takes its cluster's window along, until the declaration states another.
             machine = membership.move(
-                    listing == null ? machine : machine.movedTo(machine.unit(), listing.windowText()),
+                    listing == null ? machine : evicted(machine, listing, spec),
                     Objects.requireNonNull(nodes.get(machine.number())),
                     spec.cluster());
         }
@@ -230,6 +231,20 @@ final class DeclaredMembers {
         } else {
             compareProduct(stated, compareSettings(machine, spec), Objects.requireNonNull(nodes.get(machine.number())));
         }
+    }
+
+    /// The node's facts go on naming the cluster that it leaves, which must not turn into a claim. If the cluster is
+    /// only renamed, that name stays true.
+    private RegisteredMachine evicted(RegisteredMachine node, RegisteredCluster former, MachineSpec spec) {
+        RegisteredMachine alone = node.movedTo(node.unit(), former.windowText());
+        boolean namesAnother =
+                topology.claims().getOrDefault(node.number(), MachineClaim.NONE).cluster() != null;
+        boolean isRenamed = spec.cluster() != null && !statedClusters.contains(former.name());
+        if (namesAnother || isRenamed) {
+            return alone;
+        }
+        String reported = Objects.requireNonNullElse(node.claim().cluster(), former.name());
+        return alone.with(new MachineClaim(reported, node.claim().product(), true));
     }
 
     /// A table that does not name the cluster may have no column for it.

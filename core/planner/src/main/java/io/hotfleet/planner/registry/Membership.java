@@ -17,6 +17,7 @@ import io.hotfleet.planner.topology.MachineSpec;
 import io.hotfleet.planner.topology.RegisteredCluster;
 import io.hotfleet.planner.topology.RegisteredMachine;
 import io.hotfleet.planner.topology.Registration;
+import io.hotfleet.planner.topology.ReportedHardware;
 import io.hotfleet.planner.topology.Roster;
 import io.hotfleet.planner.topology.StatedCluster;
 import java.util.Collection;
@@ -110,7 +111,8 @@ public final class Membership {
                 entry.window(),
                 spec.source() == null ? null : spec.source().text(),
                 entry.start().unknownSince(),
-                MachineClaim.NONE);
+                MachineClaim.NONE,
+                ReportedHardware.UNKNOWN);
         edit.newMachines.add(new Roster.Arrival(machine, entry.start(), listed, fingerprint));
         return entry.machine();
     }
@@ -129,7 +131,12 @@ public final class Membership {
     public record Reported(
             List<String> roles,
             @Nullable String cluster,
-            @Nullable String product) {}
+            @Nullable String product,
+            @Nullable String hardwareId) {
+        public Reported(List<String> roles, @Nullable String cluster, @Nullable String product) {
+            this(roles, cluster, product, null);
+        }
+    }
 
     /// The changes must concern the reported cluster.
     public void report(RegisteredMachine machine, Reported facts) {
@@ -142,6 +149,10 @@ public final class Membership {
         RegisteredMachine now = machine.reporting(facts.roles())
                 .with(machine.claim()
                         .replacedBy(isListed ? null : facts.cluster(), isOtherProduct ? facts.product() : null));
+        if (facts.hardwareId() != null) {
+            now = now.with(
+                    new ReportedHardware(facts.hardwareId(), machine.hardware().vms()));
+        }
         if (!now.equals(machine)) {
             change(now);
         }

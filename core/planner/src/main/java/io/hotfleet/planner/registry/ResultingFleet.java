@@ -6,8 +6,10 @@ import io.hotfleet.domain.apply.Changes;
 import io.hotfleet.domain.apply.NextUpdate;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.ring.RingAssignment;
 import io.hotfleet.domain.ring.RingUnit;
+import io.hotfleet.planner.cluster.HostedMachines;
 import io.hotfleet.planner.decision.NextUpdates;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
@@ -97,14 +99,18 @@ public record ResultingFleet(
 
     private List<RingUnit> ringUnits() {
         IntUnaryOperator kept = keptRings();
-        Topology topology = topology(Policy.DEFAULT);
+        Topology topology = topology(Policy.DEFAULT
+                .with(PolicySetting.PLACEMENTS, policy().placements())
+                .with(PolicySetting.ALLOW_OUTAGES, policy().allowOutages()));
+        HostedMachines hosts = topology.dependencies().hosts();
         return topology.units()
                 .map(unit -> new RingUnit(
                         unit.name(),
                         unit.cluster(),
                         servers(topology, unit),
                         unit.window(),
-                        kept.applyAsInt(unit.number())))
+                        kept.applyAsInt(unit.number()),
+                        unit.members().stream().anyMatch(member -> !hosts.isHeld(member.number()))))
                 .toList();
     }
 

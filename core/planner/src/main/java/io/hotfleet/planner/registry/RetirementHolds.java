@@ -3,6 +3,7 @@ package io.hotfleet.planner.registry;
 import io.hotfleet.domain.message.HoldText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.Holds;
+import io.hotfleet.planner.cluster.HostedMachines;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Member;
@@ -62,6 +63,11 @@ record RetirementHolds(FleetTransaction in, FleetModel model, UnitSnapshot unit,
     private SortedSet<Integer> partners() {
         SortedSet<Integer> partners = new TreeSet<>();
         model.topology().dependencies().links(member.number()).forEach(link -> partners.add(link.unit()));
+        HostedMachines hosts = model.topology().dependencies().hosts();
+        if (hosts.concerns(member.number())) {
+            partners.addAll(hosts.withNeighbours(List.of(unit.unit().number())));
+            partners.remove(unit.unit().number());
+        }
         if (unit.unit().members().size() > 1) {
             partners.add(unit.unit().number());
         }

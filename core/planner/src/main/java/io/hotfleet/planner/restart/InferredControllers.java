@@ -2,6 +2,7 @@ package io.hotfleet.planner.restart;
 
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.cluster.Dependencies.Link;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Member;
@@ -12,6 +13,8 @@ import io.hotfleet.windows.MachineRole;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -20,14 +23,27 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// Nobody has asked for this group, so a forgotten controller must not stop the others for good. One that was never
 /// seen, or has been down for a day, is therefore ignored while a third one is up.
+///
+/// @param needed the controllers that would have to serve meanwhile
+/// @param others the machines among which a third one may be
 @NullMarked
-record InferredControllers(RestartRules rules, Member member) {
+record InferredControllers(
+        RestartRules rules, List<Link> needed, Supplier<List<Link>> others, Predicate<Link> isUpWithoutAgent) {
     private static final long IGNORED_AFTER_MINUTES = Duration.ofDays(1).toMinutes();
+
+    static InferredControllers of(RestartRules rules, Member member) {
+        Dependencies dependencies = rules.related().dependencies();
+        return new InferredControllers(
+                rules,
+                dependencies.controllers(member.number()),
+                () -> dependencies.links(member.number()),
+                link -> false);
+    }
 
     Optional<Obstacle> refusal(long minute) {
         List<Link> missing = missing().toList();
         boolean anotherIsUp = !missing.isEmpty()
-                && rules.related().dependencies().links(member.number()).stream()
+                && others.get().stream()
                         .anyMatch(link -> isUp(link) && other(link).roles().contains(MachineRole.DOMAIN_CONTROLLER));
         return missing.stream()
                 .filter(link -> !anotherIsUp || minute < ignoredFrom(link))
@@ -49,14 +65,14 @@ record InferredControllers(RestartRules rules, Member member) {
     }
 
     private Stream<Link> missing() {
-        return rules.related().dependencies().controllers(member.number()).stream()
-                .filter(link -> !isUp(link));
+        return needed.stream().filter(link -> !isUp(link));
     }
 
     private boolean isUp(Link link) {
-        return node(link).online()
-                && !rules.silent().contains(link.machine())
-                && !rules.neverSeen().contains(link.machine());
+        if (rules.neverSeen().contains(link.machine())) {
+            return isUpWithoutAgent.test(link);
+        }
+        return node(link).online() && !rules.silent().contains(link.machine());
     }
 
     private long ignoredFrom(Link link) {

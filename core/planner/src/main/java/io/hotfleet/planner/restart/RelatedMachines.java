@@ -6,6 +6,7 @@ import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.cluster.Dependencies.Link;
+import io.hotfleet.planner.cluster.HostedMachines;
 import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Member;
@@ -104,6 +105,11 @@ public final class RelatedMachines {
         return dependencies;
     }
 
+    /// Units that run in their own time cannot follow their hosts.
+    HostedMachines hosts() {
+        return stepped ? HostedMachines.NONE : dependencies.hosts();
+    }
+
     public UnitSource units() {
         return units;
     }
@@ -132,7 +138,7 @@ public final class RelatedMachines {
     ///
     /// @param again when to look again; NEVER if a report or the return of a slot ends the wait
     /// @param expected the minute by which it should be done; 0 if that is unknown
-    private record Busy(Message reason, long again, long expected) {}
+    record Busy(Message reason, long again, long expected) {}
 
     /// Why the machine may not go down at this minute; empty if it may. The code is RELATED_MACHINE if it only has to
     /// wait for its turn.
@@ -150,6 +156,7 @@ public final class RelatedMachines {
     public Optional<Message> conflict(Member member, Member other) {
         return dependencies
                 .link(member.number(), other.number())
+                .or(() -> dependencies.link(other.number(), member.number()))
                 .map(link -> WaitText.RESTARTS_TOGETHER.of(other.name(), link.why()));
     }
 
@@ -194,7 +201,8 @@ public final class RelatedMachines {
         return links;
     }
 
-    private @Nullable Busy busy(Unit unit, Member member, long minute) {
+    @Nullable
+    Busy busy(Unit unit, Member member, long minute) {
         Link last = dependencies.link(member.number(), lastBusy).orElse(null);
         Busy again = last == null || last.unit() == unit.number() ? null : busy(last, minute);
         if (again != null) {
@@ -210,7 +218,8 @@ public final class RelatedMachines {
         return null;
     }
 
-    private @Nullable Busy busy(Link link, long minute) {
+    @Nullable
+    Busy busy(Link link, long minute) {
         UnitSnapshot other = units.unit(link.unit());
         Command open = other.state().open();
         if (stepped) {
@@ -239,26 +248,34 @@ public final class RelatedMachines {
 
     private @Nullable Obstacle unavailable(Unit unit, Member member, long minute) {
         for (Link link : links(unit, member)) {
-            UnitSnapshot other = units.unit(link.unit());
-            if (link.needed() && !other.node(link.machine()).online()) {
-                return new Obstacle(WaitCode.NODE_DOWN, reason(other, link, WaitText.IS_DOWN.of()));
-            }
-            if (link.needed() && other.node(link.machine()).isOutsideCluster()) {
-                return new Obstacle(WaitCode.NODE_DOWN, reason(other, link, WaitText.IS_OUTSIDE_CLUSTER.of()));
-            }
-            if (link.needed() && silent.contains(link.machine())) {
-                return new Obstacle(WaitCode.HEARTBEAT, reason(other, link, WaitText.IS_SILENT.of()));
-            }
-            if (restraints.isRestored(other.unit(), fleet.policy())) {
-                return new Obstacle(WaitCode.NODE_REPORT, reason(other, link, WaitText.IS_UNKNOWN_AFTER_RESTORE.of()));
-            }
-            Optional<Message> fence =
-                    restraints.fence(other.unit(), machine -> machine == link.machine(), minute, fleet);
-            if (fence.isPresent()) {
-                return new Obstacle(WaitCode.WITHDRAWN_COMMAND, CommonText.BRACKETED.of(fence.get(), link.why()));
+            Obstacle obstacle = unavailable(link, minute);
+            if (obstacle != null) {
+                return obstacle;
             }
         }
         return witnessLoss(unit, member, minute);
+    }
+
+    @Nullable
+    Obstacle unavailable(Link link, long minute) {
+        UnitSnapshot other = units.unit(link.unit());
+        if (link.needed() && !other.node(link.machine()).online()) {
+            return new Obstacle(WaitCode.NODE_DOWN, reason(other, link, WaitText.IS_DOWN.of()));
+        }
+        if (link.needed() && other.node(link.machine()).isOutsideCluster()) {
+            return new Obstacle(WaitCode.NODE_DOWN, reason(other, link, WaitText.IS_OUTSIDE_CLUSTER.of()));
+        }
+        if (link.needed() && silent.contains(link.machine())) {
+            return new Obstacle(WaitCode.HEARTBEAT, reason(other, link, WaitText.IS_SILENT.of()));
+        }
+        if (restraints.isRestored(other.unit(), fleet.policy())) {
+            return new Obstacle(WaitCode.NODE_REPORT, reason(other, link, WaitText.IS_UNKNOWN_AFTER_RESTORE.of()));
+        }
+        Optional<Message> fence = restraints.fence(other.unit(), machine -> machine == link.machine(), minute, fleet);
+        if (fence.isPresent()) {
+            return new Obstacle(WaitCode.WITHDRAWN_COMMAND, CommonText.BRACKETED.of(fence.get(), link.why()));
+        }
+        return null;
     }
 
     private @Nullable Obstacle witnessLoss(Unit unit, Member host, long minute) {
@@ -278,7 +295,7 @@ public final class RelatedMachines {
         return null;
     }
 
-    private static Message reason(UnitSnapshot other, Link link, Message state) {
+    static Message reason(UnitSnapshot other, Link link, Message state) {
         return WaitText.RELATED_MACHINE.of(other.unit().member(link.machine()).name(), state, link.why());
     }
 }

@@ -22,22 +22,60 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param silent machines that count as down although their state does not show it yet
 /// @param neverSeen machines whose state is unknown, because they have never sent a heartbeat
+/// @param graceMinutes how long after its expected end the work of a host or a guest is overdue
 @NullMarked
 public record RestartRules(
         FleetDefinition fleet,
         Restraints restraints,
         RelatedMachines related,
         Set<Integer> silent,
-        Set<Integer> neverSeen) {
+        Set<Integer> neverSeen,
+        long graceMinutes) {
     /// For units that are considered without their related machines.
     public static RestartRules alone(FleetDefinition fleet, Restraints restraints) {
-        return new RestartRules(fleet, restraints, RelatedMachines.none(fleet), Set.of(), Set.of());
+        return new RestartRules(fleet, restraints, RelatedMachines.none(fleet), Set.of(), Set.of(), 0);
     }
 
     /// Why the machine may not go down; null if it may. The code is RELATED_MACHINE if it only waits for its turn.
     ///
     /// @param member null for a machine that is not registered, and takes turns with the nodes of the cluster
     public @Nullable Obstacle refusal(UnitSnapshot unit, @Nullable Member member, long minute) {
+        Obstacle awaited = member == null ? null : awaited(unit, member, true, minute);
+        return awaited == null ? refusalBesideAwaited(unit, member, minute) : awaited;
+    }
+
+    /// What keeps work from beginning whoever's turn it is: a host that is held, a machine that goes down with its
+    // host,
+    /// or a claim. Null if nothing does.
+    public @Nullable Obstacle awaited(UnitSnapshot unit, Member member, boolean restart, long minute) {
+        if (!related.concerns(member.number())) {
+            return null;
+        }
+        ClaimRules claims = new ClaimRules(related, restraints);
+        Obstacle found = hosts().awaited(unit, member, restart);
+        if (found == null) {
+            found = claims.restartingClaimant(member.number(), minute);
+        }
+        return found == null && restart ? claims.hotpatchingNode(member.number()) : found;
+    }
+
+    public HostRules hosts() {
+        return new HostRules(this);
+    }
+
+    /// [#refusal] for a caller that has already asked [#awaited].
+    public @Nullable Obstacle refusalBesideAwaited(UnitSnapshot unit, @Nullable Member member, long minute) {
+        Obstacle own = forItself(unit, member, minute);
+        if (member == null
+                || !related.hosts().concerns(member.number())
+                || (own != null && own.code() != WaitCode.RELATED_MACHINE)) {
+            return own;
+        }
+        Obstacle forGuests = hosts().refusal(member, minute);
+        return forGuests == null ? own : forGuests;
+    }
+
+    private @Nullable Obstacle forItself(UnitSnapshot unit, @Nullable Member member, long minute) {
         Obstacle unknown = neverSeen.isEmpty() ? null : unknown(unit.unit(), member);
         if (unknown != null) {
             return unknown;
@@ -60,14 +98,14 @@ public record RestartRules(
 
     private Optional<Obstacle> controllers(Member member, long minute) {
         return related.concerns(member.number())
-                ? new InferredControllers(this, member).refusal(minute)
+                ? InferredControllers.of(this, member).refusal(minute)
                 : Optional.empty();
     }
 
     /// The first minute after this one in which time alone may end a refusal of this machine; or NEVER.
     public long nextChange(Member member, long minute) {
         return related.concerns(member.number())
-                ? new InferredControllers(this, member).nextChange(minute)
+                ? Math.min(InferredControllers.of(this, member).nextChange(minute), hosts().nextChange(member, minute))
                 : Minutes.NEVER;
     }
 

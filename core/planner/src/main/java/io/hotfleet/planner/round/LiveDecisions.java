@@ -5,6 +5,7 @@ import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.cluster.Dependencies;
+import io.hotfleet.planner.cluster.HostedMachines;
 import io.hotfleet.planner.decision.UnitDecider;
 import io.hotfleet.planner.decision.WaitReasons;
 import io.hotfleet.planner.decision.WindowCache;
@@ -21,7 +22,9 @@ import io.hotfleet.planner.restart.RelatedMachines;
 import io.hotfleet.planner.restart.RestartRules;
 import io.hotfleet.planner.restart.Restraints;
 import io.hotfleet.planner.ring.RolloutGates;
+import io.hotfleet.planner.slot.RestartMarks;
 import io.hotfleet.planner.state.LiveContext;
+import io.hotfleet.planner.state.NearbyUnits;
 import io.hotfleet.planner.state.Patience;
 import io.hotfleet.planner.state.Withdrawals;
 import io.hotfleet.planner.state.WorkingSet;
@@ -55,6 +58,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A unit with related machines ([RelatedMachines]) brings all units connected to it into the round. Whatever wakes one
 /// of them therefore wakes those that wait for it, and each decision sees the others' slots, fences and heartbeats.
+/// Hosts would connect most of a fleet, so across them a unit brings only its neighbours, and reads theirs.
 @NullMarked
 final class LiveDecisions {
     /// How long a late report can still answer a withdrawn command.
@@ -66,6 +70,7 @@ final class LiveDecisions {
     private final long notBefore;
     private final Patience patience;
     private final WorkingSet units;
+    private final NearbyUnits nearby;
     private final LivenessCheck liveness;
     private final Withdrawals withdrawals;
     private final OtherTrials trials;
@@ -74,7 +79,11 @@ final class LiveDecisions {
     private final Set<Integer> deferred = new HashSet<>();
     private final Set<Integer> answering = new HashSet<>();
     private final Set<Integer> busy = new HashSet<>();
+    private final Set<Integer> lostCommand = new HashSet<>();
     private final WindowCache windows = new WindowCache();
+    /// The units in hand, and those that their decisions may read.
+    private Set<Integer> readable = Set.of();
+
     private boolean more;
 
     /// An updated machine that is down has lost the restart that explained it. Nothing begins until that is counted.
@@ -82,7 +91,14 @@ final class LiveDecisions {
 
     private @Nullable Boolean verdictOverdue;
 
-    LiveDecisions(LiveContext in, long notBefore, WorkingSet units, LivenessCheck liveness, OtherTrials trials) {
+    LiveDecisions(
+            LiveContext in,
+            long notBefore,
+            WorkingSet units,
+            NearbyUnits nearby,
+            LivenessCheck liveness,
+            OtherTrials trials) {
+        this.nearby = nearby;
         this.trials = trials;
         this.in = in;
         this.start = in.state().position();
@@ -123,7 +139,8 @@ final class LiveDecisions {
                 units.put(unit.due(minute));
             }
         }
-        List<Unit> connected = loadConnected();
+        List<Unit> connected = loadNeighbours();
+        connected.addAll(loadConnected());
         List<Unit> sleeping = new ArrayList<>(swept);
         sleeping.removeIf(units::has);
         units.load(sleeping);
@@ -131,7 +148,10 @@ final class LiveDecisions {
             sleeping.addAll(loadConnected());
         }
         updateWitnesses();
-        liveness.check(units.numbers());
+        readable = hosts().isEmpty()
+                ? units.numbers()
+                : in.topology().dependencies().readFor(units.numbers());
+        liveness.check(readable);
         wake(connected);
         Map<Integer, UnitState> asleep = wake(sleeping);
         UnitDecider planner = planner(rollouts);
@@ -144,7 +164,9 @@ final class LiveDecisions {
             write();
             return new RoundResult(commands, withdrawn, List.of(), true);
         }
-        for (UnitSnapshot unit : inHand()) {
+        for (UnitSnapshot listed : inHand()) {
+            // The command of its host may have marked it meanwhile.
+            UnitSnapshot unit = units.of(listed.unit());
             if (unit.state().due() <= minute && !liveness.postpones(unit.unit())) {
                 UnitSnapshot now = unit.state().open() == null ? decide(planner, unit) : await(planner, unit);
                 long review = in.policy().hasAutoGate()
@@ -152,9 +174,14 @@ final class LiveDecisions {
                                 in, rollouts, now, holds.get(now.unit().number()))
                         : Minutes.NEVER;
                 units.put(review < now.state().due() ? now.due(review) : now);
+                if (unit.state().open() == null) {
+                    markRestart(now.state().open(), planner);
+                }
             }
         }
         wakeLostRestarts();
+        wakeAgain(hostsOutOfTurn());
+        wakeAgain(lostCommand);
         write();
         forgetWithdrawn(swept);
         return new RoundResult(commands, withdrawn, missed(asleep), more);
@@ -177,6 +204,71 @@ final class LiveDecisions {
                 units.put(unit.due(minute));
             }
         }
+    }
+
+    private void markRestart(@Nullable Command issued, UnitDecider planner) {
+        RestartMarks marks = new RestartMarks(in, nearby);
+        if (issued != null && issued.restart() && marks.concern(issued.machine())) {
+            marks.permitted(issued.machine(), planner.rules().restraints());
+        }
+    }
+
+    /// Loads and returns the hosts, guests and partners that may be waiting for the units in hand.
+    private List<Unit> loadNeighbours() {
+        List<Unit> neighbours = new ArrayList<>();
+        if (!hosts().isEmpty()) {
+            for (int number : hosts().withNeighbours(units.numbers())) {
+                if (!units.has(number)) {
+                    neighbours.add(in.topology().unit(number));
+                }
+            }
+            units.load(neighbours);
+        }
+        return neighbours;
+    }
+
+    /// A unit that was only a neighbour has not brought its own neighbours, who may wait for its command or yield to
+    // it.
+    private void wakeAgain(Set<Integer> changed) {
+        changed.removeIf(number ->
+                !hosts().concernsUnit(number) || units.numbers().containsAll(hosts().withNeighbours(List.of(number))));
+        for (int number : changed) {
+            units.put(units.unit(number).due(minute));
+            more = true;
+        }
+    }
+
+    /// The hosts that were only waiting for their turn, and now wait for something else.
+    private Set<Integer> hostsOutOfTurn() {
+        List<Integer> idle = new ArrayList<>();
+        for (UnitSnapshot unit : hosts().isEmpty() ? List.<UnitSnapshot>of() : units.snapshots()) {
+            boolean isHost =
+                    unit.nodes().stream().anyMatch(node -> hosts().hosts().contains(node.machine()));
+            if (isHost
+                    && unit.state().open() == null
+                    && holds.containsKey(unit.unit().number())) {
+                idle.add(unit.unit().number());
+            }
+        }
+        Set<Integer> found = new HashSet<>();
+        if (!idle.isEmpty()) {
+            in.state().restraints().held(idle).get().forEach((number, before) -> {
+                if (before.code() == WaitCode.RELATED_MACHINE && !isSameKind(before, holds.get(number))) {
+                    found.add(number);
+                }
+            });
+        }
+        return found;
+    }
+
+    private static boolean isSameKind(Obstacle before, @Nullable Obstacle now) {
+        return now != null
+                && now.code() == before.code()
+                && now.message().code().equals(before.message().code());
+    }
+
+    private HostedMachines hosts() {
+        return in.topology().dependencies().hosts();
     }
 
     /// Loads and returns the units that are connected to those in hand.
@@ -219,13 +311,13 @@ final class LiveDecisions {
 
     private UnitDecider planner(RolloutGates rollouts) {
 
-        Restraints restraints =
-                in.state().restraints().restraints(units.numbers()).get();
+        Restraints restraints = in.state().restraints().restraints(readable).get();
         FleetDefinition fleet = in.plan().definition();
-        RelatedMachines related = new RelatedMachines(in.topology().dependencies(), units, restraints, Set.of(), fleet);
+        RelatedMachines related =
+                new RelatedMachines(in.topology().dependencies(), nearby, restraints, Set.of(), fleet);
         return new UnitDecider(
                 in.selector(rollouts),
-                new RestartRules(fleet, restraints, related, Set.of(), liveness.neverSeen()),
+                new RestartRules(fleet, restraints, related, Set.of(), liveness.neverSeen(), patience.grace()),
                 trials.gate(in));
     }
 
@@ -236,19 +328,25 @@ final class LiveDecisions {
             return Map.of();
         }
         Map<Integer, UnitState> asleep = new HashMap<>();
-        List<Integer> deferring = sleeping.stream()
-                .filter(unit -> units.of(unit).state().deferrals() > 0)
+        List<Integer> waiting = sleeping.stream()
+                .filter(unit -> units.of(unit).state().deferrals() > 0 || hosts().concernsUnit(unit.number()))
                 .map(Unit::number)
                 .toList();
-        Map<Integer, Obstacle> held = deferring.isEmpty()
+        Map<Integer, Obstacle> held = waiting.isEmpty()
                 ? Map.of()
-                : in.state().restraints().held(deferring).get();
+                : in.state().restraints().held(waiting).get();
         for (Unit unit : sleeping) {
             UnitState state = units.of(unit).state();
             Obstacle obstacle = held.get(unit.number());
             boolean pauses = state.open() == null && obstacle != null && obstacle.code() == WaitCode.DEFERRED;
             if (!pauses && state.at() <= minute && !liveness.postpones(unit)) {
-                asleep.put(unit.number(), state);
+                // Not every change two steps away wakes a unit that yields to a host, because that wait ends by itself.
+                boolean yields = obstacle != null
+                        && hosts().concernsUnit(unit.number())
+                        && obstacle.message().is(WaitText.RESTARTS_FIRST);
+                if (!yields) {
+                    asleep.put(unit.number(), state);
+                }
                 units.put(units.of(unit).due(minute));
             }
         }
@@ -293,6 +391,7 @@ final class LiveDecisions {
         }
         Withdrawals.Result result = withdrawals.withdraw(requests, minute);
         busy.addAll(result.busy());
+        lostCommand.addAll(result.withdrawn());
         for (int number : result.withdrawn()) {
             UnitSnapshot unit = units.of(in.topology().unit(number));
             Node node = unit.node(unit.state().open().machine());
@@ -350,7 +449,7 @@ final class LiveDecisions {
     /// An installation waits for an overdue verdict, but a removal does not, even one that was to go last. A decision
     /// for an earlier minute is taken again for this one, in which a removal may come first.
     private Decision awaitVerdict(UnitDecider planner, UnitSnapshot unit, long at) {
-        Decision decision = liveness.vet(unit, planner.decide(unit, at), in.topology(), units);
+        Decision decision = liveness.vet(unit, planner.decide(unit, at), in.topology(), planner.rules());
         if (!(decision instanceof Decision.Act act) || act.command().action() != Command.Action.INSTALL) {
             return decision;
         }
@@ -360,7 +459,8 @@ final class LiveDecisions {
         if (!verdictOverdue) {
             return decision;
         }
-        Decision other = liveness.vet(unit, planner.withoutInstallations().decide(unit, at), in.topology(), units);
+        Decision other =
+                liveness.vet(unit, planner.withoutInstallations().decide(unit, at), in.topology(), planner.rules());
         return other instanceof Decision.Act
                 ? other
                 : new Decision.Wait(at < minute ? minute : minute + 1, HealthGate.OVERDUE.code());

@@ -12,9 +12,11 @@ import io.hotfleet.planner.restart.RelatedEvents;
 import io.hotfleet.planner.restart.RestartSlot;
 import io.hotfleet.planner.ring.RolloutGates;
 import io.hotfleet.planner.rollout.Incident;
+import io.hotfleet.planner.slot.GuestWatch;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.LiveState;
 import io.hotfleet.planner.state.Liveness;
+import io.hotfleet.planner.state.NearbyUnits;
 import io.hotfleet.planner.state.WorkingSet;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
@@ -35,6 +37,7 @@ final class LiveRound {
     private final LiveState state;
     private final FleetMemory memory;
     private final WorkingSet units;
+    private final NearbyUnits nearby;
     private final LivenessCheck liveness;
     private final LiveDecisions decisions;
     private final GroupOutages groups;
@@ -48,9 +51,10 @@ final class LiveRound {
         this.in = in;
         this.state = in.state();
         this.units = new WorkingSet(state, in.topology());
+        this.nearby = new NearbyUnits(in, units);
         this.groups = new GroupOutages(in);
         this.liveness = new LivenessCheck(in);
-        this.decisions = new LiveDecisions(in, notBefore, units, liveness, memory.trials());
+        this.decisions = new LiveDecisions(in, notBefore, units, nearby, liveness, memory.trials());
     }
 
     /// Has the units counted again that the turn has looked at so far.
@@ -79,6 +83,7 @@ final class LiveRound {
         }
         reach(liveness.changes(in.minute()));
         groups.save(units);
+        new GuestWatch(in, nearby).review(units.snapshots(), reports);
         memory.outages().update(in, units, memory.counts());
         reports.removeIf(report -> !in.topology().isClustered(report.machine())
                 && !in.topology().dependencies().hasMachine(report.machine()));
@@ -98,6 +103,7 @@ final class LiveRound {
         // At least one, so that a steady stream of reports cannot starve the units that are only due.
         UnitStore.Due due = state.loadOverdue(in.minute() + 1, units.numbers(), Math.max(1, units.room()));
         units.add(due.units());
+        new GuestWatch(in, nearby).review(units.snapshots(), List.of());
         new MachineReview(in, rollouts, units).run();
         boolean others = in.policy().installsOtherUpdates();
         boolean woken = others

@@ -5,6 +5,7 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.NodeReport;
+import io.hotfleet.planner.restart.RestartRules;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.Liveness;
 import io.hotfleet.planner.state.Liveness.Change;
@@ -84,10 +85,11 @@ final class LivenessCheck {
     }
 
     /// A restart also needs the heartbeats of related machines, whose units must have been checked.
-    Decision vet(UnitSnapshot unit, Decision decision, Topology topology, UnitSource units) {
+    Decision vet(UnitSnapshot unit, Decision decision, Topology topology, RestartRules rules) {
         if (!(decision instanceof Decision.Act act) || unseen.isEmpty()) {
             return decision;
         }
+        UnitSource units = rules.related().units();
         Stream<Member> own = unit.unit().members().stream()
                 .filter(member -> unit.node(member.number()).online());
         Stream<Member> related = act.command().restart()
@@ -103,6 +105,11 @@ final class LivenessCheck {
                                                 .online()))
                         .map(link -> topology.machine(link.machine()))
                 : Stream.empty();
+        if (act.command().restart()) {
+            List<Dependencies.Link> ofGuests = rules.hosts()
+                    .partnersOfGuests(unit.unit().member(act.command().machine()));
+            related = Stream.concat(related, ofGuests.stream().map(link -> topology.machine(link.machine())));
+        }
         List<Member> missing = Stream.concat(own, related)
                 .filter(member -> unseen.contains(member.number()) && !neverSeen.contains(member.number()))
                 .distinct()

@@ -107,6 +107,7 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
                 && !open.isForOthers()
                 && node.needs(open)
                 && !marks.has(Mark.Kind.OVERDUE)
+                && !marks.isExcusedByHost()
                 && !marks.has(Mark.Kind.OUTAGE)
                 && (marks.has(Mark.Kind.SILENT) || in.patience().deadline(open) <= in.minute())
                 && isInstalling(in, unit, node);

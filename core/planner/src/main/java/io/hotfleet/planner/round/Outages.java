@@ -110,7 +110,9 @@ final class Outages {
                         at = event.at();
                     }
                 }
-                if (at == Minutes.NEVER && !node.marks().has(Kind.OUTAGE)) {
+
+                boolean isPlanned = node.marks().restartsWithHost();
+                if ((at == Minutes.NEVER || isPlanned) && !node.marks().has(Kind.OUTAGE)) {
                     hits.remove(node.machine());
                     continue;
                 }

@@ -223,6 +223,7 @@ record PilotWaits(
             return topology.keptRing(unit) != RingUnit.NEW
                     && !(optional && topology.unit(unit).hasMonthlyWindow())
                     && topology.dependencies().firsts(machine).isEmpty()
+                    && !topology.dependencies().hosts().isHeld(machine)
                     && counts.of(rollout).traits().of(machine).stream()
                             .allMatch(
                                     own -> sources(rollout, own, month).stream().anyMatch(source -> IntStream.concat(

@@ -3,11 +3,13 @@ package io.hotfleet.planner.slot;
 import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.message.HostText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.planner.cluster.Dependencies;
+import io.hotfleet.planner.cluster.HostedMachines;
 import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.progress.HealthGate;
 import io.hotfleet.planner.progress.RolloutCounts;
@@ -18,6 +20,7 @@ import io.hotfleet.planner.rollout.HarmLimits;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.LiveState;
+import io.hotfleet.planner.state.NearbyUnits;
 import io.hotfleet.planner.state.WorkingSet;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
@@ -60,8 +63,44 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
         if (result instanceof Granted granted) {
             granted.byUnit().forEach(in.state().slots()::put);
             wakeOrdered(granted.byUnit().keySet());
+            markRestarts(candidates);
         }
         return result;
+    }
+
+    private void markRestarts(List<SlotCandidate> granted) {
+        WorkingSet units = new WorkingSet(in.state(), in.topology());
+        RestartMarks marks = new RestartMarks(in, new NearbyUnits(in, units));
+        for (SlotCandidate who : granted) {
+            Member member = who.member();
+            if (member != null && marks.concern(member.number())) {
+                marks.permitted(
+                        member.number(),
+                        in.state()
+                                .restraints()
+                                .restraints(List.of(who.unit().number()))
+                                .get());
+            }
+        }
+        if (!units.numbers().isEmpty()) {
+            units.save();
+        }
+    }
+
+    /// Each renewal makes the guests and their partners wait for longer, which a host must not be able to do for ever
+    /// on its own word. Its agent gives the command back, and gets a new turn.
+    private Optional<Obstacle> tooOld(SlotCandidate who, Optional<RestartSlot> before) {
+        Member host = who.member();
+        if (host == null
+                || before.isEmpty()
+                || before.get().granted().plus(RestartPermission.SLOT_MAX).isAfter(in.real())) {
+            return Optional.empty();
+        }
+        boolean isDeclared = in.topology().dependencies().hosts().guestsOf(host.number()).stream()
+                .allMatch(HostedMachines.Carried::declared);
+        return isDeclared
+                ? Optional.empty()
+                : Optional.of(slot(HostText.HOST_SLOT_TOO_OLD.of(host.name(), RestartPermission.SLOT_MAX.toHours())));
     }
 
     /// The result that a machine would get, as the holder of its slot if it has one. Stores nothing.
@@ -122,6 +161,7 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
                             WaitText.SLOT_OF_PEER.of(other.machine(), who.unit().name())))
                     .or(() -> isRelated ? conflict(rules, who, related) : Optional.empty())
                     .or(() -> taken(who, before))
+                    .or(() -> tooOld(who, before))
                     .or(() -> before.isEmpty()
                             ? handedBack(rules.units().get(who.unit().number()))
                             : Optional.empty())
@@ -208,8 +248,11 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
         Stream<Unit> related = candidates.stream()
                 .filter(who -> who.member() != null)
                 .flatMap(who -> who.unit().members().stream())
-                .flatMap(member -> in.topology().dependencies().links(member.number()).stream())
-                .map(Dependencies.Link::unit)
+                .flatMap(member -> in
+                        .topology()
+                        .dependencies()
+                        .unitsBeside(member.number(), in.topology().unitNumberOf(member.number()))
+                        .stream())
                 .distinct()
                 .map(in.topology()::unit);
         List<Unit> units = Stream.concat(asking.stream(), related).distinct().toList();
@@ -239,7 +282,8 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
                 in.gates(outdated ? judged(rollouts) : rollouts),
                 Set.copyOf(unseen),
                 Set.copyOf(state.liveness().neverSeen(unseen).get()),
-                elsewhere.getAsInt());
+                elsewhere.getAsInt(),
+                in.patience().grace());
     }
 
     private boolean runsBeyondLimits(Rollout rollout) {

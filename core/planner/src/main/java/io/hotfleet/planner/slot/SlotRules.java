@@ -20,6 +20,7 @@ import io.hotfleet.planner.machine.OpenRequest;
 import io.hotfleet.planner.machine.Reason;
 import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.policy.Offer;
+import io.hotfleet.planner.restart.HostRules;
 import io.hotfleet.planner.restart.RelatedMachines;
 import io.hotfleet.planner.restart.RestartRules;
 import io.hotfleet.planner.restart.RestartSlot;
@@ -55,7 +56,8 @@ record SlotRules(
         RolloutGates rollouts,
         Set<Integer> silent,
         Set<Integer> neverSeen,
-        int slotsElsewhere) {
+        int slotsElsewhere,
+        long graceMinutes) {
 
     /// Why the machine may not go down; empty if it may.
     ///
@@ -100,7 +102,16 @@ record SlotRules(
         Restraints holds = started ? restraints.withoutPause() : restraints;
         return holds.hold(who.unit(), who.member(), policy())
                 .map(as(holds.holdCode()))
-                .or(() -> freeze(who, holder, span, started));
+                .or(() -> freeze(who, holder, span, started))
+                .or(() -> takesGuestsDown(who, holder)
+                        ? restartRules().hosts().holdOnGuest(who.member())
+                        : Optional.empty());
+    }
+
+    private boolean takesGuestsDown(SlotCandidate who, String holder) {
+        return who.member() != null
+                && !RestartSlot.staysUp(
+                        holder, units.get(who.unit().number()).state().open());
     }
 
     private Optional<Obstacle> block(UnitSnapshot unit) {
@@ -137,12 +148,16 @@ record SlotRules(
                         true,
                         who.member() == null ? 0 : who.member().clusteredRoles())
                 : 0;
-        return freezes(who, holder, span.start(), started)
-                .during(
-                        who.unit().ring(),
-                        span.start(),
-                        Math.max(span.end(), span.start() + Math.max(1, Math.ceilDiv(seconds, 60))))
-                .map(WaitReasons::frozen);
+        FreezeCalendar freezes = freezes(who, holder, span.start(), started);
+        long end = Math.max(span.end(), span.start() + Math.max(1, Math.ceilDiv(seconds, 60)));
+        Optional<Obstacle> own =
+                freezes.during(who.unit().ring(), span.start(), end).map(WaitReasons::frozen);
+        return own.isPresent() || !takesGuestsDown(who, holder)
+                ? own
+                : restartRules()
+                        .hosts()
+                        .freezeOnGuest(who.member(), freezes, span.start(), end)
+                        .map(HostRules.GuestFreeze::obstacle);
     }
 
     /// An exception belongs to an open command. One that has started may finish after the exception has expired.
@@ -173,7 +188,10 @@ record SlotRules(
 
     /// Why two machines of the fleet in one request may not go down together; empty if they may.
     Optional<Message> conflict(SlotCandidate who, SlotCandidate other) {
-        return related().conflict(who.member(), other.member());
+        return related().conflict(who.member(), other.member()).or(() -> restartRules()
+                .hosts()
+                .conflict(who.member(), other.member())
+                .map(why -> WaitText.RESTARTS_TOGETHER.of(other.name(), why)));
     }
 
     private Optional<Obstacle> others(UnitSnapshot snapshot, SlotCandidate who, String holder, long minute) {
@@ -183,11 +201,13 @@ record SlotRules(
             return Optional.of(new Obstacle(WaitCode.NODE_REPORT, snapshot.awaited()));
         }
         boolean staysUp = RestartSlot.staysUp(holder, open);
-        return staysUp ? Optional.empty() : Optional.ofNullable(restartRules().refusal(snapshot, who.member(), minute));
+        return staysUp
+                ? Optional.ofNullable(restartRules().awaited(snapshot, who.member(), false, minute))
+                : Optional.ofNullable(restartRules().refusal(snapshot, who.member(), minute));
     }
 
     private RestartRules restartRules() {
-        return new RestartRules(known.plan().definition(), restraints, related(), silent, neverSeen);
+        return new RestartRules(known.plan().definition(), restraints, related(), silent, neverSeen, graceMinutes);
     }
 
     private UnitDecider planner() {

@@ -3,6 +3,7 @@ package io.hotfleet.planner.state;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /// When the machines of a live fleet were last seen. In a fleet without heartbeats, every query has an empty result.
@@ -23,6 +24,10 @@ public interface Liveness extends StateReader.LivenessReader {
 
     /// The silent machines, and also the awaited machines whose return is not among these changes.
     List<Integer> unconfirmed(List<Integer> machines, List<Change> changes, Instant real);
+
+    /// The real time of each machine's last heartbeat, in milliseconds since 1970; 0 or less while it counts as down.
+    /// Machines that were never seen have no entry, and neither have simulated ones.
+    Map<Integer, Long> lastSeen(List<Integer> machines);
 
     /// @param applied changes that are not to be found again
     /// @param awaited machines whose next heartbeat is to be found as a change

@@ -46,6 +46,9 @@ public interface MemberStore {
 
     void save(Roster.Edit edit);
 
+    /// Stores only the machine's hardware, and leaves the revision as it is.
+    void noteHardware(RegisteredMachine machine);
+
     /// Replaces the installed update with which a machine was registered.
     record Correction(RegisteredMachine machine, Node locked, Registration.Start start) {}
 

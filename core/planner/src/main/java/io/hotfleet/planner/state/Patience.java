@@ -5,6 +5,7 @@ import io.hotfleet.domain.time.FleetClock;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.machine.HostOutage;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import java.time.Duration;
 
@@ -29,6 +30,12 @@ public record Patience(long pause, long silence, long pickUp, Assumptions assume
     /// The minute by which a command should have been answered.
     public long deadline(Command command) {
         return command.expectedEnd(assumed) + silence;
+    }
+
+    /// How long after its expected end a host's or a guest's work is overdue. Unlike the silence, it is no shorter on a
+    /// clock that stands still, so that all simulations agree.
+    public long grace() {
+        return Math.max(silence, HostOutage.RETURN_MINUTES);
     }
 
     /// Until when the other nodes and related machines wait if the unit's command is withdrawn at this minute; null if

@@ -58,6 +58,10 @@ public final class WorkingSet implements UnitSource {
         return byNumber.containsKey(unit.number());
     }
 
+    public boolean has(int unit) {
+        return byNumber.containsKey(unit);
+    }
+
     /// A unit that is in hand.
     public UnitSnapshot of(Unit unit) {
         return slot(unit.number()).now;

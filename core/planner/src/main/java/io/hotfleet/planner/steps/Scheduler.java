@@ -105,7 +105,7 @@ public final class Scheduler {
         RelatedMachines related = RelatedMachines.stepped(dependencies, units, definition);
         this.planner = new UnitDecider(
                 new UpdateSelector(fleet.plan(), fleet.entitlements(), rings.gate()),
-                new RestartRules(definition, Restraints.NONE, related, Set.of(), Set.of()));
+                new RestartRules(definition, Restraints.NONE, related, Set.of(), Set.of(), 0));
     }
 
     /// @param reports of machines that the fleet has, in any order

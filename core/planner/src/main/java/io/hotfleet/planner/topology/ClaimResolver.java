@@ -2,6 +2,7 @@ package io.hotfleet.planner.topology;
 
 import io.hotfleet.planner.cluster.Dependencies;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Finds the [MachineClaim]s that need a decision, and the stand-alone machines that name the same cluster.
@@ -20,6 +20,9 @@ final class ClaimResolver {
     private final SortedMap<Integer, MachineClaim> claims = new TreeMap<>();
     private final Map<Integer, String> clusterOfClaimant = new HashMap<>();
     private final Set<String> clusters = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+    /// By a reported name, how many nodes of each declared cluster report it.
+    private final Map<String, SortedMap<String, Integer>> reporters = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
     void claim(int machine, MachineClaim claim) {
         if (!claim.equals(MachineClaim.NONE)) {
@@ -31,8 +34,26 @@ final class ClaimResolver {
     void cluster(String name, String[] nodes, Names machines) {
         if (!claims.isEmpty()) {
             clusters.add(name);
-            Stream.of(nodes).forEach(node -> clusterOfClaimant.put(machines.find(node), name));
+            for (String node : nodes) {
+                int machine = machines.find(node);
+                clusterOfClaimant.put(machine, name);
+                MachineClaim claim = claims.getOrDefault(machine, MachineClaim.NONE);
+                if (claim.cluster() != null && !claim.dismissed()) {
+                    reporters
+                            .computeIfAbsent(claim.cluster(), absent -> new TreeMap<>())
+                            .merge(name, 1, Integer::sum);
+                }
+            }
         }
+    }
+
+    /// A file need not call a cluster as Windows does, so a name also means the declared cluster whose nodes report it.
+    private String meaning(String reported) {
+        SortedMap<String, Integer> declared = reporters.get(reported);
+        return declared == null || clusters.contains(reported)
+                ? reported
+                : Collections.max(declared.entrySet(), Map.Entry.comparingByValue())
+                        .getKey();
     }
 
     /// By machine. Users name their clusters as they like, so a node differs only if it names another declared one.
@@ -46,7 +67,7 @@ final class ClaimResolver {
             open.put(
                     machine,
                     new MachineClaim(
-                            differs ? named : null,
+                            named != null && differs ? meaning(named) : null,
                             productOf.apply(machine).equals(claim.product()) ? null : claim.product(),
                             false));
         });
@@ -67,7 +88,7 @@ final class ClaimResolver {
         Map<String, List<Dependencies.Place>> nodes = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         claims.forEach((machine, claim) -> {
             if (claim.cluster() != null && !claim.dismissed() && !clusterOfClaimant.containsKey(machine)) {
-                nodes.computeIfAbsent(claim.cluster(), absent -> new ArrayList<>())
+                nodes.computeIfAbsent(meaning(claim.cluster()), absent -> new ArrayList<>())
                         .add(machines.place(machine));
             }
         });

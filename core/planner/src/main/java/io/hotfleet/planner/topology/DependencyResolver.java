@@ -4,6 +4,7 @@ import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.cluster.Dependencies.Place;
+import io.hotfleet.planner.cluster.HostedMachines;
 import io.hotfleet.planner.cluster.Placements;
 import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.planner.cluster.Service;
@@ -16,6 +17,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -61,8 +63,8 @@ final class DependencyResolver {
     }
 
     /// Call it once, before [#resolve].
-    ServiceMap services(List<MachineGroup> groups, List<Place> controllers) {
-        Placements placements = placements();
+    ServiceMap services(List<MachineGroup> groups, List<Place> controllers, VmMatcher reports) {
+        Placements placements = placements(reports);
         Map<Integer, List<Place>> witnessCarriers = witnessCarriers(placements);
         clusters.forEach(cluster -> addCluster(cluster, witnessCarriers.getOrDefault(cluster.unit(), List.of())));
         claimants.byCluster().forEach(this::addClaimed);
@@ -78,20 +80,26 @@ final class DependencyResolver {
         builder.order(first, then);
     }
 
-    Dependencies resolve(ServiceMap map, List<Place> controllers) {
+    Dependencies resolve(ServiceMap map, HostedMachines hosts, List<Place> controllers) {
         if (policy.hasAutoGate() && policy.coordinated()) {
             builder.controllers(controllers);
         }
-        claimants.byCluster().forEach(builder::claimedCluster);
-        return builder.build(map);
+        claimants
+                .byCluster()
+                .forEach((name, nodes) -> builder.claimedCluster(
+                        name, nodes, cluster(name).map(this::nodes).orElse(List.of())));
+        return builder.build(map, hosts);
     }
 
-    private Placements placements() {
-        if (policy.allPlacements().isEmpty()) {
+    private Placements placements(VmMatcher reports) {
+        if (policy.allPlacements().isEmpty() && reports.isEmpty()) {
             return Placements.NONE;
         }
         PlacementResolver resolver = new PlacementResolver(machines, clusterUnits, nodesWithPeers());
         policy.allPlacements().forEach(placement -> resolver.declare(placement, hosts(placement.host())));
+        reports.match(machines)
+                .forEach(match ->
+                        resolver.add(match.guest(), match.host(), match.vm().clustered(), match.vm()));
         return resolver.build();
     }
 
@@ -100,7 +108,7 @@ final class DependencyResolver {
         if (name == null) {
             return List.of();
         }
-        ListedCluster cluster = clusterOfUnit.get(clusterUnits.getOrDefault(name, 0));
+        ListedCluster cluster = cluster(name).orElse(null);
         if (cluster == null || machines.exactly(name).isPresent()) {
             return machines.find(name);
         }
@@ -110,7 +118,7 @@ final class DependencyResolver {
     private Set<Integer> nodesWithPeers() {
         List<Place> found = new ArrayList<>();
         for (ListedCluster cluster : clusters) {
-            if (cluster.nodes().size() > 1) {
+            if (cluster.nodes().size() > 1 || !claimants.of(cluster.name()).isEmpty()) {
                 found.addAll(nodes(cluster));
             }
         }
@@ -212,5 +220,9 @@ final class DependencyResolver {
         return cluster.nodes().stream()
                 .flatMap(node -> machines.exactly(node).stream())
                 .toList();
+    }
+
+    private Optional<ListedCluster> cluster(String name) {
+        return Optional.ofNullable(clusterUnits.get(name)).map(clusterOfUnit::get);
     }
 }

@@ -23,14 +23,15 @@ public record RegisteredMachine(
         @Nullable String window,
         @Nullable String source,
         long unknownSince,
-        MachineClaim claim) {
+        MachineClaim claim,
+        ReportedHardware hardware) {
     public List<String> roleList() {
         return roles.isEmpty() ? List.of() : List.of(roles.split(","));
     }
 
     public RegisteredMachine with(String roles, @Nullable String window, @Nullable String source) {
         return new RegisteredMachine(
-                number, unit, name, product, roles, reportedRoles, window, source, unknownSince, claim);
+                number, unit, name, product, roles, reportedRoles, window, source, unknownSince, claim, hardware);
     }
 
     public RegisteredMachine reporting(List<String> all) {
@@ -39,26 +40,42 @@ public record RegisteredMachine(
                 .filter(role -> !roleList().contains(role))
                 .sorted()
                 .toList());
-        return new RegisteredMachine(number, unit, name, product, roles, further, window, source, unknownSince, claim);
+        return new RegisteredMachine(
+                number, unit, name, product, roles, further, window, source, unknownSince, claim, hardware);
     }
 
     public RegisteredMachine with(Registration.Start start) {
         return new RegisteredMachine(
-                number, unit, name, product, roles, reportedRoles, window, source, start.unknownSince(), claim);
+                number,
+                unit,
+                name,
+                product,
+                roles,
+                reportedRoles,
+                window,
+                source,
+                start.unknownSince(),
+                claim,
+                hardware);
     }
 
     public RegisteredMachine with(MachineClaim now) {
         return new RegisteredMachine(
-                number, unit, name, product, roles, reportedRoles, window, source, unknownSince, now);
+                number, unit, name, product, roles, reportedRoles, window, source, unknownSince, now, hardware);
     }
 
     public RegisteredMachine movedTo(int nowUnit, @Nullable String nowWindow) {
         return new RegisteredMachine(
-                number, nowUnit, name, product, roles, reportedRoles, nowWindow, source, unknownSince, claim);
+                number, nowUnit, name, product, roles, reportedRoles, nowWindow, source, unknownSince, claim, hardware);
     }
 
     public RegisteredMachine running(String nowProduct) {
         return new RegisteredMachine(
-                number, unit, name, nowProduct, roles, reportedRoles, window, source, unknownSince, claim);
+                number, unit, name, nowProduct, roles, reportedRoles, window, source, unknownSince, claim, hardware);
+    }
+
+    public RegisteredMachine with(ReportedHardware now) {
+        return new RegisteredMachine(
+                number, unit, name, product, roles, reportedRoles, window, source, unknownSince, claim, now);
     }
 }

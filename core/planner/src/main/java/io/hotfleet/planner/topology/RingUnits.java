@@ -47,8 +47,10 @@ final class RingUnits extends AbstractList<RingUnit> {
     public RingUnit get(int position) {
         int unit = numbers[position];
         List<RingUnit.Server> servers = new ArrayList<>(1);
+        boolean canRestart = false;
         for (int i = units.starts()[unit]; i < units.starts()[unit + 1]; i++) {
             int machine = units.members()[i];
+            canRestart |= !machines.hosts().isHeld(machine);
             servers.add(machines.server(machine, policy, takes.apply(machine)));
         }
         boolean cluster = units.clusters().has(unit);
@@ -57,7 +59,8 @@ final class RingUnits extends AbstractList<RingUnit> {
                 cluster,
                 servers,
                 units.windows().get(units.windowOf()[unit]),
-                kept.applyAsInt(unit));
+                kept.applyAsInt(unit),
+                canRestart);
     }
 
     /// The machines of the units at these positions.

@@ -91,6 +91,7 @@ public final class Roster {
             builder.machine(machine.number(), machine.name(), machine.unit(), machine.product(), machine.roles());
             builder.reportedRoles(machine.number(), machine.reportedRoles());
             builder.claim(machine.number(), machine.claim());
+            builder.hardware(machine.number(), machine.hardware());
             builder.window(machine.unit(), machine.window());
             builder.source(machine.number(), machine.source());
             if (machine.unknownSince() < Minutes.NEVER) {

@@ -7,6 +7,7 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.ring.RingAssignment;
 import io.hotfleet.domain.ring.RingUnit;
 import io.hotfleet.planner.cluster.Dependencies;
+import io.hotfleet.planner.cluster.HostedMachines;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.unit.Unit;
@@ -70,7 +71,8 @@ public final class Topology {
             int[] kindOf,
             List<Kind> kinds,
             boolean predatesReportedRoles,
-            SortedMap<Integer, MachineClaim> claims) {
+            SortedMap<Integer, MachineClaim> claims,
+            HostedMachines hosts) {
         boolean has(int number) {
             return names.has(number);
         }

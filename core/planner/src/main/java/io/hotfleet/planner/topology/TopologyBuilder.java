@@ -9,6 +9,7 @@ import io.hotfleet.domain.ring.RingAssignment;
 import io.hotfleet.domain.ring.RingUnit;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.cluster.Dependencies;
+import io.hotfleet.planner.cluster.HostedMachines;
 import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.planner.cluster.ServiceMap;
 import io.hotfleet.planner.machine.Member;
@@ -47,6 +48,7 @@ public final class TopologyBuilder {
     private final List<MachineGroup> groups = new ArrayList<>();
     private final Map<Quorum, Quorum> quorums = new HashMap<>();
     private final ClaimResolver claims = new ClaimResolver();
+    private final VmMatcher vms = new VmMatcher();
     private boolean predatesReportedRoles;
 
     /// @param machinesMax the greatest number of a machine, and `unitsMax` of a unit, if known; the tables grow beyond
@@ -92,6 +94,10 @@ public final class TopologyBuilder {
     /// Before the clusters.
     public void claim(int number, MachineClaim claim) {
         claims.claim(number, claim);
+    }
+
+    public void hardware(int number, ReportedHardware hardware) {
+        vms.add(number, hardware);
     }
 
     public void predatesReportedRoles(boolean predates) {
@@ -192,14 +198,20 @@ public final class TopologyBuilder {
     }
 
     public Topology build(int revision, Policy policy, long seed) {
-        Machines machines = new Machines(
-                names, unitOf, kindOf, List.copyOf(kinds), predatesReportedRoles, claims.open(machine -> kinds.get(
-                                kindOf[machine])
-                        .product()));
+
         MachineIndex index = new MachineIndex(names, unitOf);
         DependencyResolver dependencies = new DependencyResolver(index, clusters, claims.claimants(index), policy);
         List<Dependencies.Place> controllers = withRole(MachineRole.DOMAIN_CONTROLLER, index);
-        ServiceMap services = dependencies.services(groups, controllers);
+        ServiceMap services = dependencies.services(groups, controllers, vms);
+        HostedMachines hosts = HostedMachines.of(services, policy, withRole(MachineRole.HYPER_V, index));
+        Machines machines = new Machines(
+                names,
+                unitOf,
+                kindOf,
+                List.copyOf(kinds),
+                predatesReportedRoles,
+                claims.open(machine -> kinds.get(kindOf[machine]).product()),
+                hosts);
         int[] starts = starts();
         Units units = new Units(
                 clusterNames,
@@ -229,7 +241,7 @@ public final class TopologyBuilder {
                 revision,
                 machines,
                 units,
-                dependencies.resolve(services, controllers),
+                dependencies.resolve(services, hosts, controllers),
                 policy.windowsOfRings(),
                 IntStream.range(0, policy.rings().size())
                         .mapToObj(ring -> ExtraWindows.ofRing(policy, ring))

@@ -47,7 +47,8 @@ public enum WaitCode {
     OTHER_UPDATE_FAILED,
     PILOT_AWAITED,
     PILOT_MISSING,
-    SUSPECTED_UPDATE;
+    SUSPECTED_UPDATE,
+    HOST_HELD;
 
     /// Whether the unit, or a machine that it depends on, is out of order. That says nothing about the update.
     public boolean isOwnTrouble() {
@@ -63,7 +64,8 @@ public enum WaitCode {
                     ELIGIBILITY_UNKNOWN,
                     INSTALLED_UNKNOWN,
                     TRACK_UNKNOWN,
-                    PILOT_MISSING -> true;
+                    PILOT_MISSING,
+                    HOST_HELD -> true;
             default -> false;
         };
     }

@@ -5,6 +5,7 @@ import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.planner.action.Steering;
+import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.planner.entitlement.Entitlement;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.NodeReport;
@@ -65,6 +66,8 @@ public interface FleetUnderTest {
     void register(MachineSpec machine);
 
     void reportFacts(int machine, Membership.Reported facts);
+
+    void reportGuests(int host, List<ReportedVm> vms);
 
     void remove(int machine);
 

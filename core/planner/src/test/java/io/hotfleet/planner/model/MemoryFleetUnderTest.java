@@ -7,6 +7,7 @@ import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.action.Restore;
+import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.planner.entitlement.Entitlement;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.NodeReport;
@@ -87,6 +88,11 @@ public final class MemoryFleetUnderTest implements FleetUnderTest {
     @Override
     public void register(MachineSpec machine) {
         fleet.register(List.of(machine));
+    }
+
+    @Override
+    public void reportGuests(int host, List<ReportedVm> vms) {
+        fleet.reportGuests(host, vms);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.hotfleet.patch.planner.store;
 
 import io.hotfleet.planner.machine.Command.Action;
+import io.hotfleet.planner.machine.HostOutage;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Node;
@@ -117,6 +118,16 @@ public final class NodeCodec {
             }
             case "NOT_REMOVABLE" -> new Mark.NotRemovable(URLDecoder.decode(subject, StandardCharsets.UTF_8), at);
             case "UNORDERED" -> new Mark.Unordered(URLDecoder.decode(subject, StandardCharsets.UTF_8), at);
+            case "CLAIM_TURN" -> new Mark.ClaimTurn(subject, at);
+            case "WITH_HOST" -> {
+                String[] parts = subject.split(" ", 3);
+                yield new HostOutage(
+                        HostOutage.Phase.valueOf(parts[0]),
+                        at,
+                        Long.parseLong(parts[1]),
+                        soon,
+                        Boolean.parseBoolean(parts[2]));
+            }
             case "REPORT_ONLY" -> new Mark.ReportOnly(at);
             case "DEFERRALS" -> {
                 String[] parts = subject.split(" ", 4);
@@ -158,6 +169,9 @@ public final class NodeCodec {
         return switch (mark) {
             case Mark.Event one -> words(one.kind(), one.at(), one.soon(), one.kb());
             case Mark.LostCommand one -> words("DEFERRED", one.at(), one.soon(), one.action());
+            case Mark.ClaimTurn one -> words("CLAIM_TURN", one.until(), false, one.subject());
+            case HostOutage one ->
+                words("WITH_HOST", one.until(), one.wasUp(), one.phase(), one.returnedMs(), one.declared());
             case Mark.ReportOnly one -> words("REPORT_ONLY", one.at(), false, NONE);
             // The agent's words are encoded, so that no search in SQL can take them for a mark.
             case Mark.Deferrals one ->

@@ -1,0 +1,50 @@
+package io.hotfleet.domain.message;
+
+import org.jspecify.annotations.NullMarked;
+
+/// What concerns a host of virtual machines, and the guests that go down with it.
+@NullMarked
+public enum HostText implements MessageCode {
+    HOST_RESTARTS(
+            "the host of {0} has not completed its restart",
+            "der Host von {0} hat seinen Neustart nicht abgeschlossen"),
+    HOST_IS_DOWN("the host of {0} is down", "der Host von {0} ist offline"),
+    GUEST_NOT_BACK("{0} is not back from its host's restart", "{0} ist vom Neustart seines Hosts nicht zurück"),
+    GUEST_IS_UPDATED("its guest {0} is being updated", "sein Gast {0} wird gerade aktualisiert"),
+    GUEST_STOPPED("the host of {0} reports it as stopped", "der Host von {0} meldet ihn als angehalten"),
+    RUNS_ON_THIS_HOST("it runs on this host", "er läuft auf diesem Host"),
+    IS_THE_HOST("it is the host of this machine", "er ist der Host dieses Computers"),
+    SHARES_SERVICE("both restarts affect {0}", "beide Neustarts betreffen {0}"),
+    GUEST_IS_HELD("the guest {0} would go down with {1}", "der Gast {0} würde mit {1} ausfallen"),
+    RESTART_STOPS_SERVICES("a restart of the host {0} would stop {1}", "ein Neustart des Hosts {0} würde {1} stoppen"),
+    HOST_SLOT_TOO_OLD(
+            "{0} has held its slot for more than {1} hours, and the partners of its guests no longer wait for it",
+            "{0} hält seine Neustartfreigabe seit mehr als {1} Stunden, und die Partner seiner Gäste warten nicht mehr auf ihn"),
+    TITLE_HOST_HELD(
+            "{0} {0|host|hosts} cannot restart without stopping a service",
+            "{0} {0|Host kann|Hosts können} nicht neu starten, ohne einen Dienst zu stoppen"),
+    CAUSE_HOST_HELD(
+            "Too many members of one service run on the same host. Such a host gets no update that needs a restart, and so no Windows update at all from the next baseline on.",
+            "Zu viele Mitglieder eines Dienstes laufen auf demselben Host. Ein solcher Host erhält kein Update mit Neustart und damit ab der nächsten Baseline gar kein Windows-Update mehr."),
+    DO_MOVE_GUEST(
+            "Move a member to another host. If the service may stop for the restart, add it to allowOutages in the policy.",
+            "Verschieben Sie ein Mitglied auf einen anderen Host. Wenn der Dienst für den Neustart ausfallen darf, tragen Sie ihn in der Richtlinie unter allowOutages ein."),
+    CAUSE_GUEST_NOT_BACK(
+            "They went down with their host, and have not returned although the host has.",
+            "Sie sind mit ihrem Host ausgefallen und nicht zurückgekehrt, obwohl der Host wieder läuft."),
+    DO_START_GUEST(
+            "Start them on their host, and check their automatic start action.",
+            "Starten Sie sie auf ihrem Host, und prüfen Sie ihre automatische Startaktion.");
+
+    @SuppressWarnings("ImmutableEnumChecker") // A record of strings.
+    private final Wording wording;
+
+    HostText(String english, String german) {
+        wording = new Wording(english, german);
+    }
+
+    @Override
+    public Wording wording() {
+        return wording;
+    }
+}

@@ -1,0 +1,152 @@
+package io.hotfleet.planner.registry;
+
+import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicySetting;
+import io.hotfleet.planner.cluster.Placements;
+import io.hotfleet.planner.cluster.ReportedVm;
+import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.machine.HostOutage;
+import io.hotfleet.planner.machine.Member;
+import io.hotfleet.planner.machine.Node;
+import io.hotfleet.planner.state.FleetTransaction;
+import io.hotfleet.planner.topology.RegisteredMachine;
+import io.hotfleet.planner.topology.ReportedHardware;
+import io.hotfleet.planner.topology.Roster;
+import io.hotfleet.planner.topology.TopologyBuilder;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// Stores the virtual machines that a host reports, and an operator's decisions about them.
+public record ReportedGuests(FleetTransaction in) {
+
+    /// Replaces the host's list. Moves within its cluster decide nothing, so they wake no unit.
+    public void report(RegisteredMachine host, List<ReportedVm> listed) {
+        List<ReportedVm> before = host.hardware().vms();
+        Map<String, List<ReportedVm>> known = before.stream().collect(Collectors.groupingBy(ReportedVm::name));
+        List<ReportedVm> now = new ArrayList<>();
+        for (ReportedVm vm : listed) {
+            now.add(known.getOrDefault(vm.name(), List.of()).stream()
+                    .filter(vm::isSameAs)
+                    .findFirst()
+                    .map(vm::after)
+                    .orElse(vm));
+        }
+        for (ReportedVm vm : notBack(host)) {
+            if (listed.stream().noneMatch(vm::isSameAs) && now.size() < 2 * ReportedVm.PER_HOST_MAX) {
+                now.add(vm);
+            }
+        }
+        if (Set.copyOf(now).equals(Set.copyOf(before))) {
+            return;
+        }
+        boolean drains = placements().drains(host.number())
+                && in.model()
+                        .topology()
+                        .dependencies()
+                        .hosts()
+                        .hostsOf(host.number())
+                        .isEmpty();
+        if (drains && staying(now).equals(staying(before))) {
+            in.members().noteHardware(with(host, now));
+        } else {
+            save(List.of(with(host, now)));
+        }
+    }
+
+    /// The machines no longer count as guests of the hosts that report them now, for as long as those list them.
+    public void dismiss(Collection<Member> guests) {
+        Roster roster = in.members().roster();
+        Map<String, RegisteredMachine> changed = new TreeMap<>();
+        for (Placements.Guest guest : reported(guests)) {
+            String name = in.model().topology().machine(guest.host().machine()).name();
+            RegisteredMachine host = Objects.requireNonNull(changed.getOrDefault(name, roster.machines.get(name)));
+            changed.put(
+                    name,
+                    with(
+                            host,
+                            host.hardware().vms().stream()
+                                    .map(vm -> vm.equals(guest.report()) ? vm.asDismissed() : vm)
+                                    .toList()));
+        }
+        save(changed.values());
+    }
+
+    /// The placements with the moves that have woken nobody. This reads the whole fleet if any host is clustered.
+    public Placements current() {
+        TopologyBuilder builder = new TopologyBuilder(0, 0);
+        in.members().roster().describeTo(builder);
+        Policy placed = Policy.DEFAULT.with(
+                PolicySetting.PLACEMENTS,
+                in.model().plan().definition().policy().placements());
+        return builder.build(0, placed, 0).dependencies().serviceMap().placements();
+    }
+
+    private List<Placements.Guest> reported(Collection<Member> guests) {
+        Placements current = current();
+        return guests.stream()
+                .flatMap(guest -> current.hostsOf(guest.number()).stream())
+                .filter(guest -> guest.report() != null)
+                .toList();
+    }
+
+    /// A host that has just started may list no virtual machine yet, so between its slot and a guest's return, no
+    /// report withdraws that guest.
+    private List<ReportedVm> notBack(RegisteredMachine host) {
+        List<Placements.Guest> guests = placements().guestsOf(host.number());
+        if (guests.isEmpty()) {
+            return List.of();
+        }
+        Command open = in.members()
+                .unit(in.model().topology().unit(host.unit()))
+                .state()
+                .open();
+        boolean isAboutToAsk = open != null
+                && open.machine() == host.number()
+                && in.members().updating(List.of(host.name())).isEmpty()
+                && in.context()
+                        .state()
+                        .withPendingReports(List.of(host.number()))
+                        .get()
+                        .isEmpty();
+        Map<Integer, Node> nodes = in.members()
+                .nodes(guests.stream()
+                        .map(guest -> guest.place().machine())
+                        .distinct()
+                        .toList());
+        List<ReportedVm> kept = new ArrayList<>();
+        for (Placements.Guest guest : guests) {
+            HostOutage outage = Objects.requireNonNull(nodes.get(guest.place().machine()))
+                    .marks()
+                    .hostOutage();
+            boolean isAway = outage != null && outage.phase() != HostOutage.Phase.BACK;
+            if (guest.report() != null && guest.stays() && isAway && !isAboutToAsk) {
+                kept.add(guest.report());
+            }
+        }
+        return kept;
+    }
+
+    private static Set<ReportedVm> staying(List<ReportedVm> vms) {
+        return vms.stream().filter(vm -> !vm.clustered()).collect(Collectors.toSet());
+    }
+
+    private static RegisteredMachine with(RegisteredMachine host, List<ReportedVm> vms) {
+        return host.with(new ReportedHardware(host.hardware().id(), List.copyOf(vms)));
+    }
+
+    private void save(Collection<RegisteredMachine> hosts) {
+        Membership membership = new Membership(in.model().plan(), in.members().extent(), List.of());
+        hosts.forEach(membership::change);
+        membership.save(in.members(), in.holds());
+    }
+
+    private Placements placements() {
+        return in.model().topology().dependencies().serviceMap().placements();
+    }
+}

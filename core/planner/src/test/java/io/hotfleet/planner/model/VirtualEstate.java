@@ -1,0 +1,171 @@
+package io.hotfleet.planner.model;
+
+import io.hotfleet.domain.cluster.Placement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// A random estate of hosts, nested hosts and guests as it really is, whatever the engine has been told.
+final class VirtualEstate {
+    final List<Server> servers = new ArrayList<>();
+    final List<Server> hosts = new ArrayList<>();
+    final List<Redundancy> services = new ArrayList<>();
+    final List<String> allowedOutages = new ArrayList<>();
+    private final Dice dice;
+
+    static final class Server {
+        final int number;
+        final String name;
+        /// Null for a physical machine.
+        Server host;
+        String cluster;
+        List<String> roles = List.of();
+        boolean isClusteredRole;
+        /// Whether its host saves it, and does not turn it off.
+        boolean isSaved;
+        int startDelay;
+        boolean up = true;
+        /// When it is up again, provided that its host is; NEVER while it waits for its host.
+        long upAt;
+        long failedAt;
+        boolean isHeld;
+        boolean isPatched;
+        int seq;
+
+        Server(int number, String name) {
+            this.number = number;
+            this.name = name;
+        }
+
+        boolean migrates() {
+            return isClusteredRole && host != null && host.cluster != null;
+        }
+
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    enum Kind {
+        CLUSTER,
+        CONTROLLERS,
+        AVAILABILITY_GROUP,
+        GROUP
+    }
+
+    /// Every cluster has three votes, so it needs two with or without dynamic quorum.
+    ///
+    /// @param witness null if it has three nodes, or its witness in the cloud
+    record Redundancy(String name, Kind kind, List<Server> members, Server witness) {
+        List<Server> all() {
+            return Stream.concat(members.stream(), Stream.ofNullable(witness)).toList();
+        }
+
+        boolean servesWithout(Predicate<Server> isDown) {
+            long down = all().stream().filter(isDown).count();
+            return down < (kind == Kind.CLUSTER ? 2 : members.size());
+        }
+    }
+
+    VirtualEstate(Dice dice) {
+        this.dice = dice;
+        if (dice.oneIn(3)) {
+            hosts.addAll(add("node", dice.of(2, 3), false));
+            addCluster("node", List.copyOf(hosts));
+        }
+        hosts.addAll(add("hv", hosts.isEmpty() ? dice.of(1, 2, 2, 3, 3) : dice.of(0, 1), false));
+        if (dice.oneIn(4)) {
+            hosts.addAll(add("nested", 1, true));
+        }
+        hosts.forEach(host -> host.roles = List.of("hyper-v"));
+        if (!dice.oneIn(3)) {
+            List<Server> controllers = add("dc", dice.of(2, 2, 3), true);
+            controllers.forEach(controller -> controller.roles = List.of("domain-controller"));
+            services.add(new Redundancy("domain-controllers", Kind.CONTROLLERS, controllers, null));
+        }
+        if (dice.oneIn(2)) {
+            addCluster("sql", add("sql", dice.of(2, 3), true));
+        }
+        if (dice.oneIn(3)) {
+            services.add(new Redundancy(
+                    "web", dice.oneIn(2) ? Kind.GROUP : Kind.AVAILABILITY_GROUP, add("web", 2, true), null));
+        }
+        add("app", dice.below(3), true);
+        services.stream()
+                .map(Redundancy::name)
+                .filter(name -> !name.equals("node") && dice.oneIn(4))
+                .forEach(allowedOutages::add);
+    }
+
+    private void addCluster(String name, List<Server> nodes) {
+        nodes.forEach(node -> node.cluster = name);
+        Server witness = nodes.size() == 2 && dice.oneIn(2)
+                ? add("share-of-" + name, 1, true).getFirst()
+                : null;
+        services.add(new Redundancy(name, Kind.CLUSTER, nodes, witness));
+    }
+
+    private List<Server> add(String prefix, int count, boolean mayBeVirtual) {
+        List<Server> added = new ArrayList<>();
+        int first = dice.below(6);
+        for (int i = 1; i <= count; i++) {
+            Server server = new Server(servers.size() + 1, prefix + "-" + i);
+            if (mayBeVirtual && !dice.oneIn(6)) {
+                server.host = dice.oneIn(4) ? dice.pick(hosts) : hosts.get((first + i) % hosts.size());
+                server.isClusteredRole = dice.oneIn(2);
+                server.isSaved = dice.oneIn(2);
+                server.startDelay = dice.of(0, 4);
+            }
+            servers.add(server);
+            added.add(server);
+        }
+        return added;
+    }
+
+    List<Server> guestsOf(Server host) {
+        return servers.stream().filter(server -> host.equals(server.host)).toList();
+    }
+
+    /// The machine, and all that go down when it restarts.
+    List<Server> downWith(Server machine) {
+        List<Server> down = new ArrayList<>(List.of(machine));
+        guestsOf(machine).stream().filter(guest -> !guest.migrates()).forEach(guest -> down.addAll(downWith(guest)));
+        return down;
+    }
+
+    boolean cannotSpare(Redundancy service, Server machine) {
+        return !service.servesWithout(downWith(machine)::contains);
+    }
+
+    boolean mayStop(Redundancy service) {
+        return service.kind() == Kind.GROUP
+                || allowedOutages.contains(service.name())
+                || hosts.stream().filter(host -> host.host == null).count() == 1;
+    }
+
+    boolean mustNotRestart(Server machine) {
+        return services.stream().anyMatch(service -> cannotSpare(service, machine) && !mayStop(service));
+    }
+
+    List<Placement> placements() {
+        List<Placement> placements = new ArrayList<>();
+        for (Server host : hosts) {
+            List<Server> guests = guestsOf(host);
+            if (!guests.isEmpty()) {
+                placements.add(Placement.on(
+                        host.name,
+                        names(guests),
+                        names(guests.stream()
+                                .filter(guest -> !guest.isClusteredRole)
+                                .toList())));
+            }
+        }
+        return placements;
+    }
+
+    static List<String> names(List<Server> servers) {
+        return servers.stream().map(server -> server.name).toList();
+    }
+}
