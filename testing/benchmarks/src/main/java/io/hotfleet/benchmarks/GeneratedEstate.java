@@ -33,6 +33,9 @@ public final class GeneratedEstate {
     private static final int APPLICATION_SERVERS_MAX = 30;
     private static final int CLUSTER_NODES_MAX = 4;
     private static final int OWN_ROLES = 18;
+    private static final int GUEST_PERCENT = 80;
+    private static final int GUESTS_PER_HOST = 20;
+    private static final int HOSTS_PER_CLUSTER = 8;
 
     /// The limit of a fleet file.
     private static final int ORDERS_MAX = 200;
@@ -77,6 +80,18 @@ public final class GeneratedEstate {
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    /// An estate of the same size in which 80% of the machines are guests, half of them on stand-alone hosts and half
+    /// on the nodes of clusters.
+    public static GeneratedEstate virtual(int machines, long seed) {
+        int guests = machines * GUEST_PERCENT / 100;
+        int hostsOfEachKind = Math.max(2, guests / 2 / GUESTS_PER_HOST);
+        GeneratedEstate estate = of(machines - 2 * hostsOfEachKind, seed);
+        List<String> all = estate.machines();
+        estate.place(all.subList(0, guests / 2), estate.addStandAloneHosts(hostsOfEachKind));
+        estate.place(all.subList(guests / 2, guests), estate.addClusteredHosts(hostsOfEachKind));
+        return estate;
     }
 
     /// Gives each machine the update that is named for its product, instead of the newest one.
@@ -186,6 +201,35 @@ public final class GeneratedEstate {
                 ObjectNode order = file.withArrayProperty("order").addObject();
                 order.putArray("first").add(database);
                 servers.forEach(order.putArray("then")::add);
+            }
+        }
+    }
+
+    private List<String> addStandAloneHosts(int count) {
+        List<String> hosts = take("host", count);
+        hosts.forEach(host -> describe(add("servers", host), "hyper-v", "2025", pick(SCHEDULES)));
+        return hosts;
+    }
+
+    private List<String> addClusteredHosts(int count) {
+        List<String> hosts = new ArrayList<>();
+        for (int left = Math.ceilDiv(count, HOSTS_PER_CLUSTER); left > 0; left--) {
+            ObjectNode cluster = add("clusters", "hv" + left).put("witness", "cloud");
+            describe(cluster, "hyper-v", "2025", pick(SCHEDULES));
+            List<String> nodes = take("hv" + left, (count - hosts.size()) / left);
+            nodes.forEach(cluster.putArray("nodes")::add);
+            hosts.addAll(nodes);
+        }
+        return hosts;
+    }
+
+    /// Partners follow each other in the list, so they get different hosts if there are enough.
+    private void place(List<String> guests, List<String> hosts) {
+        for (int i = 0; i < hosts.size(); i++) {
+            String host = hosts.get(i);
+            ArrayNode own = add("failsTogether", "on-" + host).put("host", host).putArray("machines");
+            for (int guest = i; guest < guests.size(); guest += hosts.size()) {
+                own.add(guests.get(guest));
             }
         }
     }

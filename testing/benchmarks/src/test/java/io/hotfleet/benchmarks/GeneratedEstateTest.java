@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +22,25 @@ class GeneratedEstateTest {
                     .hasSize(machines)
                     .doesNotHaveDuplicates();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {GeneratedEstate.MACHINES_MIN, 450, 3_000})
+    void virtualEstateHasTwoFifthsOfItsMachinesOnEachKindOfHost(int machines) throws IOException {
+        GeneratedEstate estate = GeneratedEstate.virtual(machines, 1);
+        JsonNode file = new JsonMapper().readTree(estate.json());
+        List<String> standAlone = file.get("servers").findValuesAsText("name");
+
+        Map<Boolean, Integer> guests = new HashMap<>();
+        for (JsonNode entry : file.get("failsTogether")) {
+            guests.merge(
+                    standAlone.contains(entry.get("host").asText()),
+                    entry.get("machines").size(),
+                    Integer::sum);
+        }
+
+        assertThat(estate.machines()).hasSize(machines).doesNotHaveDuplicates();
+        assertThat(guests.values()).containsExactly(machines * 2 / 5, machines * 2 / 5);
     }
 
     @Test

@@ -112,6 +112,11 @@ public final class BenchCommand implements Callable<Integer> {
     private boolean alone;
 
     @Option(
+            names = "--virtual",
+            description = "make four in five machines guests, half of them on stand-alone hosts; for estate")
+    private boolean virtual;
+
+    @Option(
             names = "--runs",
             defaultValue = "5",
             description = "how often start runs each service, and commands runs each job for up to a minute (default:"
@@ -268,7 +273,8 @@ public final class BenchCommand implements Callable<Integer> {
         if (machines.size() > 1) {
             throw Failure.badInput("bench estate takes one size");
         }
-        System.out.println(GeneratedEstate.of(machines.getFirst(), seed).json());
+        int size = machines.getFirst();
+        System.out.println((virtual ? GeneratedEstate.virtual(size, seed) : GeneratedEstate.of(size, seed)).json());
         return 0;
     }
 
