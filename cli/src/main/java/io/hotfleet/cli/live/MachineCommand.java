@@ -7,6 +7,7 @@ import io.hotfleet.api.ClusterView;
 import io.hotfleet.api.GroupView;
 import io.hotfleet.api.MachineDetails;
 import io.hotfleet.api.MachinePage;
+import io.hotfleet.api.MachinePlacement;
 import io.hotfleet.api.MachineRow;
 import io.hotfleet.api.MachineView;
 import io.hotfleet.api.ReportedUpdate;
@@ -187,9 +188,11 @@ public final class MachineCommand {
             shown.putArray("clusters").addAll(clusters.json());
             shown.putArray("groups").addAll(groups.json());
             shown.set("outlook", outlook);
+            shown.set("placement", fleet.get("/machines/" + machine + "/placement"));
             print(shown, () -> {
                 summary(details.machine());
                 ClusterText.printFor(name, clusters.items(), groups.items());
+                placement(Responses.read(shown.get("placement"), MachinePlacement.class));
                 Terminal.field("Deferred", deferral(updates.items()));
                 String held = Terminal.message(
                         Responses.read(outlook, SlotOutlook.class).why());
@@ -246,6 +249,17 @@ public final class MachineCommand {
             AgentText.printCondition(row.condition());
             Terminal.field("Hotpatches", row.hotpatches());
             Terminal.field("Restarts", row.restarts());
+        }
+
+        private static void placement(MachinePlacement placement) {
+            Terminal.field("Runs on", placed(placement.hosts()));
+            Terminal.field("Guests", placed(placement.guests()));
+        }
+
+        private static String placed(List<MachinePlacement.PlacedMachine> others) {
+            return others.stream()
+                    .map(one -> one.name() + (one.declared() ? "" : " (reported)"))
+                    .collect(Collectors.joining(", "));
         }
 
         /// Empty unless the machine's latest report deferred an update.

@@ -41,6 +41,12 @@ final class RequestText {
                     Terminal.message(one.why()));
         }
         table.compact().print("None of these machines has the update.");
+        for (RequestView.RequestedMachine one : request.machines()) {
+            if (one.guests() != null) {
+                Terminal.line(
+                        "These guests go down with %s: %s".formatted(one.machine(), String.join(", ", one.guests())));
+            }
+        }
         if (request.others() > 0) {
             Terminal.line("");
             Terminal.line("The undo also restarts %s later, in the maintenance window: %s%s"

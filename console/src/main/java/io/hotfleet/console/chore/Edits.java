@@ -38,6 +38,8 @@ interface Edits {
             @Nullable String witness,
             @Nullable Window window) {}
 
+    record PlacementEdit(List<String> machines, String placements) {}
+
     record Witness(String witness, String witnessHost) {}
 
     @RegisterForReflection
@@ -62,6 +64,10 @@ interface Edits {
     @POST
     @Path("fleets/{fleet}/machine-edits")
     void decide(@PathParam("fleet") String fleet, ClaimEdit edit);
+
+    @POST
+    @Path("fleets/{fleet}/machine-edits")
+    void place(@PathParam("fleet") String fleet, PlacementEdit edit);
 
     @PUT
     @Path("fleets/{fleet}/witnesses/{cluster}")

@@ -2,6 +2,7 @@ package io.hotfleet.console.fleet;
 
 import io.hotfleet.api.AgentCondition;
 import io.hotfleet.api.MachineDetails;
+import io.hotfleet.api.MachinePlacement;
 import io.hotfleet.api.MachineRow;
 import io.hotfleet.api.MachineView;
 import io.hotfleet.api.OfferedUpdate;
@@ -61,7 +62,8 @@ class MachineResource {
             Page<ReportedUpdate> updates,
             boolean pod,
             SlotOutlook outlook,
-            List<OfferedUpdate> offered)
+            List<OfferedUpdate> offered,
+            MachinePlacement placement)
             implements TemplateInstance {}
 
     record Removal(String fleet, MachineRow row) implements TemplateInstance {}
@@ -82,7 +84,8 @@ class MachineResource {
                 outcomes.updates(fleet, name, after),
                 pods.run(fleet),
                 restraints.outlook(fleet, name),
-                details.offered());
+                details.offered(),
+                rollouts.placement(fleet, name));
     }
 
     /// A pod asks for no token: whoever may see its machine at patch-service may look into it.

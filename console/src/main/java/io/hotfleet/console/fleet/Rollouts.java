@@ -5,6 +5,7 @@ import io.hotfleet.api.Concern;
 import io.hotfleet.api.DecisionLog;
 import io.hotfleet.api.FleetView;
 import io.hotfleet.api.GroupView;
+import io.hotfleet.api.MachinePlacement;
 import io.hotfleet.api.MachineView;
 import io.hotfleet.api.RolloutFailure;
 import io.hotfleet.api.RolloutView;
@@ -41,6 +42,10 @@ public interface Rollouts {
     @GET
     @Path("fleets/{fleet}/machines/{machine}")
     MachineView machine(@PathParam("fleet") String fleet, @PathParam("machine") String machine);
+
+    @GET
+    @Path("fleets/{fleet}/machines/{machine}/placement")
+    MachinePlacement placement(@PathParam("fleet") String fleet, @PathParam("machine") String machine);
 
     /// In order of month: a fleet that lives for decades has fewer than a page holds.
     @GET

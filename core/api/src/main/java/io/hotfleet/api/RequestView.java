@@ -61,7 +61,10 @@ public record RequestView(
             Message message,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            String patchGroup) {
+            String patchGroup,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            List<String> guests) {
 
         public @Nullable String ringLabel() {
             return TableFindings.label(patchGroup, ring);

@@ -130,6 +130,8 @@ public record Operations(List<Operation> rows) {
             PUT    /api/v1/fleets/{fleet}/machines/{machine}/agent node
             PUT    /api/v1/fleets/{fleet}/machines/{machine}/agent/condition node
             POST   /api/v1/fleets/{fleet}/machines/{machine}/agent/accept operator
+            PUT    /api/v1/fleets/{fleet}/machines/{machine}/agent/guests node
+            GET    /api/v1/fleets/{fleet}/machines/{machine}/placement viewer
             PUT    /api/v1/fleets/{fleet}/machines/{machine}/offered-updates node
             GET    /api/v1/fleets/{fleet}/map viewer
             GET    /api/v1/fleets/{fleet}/map/outlook viewer

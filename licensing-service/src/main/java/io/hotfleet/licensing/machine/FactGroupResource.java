@@ -47,11 +47,13 @@ class FactGroupResource {
     /// Machines that have had the same facts since the same minute.
     ///
     /// @param clusters by machine, for those whose cluster is known
+    /// @param hardwareIds by machine, for those that have connected
     record FactGroup(
             Facts facts,
             Instant since,
             List<String> machines,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> clusters) {}
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> clusters,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> hardwareIds) {}
 
     @GET
     @Operation(
@@ -71,8 +73,12 @@ class FactGroupResource {
         for (Machine machine : page.items()) {
             FactGroup group = groups.computeIfAbsent(
                     machine.timeline().at(present),
-                    span -> new FactGroup(span.facts(), span.since(), new ArrayList<>(), new TreeMap<>()));
+                    span -> new FactGroup(
+                            span.facts(), span.since(), new ArrayList<>(), new TreeMap<>(), new TreeMap<>()));
             group.machines().add(machine.id().value());
+            if (machine.hardwareId() != null) {
+                group.hardwareIds().put(machine.id().value(), machine.hardwareId());
+            }
             if (machine.cluster() != null) {
                 group.clusters().put(machine.id().value(), machine.cluster());
             }

@@ -49,8 +49,13 @@ public interface LicensingApi {
 
         @JsonIgnoreProperties(ignoreUnknown = true)
         public record Group(
-                Map<String, Object> facts, Instant since, List<String> machines, Map<String, String> clusters) {
+                Map<String, Object> facts,
+                Instant since,
+                List<String> machines,
+                Map<String, String> clusters,
+                Map<String, String> hardwareIds) {
             public Group {
+                hardwareIds = hardwareIds == null ? Map.of() : hardwareIds;
                 clusters = clusters == null ? Map.of() : clusters;
             }
         }

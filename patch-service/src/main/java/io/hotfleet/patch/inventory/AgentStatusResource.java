@@ -31,13 +31,15 @@ class AgentStatusResource {
     private final AgentStatuses statuses;
 
     private final AgentConditions conditions;
+    private final MachinePlacements placements;
 
     @JsonBody
     record RolesBody(
             @NotNull @Size(min = 1, max = AgentConditionBody.ITEMS_MAX)
             List<@NotNull String> acceptedRoles) {}
 
-    AgentStatusResource(AgentStatuses statuses, AgentConditions conditions) {
+    AgentStatusResource(AgentStatuses statuses, AgentConditions conditions, MachinePlacements placements) {
+        this.placements = placements;
         this.conditions = conditions;
         this.statuses = statuses;
     }
@@ -72,6 +74,22 @@ class AgentStatusResource {
         new FleetCall(fleet, http).requireMachines(List.of(machine), name -> name);
         String key = CurrentCaller.of(http).flatMap(Caller::boundTo).orElse(null);
         return new AgentCondition.AcceptedRoles(conditions.store(fleet, machine, key, body));
+    }
+
+    @PUT
+    @Path("guests")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Operation(
+            summary = "Report the virtual machines of a Hyper-V host",
+            description =
+                    "It replaces the previous list, but keeps the guests that are not back from the host's restart. Send it before each request for a restart slot.")
+    public void guests(
+            @PathParam("fleet") FleetId fleet,
+            @PathParam("machine") String machine,
+            @NotNull GuestsBody body,
+            @Context RoutingContext http) {
+        new FleetCall(fleet, http).requireMachines(List.of(machine), name -> name);
+        placements.store(fleet, machine, body.reported());
     }
 
     @POST

@@ -147,6 +147,12 @@ class RequestService {
                 .map(member -> in.policy()
                         .ringName(in.topology().unitOf(member.number()).ring()))
                 .orElse(null);
+        List<String> guests = in.topology()
+                .find(part.machine())
+                .filter(member -> part.steps().stream().anyMatch(RequestStep::restart))
+                .map(member -> in.topology().guestsOf(member.number()))
+                .filter(names -> !names.isEmpty())
+                .orElse(null);
         return new RequestView.RequestedMachine(
                 part.machine(),
                 ring,
@@ -155,6 +161,7 @@ class RequestService {
                 obstacle == null ? null : obstacle.code().name(),
                 obstacle == null ? null : obstacle.reason(),
                 obstacle == null ? null : obstacle.message(),
-                patchGroup);
+                patchGroup,
+                guests);
     }
 }

@@ -59,7 +59,8 @@ class FactCacheTest {
                         return new LicensingApi.Revision(revision, Instant.EPOCH, Instant.MAX);
                     }
                     fetches++;
-                    return new FactGroups(List.of(new FactGroups.Group(Map.of(), Instant.EPOCH, machines, null)), null);
+                    return new FactGroups(
+                            List.of(new FactGroups.Group(Map.of(), Instant.EPOCH, machines, null, null)), null);
                 });
     }
 }

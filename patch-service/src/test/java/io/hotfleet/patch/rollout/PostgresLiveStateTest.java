@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.planner.model.FleetUnderTest;
 import io.hotfleet.planner.model.History;
+import io.hotfleet.planner.model.HostHistory;
 import io.hotfleet.planner.model.LiveStateContract;
 import io.hotfleet.planner.model.MemoryFleetUnderTest;
 import io.hotfleet.planner.policy.FleetDefinition;
@@ -58,6 +59,13 @@ class PostgresLiveStateTest extends LiveStateContract {
                 .as(() -> "the first line that differs; in memory:%n%s%non PostgreSQL:%n%s"
                         .formatted(around(expected, first), around(stored, first)))
                 .isEqualTo(-1);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void aVirtualEstateRestartsAsInMemory(long seed) {
+        assertThat(new HostHistory(seed).trace(this::create))
+                .isEqualTo(new HostHistory(seed).trace(MemoryFleetUnderTest::new));
     }
 
     private static String around(List<String> lines, int line) {

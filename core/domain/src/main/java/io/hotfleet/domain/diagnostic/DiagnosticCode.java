@@ -418,6 +418,15 @@ public enum DiagnosticCode {
     PLAN_GROUP_AT_ONCE(
             WARNING,
             "The group {group} keeps only restarts apart, so a bad hotpatch could stop several of its machines at once. An order or different rings would separate: {machines}"),
+    PLAN_HOST_HELD(
+            WARNING,
+            "A restart of the host {machines} would stop {services}, so it is held, and gets no Windows update from the next baseline on. Move a guest to another host, or list the service under `allowOutages` in the policy."),
+    PLAN_HOST_STOPS_SERVICE(
+            WARNING,
+            "Each restart of the host {machines} stops {services}. Moving a guest to another host would avoid that."),
+    PLAN_GUESTS_OUTSIDE_WINDOW(
+            WARNING, "A host restarts in its own window, so these guests go down outside theirs: {machines}"),
+    PLAN_GUESTS_GO_DOWN(INFO, "These guests go down when {host} restarts: {machines}"),
     PLAN_FORECAST(
             WARNING,
             "The catalogue does not have all updates from {month} on. The plan assumes that they follow Microsoft's schedule and are imported on time. A hotpatch month can still become a baseline, with restarts."),

@@ -20,6 +20,10 @@ public enum HostText implements MessageCode {
     HOST_SLOT_TOO_OLD(
             "{0} has held its slot for more than {1} hours, and the partners of its guests no longer wait for it",
             "{0} hält seine Neustartfreigabe seit mehr als {1} Stunden, und die Partner seiner Gäste warten nicht mehr auf ihn"),
+    GUESTS_GO_DOWN(
+            "{0} {0|guest goes|guests go} down with {1}: {2}", "{0} {0|Gast fällt|Gäste fallen} mit {1} aus: {2}"),
+    GUESTS_OUTSIDE_WINDOW("That is outside the windows of {0}.", "Das liegt außerhalb der Wartungsfenster von {0}."),
+    LOSES_GUESTS("no host's restart waits any more for {0}", "kein Neustart eines Hosts wartet mehr auf {0}"),
     TITLE_HOST_HELD(
             "{0} {0|host|hosts} cannot restart without stopping a service",
             "{0} {0|Host kann|Hosts können} nicht neu starten, ohne einen Dienst zu stoppen"),

@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Previews a change: it copies a live fleet twice, makes the change in one copy, and compares their plans. It has no
@@ -132,7 +133,7 @@ public final class ChangeTrial {
                                 undoFreeze,
                                 protection.in(with),
                                 undoOutlook.map(outlook -> outlook.in(with)).orElse(List.of()),
-                                PreviewSummary.of(difference, moves, causes(with, moves.isEmpty(), unknown)))
+                                PreviewSummary.of(difference, moves, causes(with, moves, unknown)))
                         .flatMap(List::stream)),
                 moves,
                 difference.restartsSoon(),
@@ -140,12 +141,12 @@ public final class ChangeTrial {
                 PlanDifference.lastEnd(with));
     }
 
-    /// Why the change does less than one might expect.
+    /// Why the change does less, or more, than one might expect.
     ///
     /// @param unknown the machines whose installed update was unknown when the plans began
-    private List<Message> causes(UpdatePlan plan, boolean movesNothing, List<String> unknown) {
-        List<Message> causes = new ArrayList<>();
-        if (change instanceof FleetChange.Edit && movesNothing && before.isSameAs(after)) {
+    private List<Message> causes(UpdatePlan plan, List<ChangePreview.Move> moves, List<String> unknown) {
+        List<Message> causes = new ArrayList<>(guestsOfMovedHosts(plan, moves));
+        if (change instanceof FleetChange.Edit && moves.isEmpty() && before.isSameAs(after)) {
             causes.add(ChangeText.EFFECT_SAME_SETTINGS.of());
         }
         if (change instanceof FleetChange.ResumeFleet && !wasPaused && risks.isEmpty()) {
@@ -169,6 +170,19 @@ public final class ChangeTrial {
             causes.add(ChangeText.EFFECT_EXTERNAL.of());
         }
         return causes;
+    }
+
+    private List<Message> guestsOfMovedHosts(UpdatePlan plan, List<ChangePreview.Move> moves) {
+        Set<String> moved = moves.stream()
+                .filter(ChangePreview.Move::restart)
+                .flatMap(move -> move.machines().stream())
+                .collect(Collectors.toSet());
+        return new HostEffects(
+                        after.topology(),
+                        plan.timed().stream()
+                                .filter(entry -> moved.contains(entry.name()))
+                                .toList())
+                .sentences();
     }
 
     private List<Message> endsOfNewHolds() {

@@ -74,6 +74,7 @@ final class PlanWarnings {
             updatesWithoutPilot(installations, in.plan(), found);
         }
         policy.soakWarning().ifPresent(found::add);
+        found.addAll(new HostEffects(in.topology(), entries).diagnostics());
         freezes(entries, found);
         overtaken(installations, found);
         List<Entry> timed =

@@ -18,9 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Under the automatic gate, one machine of a service gets a Windows update first, and the others wait until it has had
 /// it for `clusterSoak`. The host of a cluster's witness counts as one of them, and the hosts of a service's members
-// soak
-/// among themselves. Claimed nodes wait for each other, as declared ones do. The updates of one day count as one,
-// whatever their products.
+/// soak among themselves. Claimed nodes wait for each other, as declared ones do. The updates of one day count as one,
+/// whatever their products.
 ///
 /// @param expedite null unless the update's rollout is expedited
 @NullMarked
@@ -56,6 +55,11 @@ record GroupSoak(
                 || service.claimants().stream().anyMatch(claimant -> claimant.machine() == member.number())) {
             return Math.max(
                     afterEach(service.members(), member, minute), afterEach(service.claimants(), member, minute));
+        }
+        if (service.kind() == Service.Kind.CONTROLLERS_BY_ROLE
+                && rules.related().dependencies().controllers(member.number()).isEmpty()) {
+            // Groups cover all controllers, and they soak within those.
+            return 0;
         }
         boolean isClusterAlone =
                 service.votes() != null && service.votes().witnessHosts().isEmpty();

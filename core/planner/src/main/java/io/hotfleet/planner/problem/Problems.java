@@ -283,7 +283,9 @@ public final class Problems {
 
     /// A unit whose ring is still closed has no obstacle yet, so it is decided as if the ring were open.
     private static Optional<Obstacle> obstacle(UpdateSelector ahead, UnitReader.Facts unit, long minute) {
-        if (unit.held() != null || unit.snapshot().state().open() != null) {
+        boolean restartsWithHost =
+                unit.snapshot().nodes().stream().anyMatch(node -> node.marks().restartsWithHost());
+        if (unit.held() != null || unit.snapshot().state().open() != null || restartsWithHost) {
             return Optional.ofNullable(unit.held());
         }
         return new UnitDecider(ahead, unit.restraints()).decide(unit.snapshot(), minute) instanceof Decision.Hold hold

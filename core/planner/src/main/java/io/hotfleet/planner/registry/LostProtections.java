@@ -6,6 +6,7 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.message.ChangeText;
 import io.hotfleet.domain.message.CommonText;
+import io.hotfleet.domain.message.HostText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.restart.FleetHold;
@@ -90,7 +91,25 @@ public record LostProtections(FleetSettings before, FleetSettings after, List<Fl
                         })
                         .map(MachineGroup::name)
                         .toList());
+        List<String> unplaced = dismissedGuests();
+        if (!unplaced.isEmpty()) {
+            lost.add(HostText.LOSES_GUESTS.of(ChangeWords.names(unplaced)));
+        }
         return lost;
+    }
+
+    /// The loss of a declared placement is that of a setting.
+    private List<String> dismissedGuests() {
+        Topology now = after.topology();
+        return before.topology().dependencies().serviceMap().placements().guests().stream()
+                .filter(guest -> guest.stays() && guest.report() != null)
+                .map(guest -> guest.place().machine())
+                .filter(machine -> now.unitNumberOf(machine) != 0
+                        && now.dependencies().hosts().hostsOf(machine).isEmpty())
+                .map(machine -> now.machine(machine).name())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private boolean losesPeers(int machine) {

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.registry;
 
+import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.planner.cluster.Placements;
@@ -8,11 +9,15 @@ import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.HostOutage;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
+import io.hotfleet.planner.policy.FleetDefinition;
+import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.state.FleetTransaction;
 import io.hotfleet.planner.topology.RegisteredMachine;
 import io.hotfleet.planner.topology.ReportedHardware;
 import io.hotfleet.planner.topology.Roster;
+import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.topology.TopologyBuilder;
+import io.hotfleet.planner.unit.Unit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -21,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Stores the virtual machines that a host reports, and an operator's decisions about them.
 public record ReportedGuests(FleetTransaction in) {
@@ -45,7 +51,8 @@ public record ReportedGuests(FleetTransaction in) {
         if (Set.copyOf(now).equals(Set.copyOf(before))) {
             return;
         }
-        boolean drains = placements().drains(host.number())
+        boolean drains = hasReportingCluster()
+                && placements().drains(host.number())
                 && in.model()
                         .topology()
                         .dependencies()
@@ -56,6 +63,34 @@ public record ReportedGuests(FleetTransaction in) {
             in.members().noteHardware(with(host, now));
         } else {
             save(List.of(with(host, now)));
+        }
+    }
+
+    /// Declares the hosts that report the machines. A guest that migrates is placed on its host's cluster.
+    ///
+    /// @throws ActionRefused if several hosts report one machine
+    public void record(Collection<Member> guests) {
+        Topology topology = in.model().topology();
+        Map<String, Placement> byGuest = new TreeMap<>();
+        for (Placements.Guest guest : reported(guests)) {
+            String name = topology.machine(guest.place().machine()).name();
+            Unit unit = topology.unit(guest.host().unit());
+            String host = guest.stays() ? unit.member(guest.host().machine()).name() : unit.name();
+            boolean isPinned = guest.stays() && placements().drains(guest.host().machine());
+            Placement other =
+                    byGuest.put(name, Placement.on(host, List.of(name), isPinned ? List.of(name) : List.of()));
+            if (other != null && !host.equals(other.host())) {
+                throw new ActionRefused(
+                        ActionRefused.Why.MACHINE_REFUSED,
+                        "Both %s and %s report %s. Wait for their next reports, or state its runsOn in a file."
+                                .formatted(other.host(), host, name));
+            }
+        }
+        if (!byGuest.isEmpty()) {
+            FleetDefinition before = in.model().plan().definition();
+            List<Placement> all = Stream.concat(before.policy().allPlacements().stream(), byGuest.values().stream())
+                    .toList();
+            PolicyChange.apply(in, before, before.policy().with(PolicySetting.PLACEMENTS, all));
         }
     }
 
@@ -79,12 +114,22 @@ public record ReportedGuests(FleetTransaction in) {
 
     /// The placements with the moves that have woken nobody. This reads the whole fleet if any host is clustered.
     public Placements current() {
+        if (!hasReportingCluster()) {
+            return placements();
+        }
         TopologyBuilder builder = new TopologyBuilder(0, 0);
         in.members().roster().describeTo(builder);
         Policy placed = Policy.DEFAULT.with(
                 PolicySetting.PLACEMENTS,
                 in.model().plan().definition().policy().placements());
         return builder.build(0, placed, 0).dependencies().serviceMap().placements();
+    }
+
+    private boolean hasReportingCluster() {
+        Placements known = placements();
+        return known.guests().stream()
+                .anyMatch(guest ->
+                        guest.report() != null && known.drains(guest.host().machine()));
     }
 
     private List<Placements.Guest> reported(Collection<Member> guests) {

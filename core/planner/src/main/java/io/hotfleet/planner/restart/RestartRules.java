@@ -45,8 +45,7 @@ public record RestartRules(
     }
 
     /// What keeps work from beginning whoever's turn it is: a host that is held, a machine that goes down with its
-    // host,
-    /// or a claim. Null if nothing does.
+    /// host, or a claim. Null if nothing does.
     public @Nullable Obstacle awaited(UnitSnapshot unit, Member member, boolean restart, long minute) {
         if (!related.concerns(member.number())) {
             return null;

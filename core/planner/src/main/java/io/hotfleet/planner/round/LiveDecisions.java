@@ -228,7 +228,7 @@ final class LiveDecisions {
     }
 
     /// A unit that was only a neighbour has not brought its own neighbours, who may wait for its command or yield to
-    // it.
+    /// it.
     private void wakeAgain(Set<Integer> changed) {
         changed.removeIf(number ->
                 !hosts().concernsUnit(number) || units.numbers().containsAll(hosts().withNeighbours(List.of(number))));

@@ -57,8 +57,9 @@ public final class NearbyUnits implements UnitSource {
             written.add(new LiveState.NodeChange(locked, locked.with(change.apply(locked.marks()))));
             UnitSnapshot unit = inHand.ofMachine(machine);
             Node now = unit.node(machine).with(change.apply(unit.node(machine).marks()));
-            inHand.put(
-                    unit.with(now).due(Math.min(unit.state().due(), now.marks().nextChange(in.minute()))));
+            // An open command may have to be withdrawn.
+            long due = unit.state().open() == null ? now.marks().nextChange(in.minute()) : in.minute();
+            inHand.put(unit.with(now).due(Math.min(unit.state().due(), due)));
         });
         in.state().saveNodes(written);
     }

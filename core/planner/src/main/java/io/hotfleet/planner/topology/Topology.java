@@ -433,6 +433,14 @@ public final class Topology {
                 .mapToObj(machines::member);
     }
 
+    /// The names of the machines that go down when this one restarts, in order.
+    public List<String> guestsOf(int host) {
+        return dependencies.hosts().guestsOf(host).stream()
+                .map(carried -> machines.names().of(carried.guest().machine()))
+                .sorted()
+                .toList();
+    }
+
     /// In order of name.
     public List<String> products() {
         return products;

@@ -88,7 +88,7 @@ class ReportedRolesTest extends FleetStory {
     }
 
     @Test
-    void controllersWithoutAGroupRestartOneAfterAnotherAndDoNotSoak() {
+    void controllersWithoutAGroupRestartOneAfterAnotherAndSoak() {
         controllers(2, AUTO, GROUP_SOAK);
         settle();
         assertThat(open()).containsExactly("dc-1 " + BASELINE + " restart");
@@ -96,6 +96,8 @@ class ReportedRolesTest extends FleetStory {
 
         finish("dc-1");
         settle();
+        assertThat(open()).isEmpty();
+        settle(SOAK);
 
         assertThat(open()).containsExactly("dc-2 " + BASELINE + " restart");
     }

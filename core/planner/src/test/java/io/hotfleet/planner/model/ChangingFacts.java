@@ -59,7 +59,8 @@ record ChangingFacts(Simulation simulation, World world, Dice dice) {
     private void leaveForAWhile(Machine node) {
         world.partners(node).forEach(partner -> world.unit(partner).forEach(one -> one.troubled = true));
         world.machines.stream()
-                .filter(one -> ChosenRings.firsts(world, one).contains(node))
+                .filter(one -> ChosenRings.firsts(world, one).contains(node)
+                        || world.claimedNodes(one).contains(node))
                 .forEach(one -> one.troubled = true);
         simulation.agents.setOutsideCluster(node, true);
         simulation.step();
@@ -83,6 +84,14 @@ record ChangingFacts(Simulation simulation, World world, Dice dice) {
         world.log("move", machine, "to", machine.unit(), moved ? "" : "is refused");
         Violation.check(!moved || !busy, "a machine with an open command keeps its cluster", machine);
         if (moved) {
+            boolean namesAnother = world.clusters.stream()
+                    .anyMatch(
+                            cluster -> !cluster.equals(former) && cluster.name().equals(machine.claim));
+            if (former != null && !namesAnother) {
+                // The eviction clears its claim, and its agent names no cluster from now on.
+                machine.claim = null;
+                world.roles.reportFacts(machine);
+            }
             machine.ring = -1;
             machine.placedAt = world.now;
         } else {

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 /// In some months guests move, and in others machines also fail, start late, defer their commands or are put on hold.
 ///
 /// The agents follow `testing/contract/README.md`: a host lists its guests before each request for a slot, and renews
-/// that slot just before it restarts. Just after its boot it lists none.
+/// that slot just before it restarts. Just after its boot it lists none, and then each guest that starts.
 public final class HostHistory {
     private static final int STEP_MINUTES = 4;
     private static final int EVENTFUL_STEPS = 30;
@@ -331,6 +331,9 @@ public final class HostHistory {
         log(server, "is up");
         server.up = true;
         estate.guestsOf(server).forEach(guest -> guest.upAt = now + guest.startDelay);
+        if (server.host != null && server.startDelay > 0) {
+            listGuests(server.host);
+        }
         if (server.failedAt > 0) {
             report(server, 0, Outcome.ONLINE, null);
         }

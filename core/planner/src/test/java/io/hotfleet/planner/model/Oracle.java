@@ -347,6 +347,13 @@ final class Oracle {
                     machine,
                     peer);
         }
+        for (Machine node : world.claimedNodes(machine)) {
+            check(
+                    !node.isRestarting() && !world.isMissing(node),
+                    "a claimant restarts only while its cluster is up",
+                    machine,
+                    node);
+        }
         check(!world.isNeededForQuorum(machine), "no restart loses quorum", machine);
         for (Machine partner : world.partners(machine)) {
             check(!partner.isRestarting(), "partners never restart together", machine, partner);

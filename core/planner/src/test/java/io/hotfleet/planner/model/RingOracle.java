@@ -80,7 +80,11 @@ final class RingOracle {
                 || world.isHeld(machine)
                 || world.isNeededForQuorum(machine)
                 || !machine.is(Machine.Verdict.ELIGIBLE, world.now)
-                || Stream.of(List.of(machine), world.partners(machine), ChosenRings.firsts(world, machine))
+                || Stream.of(
+                                List.of(machine),
+                                world.partners(machine),
+                                world.claimedNodes(machine),
+                                ChosenRings.firsts(world, machine))
                         .flatMap(List::stream)
                         .anyMatch(other -> world.isMissing(other) || other.reportOnly || !other.failed.isEmpty());
     }

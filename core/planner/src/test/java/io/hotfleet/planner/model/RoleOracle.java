@@ -5,11 +5,14 @@ import static io.hotfleet.planner.model.Violation.check;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.registry.Membership;
+import io.hotfleet.planner.topology.ClusterSpec;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Machines that turn out to be domain controllers, and the rules for them and for the soak of a group.
 final class RoleOracle {
@@ -94,8 +97,7 @@ final class RoleOracle {
         }
         Update update = world.vendor.find(command.kb());
         long soak = world.expedites.clusterSoak(command);
-        for (MachineGroup group : world.groups) {
-            List<Machine> members = group.machines().contains(machine.name) ? members(group) : List.of();
+        for (List<Machine> members : soakingWith(machine)) {
             List<Machine> having = members.stream()
                     .filter(one -> one.has.appears >= update.appears)
                     .toList();
@@ -115,6 +117,27 @@ final class RoleOracle {
                     machine,
                     update);
         }
+    }
+
+    /// Its groups, the controllers, and each cluster with the host of its witness.
+    private List<List<Machine>> soakingWith(Machine machine) {
+        List<List<Machine>> all =
+                new ArrayList<>(world.groups.stream().map(this::members).toList());
+        if (!fellows(machine).isEmpty()) {
+            all.add(world.machines.stream().filter(controllers::contains).toList());
+        }
+        for (Machine witness : world.machines) {
+            for (ClusterSpec cluster : world.clusters) {
+                List<Machine> nodes = world.machines.stream()
+                        .filter(node -> cluster.equals(node.cluster))
+                        .toList();
+                if (witness.name.equals(cluster.witnessHost()) && nodes.size() > 1) {
+                    all.add(Stream.concat(nodes.stream(), Stream.of(witness)).toList());
+                }
+            }
+        }
+        all.removeIf(members -> !members.contains(machine));
+        return all;
     }
 
     private List<Machine> members(MachineGroup group) {

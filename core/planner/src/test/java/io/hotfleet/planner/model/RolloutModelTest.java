@@ -23,13 +23,7 @@ class RolloutModelTest {
     @Test
     @Timeout(value = 2, unit = TimeUnit.HOURS) // 100,000 histories take longer than the default allows
     void noHistoryBreaksARule() {
-        Long one = Long.getLong("seed");
-        LongStream seeds = one != null
-                ? LongStream.of(one)
-                : LongStream.range(
-                        0, Boolean.getBoolean("hotfleet.all-seeds") ? 100_000 : Integer.getInteger("seeds", SEEDS));
-
-        Optional<History> failing = seeds.parallel()
+        Optional<History> failing = seeds().parallel()
                 .mapToObj(History::of)
                 .filter(history -> history.run(MemoryFleetUnderTest::new).failure() != null)
                 .findFirst();
@@ -41,9 +35,23 @@ class RolloutModelTest {
     }
 
     @Test
+    @Timeout(value = 2, unit = TimeUnit.HOURS)
+    void noMonthOfAVirtualEstateBreaksARule() {
+        seeds().parallel().forEach(seed -> new HostHistory(seed).trace(MemoryFleetUnderTest::new));
+    }
+
+    @Test
     void aSeedRepeatsItsHistory() {
         assertThat(History.of(1).trace(MemoryFleetUnderTest::new))
                 .anyMatch(line -> line.contains("command for"))
                 .isEqualTo(History.of(1).trace(MemoryFleetUnderTest::new));
+    }
+
+    private static LongStream seeds() {
+        Long one = Long.getLong("seed");
+        return one != null
+                ? LongStream.of(one)
+                : LongStream.range(
+                        0, Boolean.getBoolean("hotfleet.all-seeds") ? 100_000 : Integer.getInteger("seeds", SEEDS));
     }
 }

@@ -13,6 +13,7 @@ import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.topology.ClusterSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -164,8 +165,26 @@ final class World {
 
     /// The machines that must be up while this one restarts.
     Stream<Machine> needs(Machine machine) {
-        return Stream.of(partners(machine), ChosenRings.firsts(this, machine), roles.fellows(machine))
+        return Stream.of(
+                        partners(machine),
+                        ChosenRings.firsts(this, machine),
+                        roles.fellows(machine),
+                        claimedNodes(machine))
                 .flatMap(List::stream);
+    }
+
+    /// The nodes of the declared cluster that a stand-alone machine names, or whose nodes name the same.
+    List<Machine> claimedNodes(Machine machine) {
+        if (machine.cluster != null || machine.claim == null) {
+            return List.of();
+        }
+        boolean isDeclared =
+                clusters.stream().anyMatch(cluster -> cluster.name().equals(machine.claim));
+        return machines.stream()
+                .filter(node -> node.cluster != null && machine.claim.equals(isDeclared ? node.unit() : node.claim))
+                .min(Comparator.comparing(Machine::unit))
+                .map(this::unit)
+                .orElse(List.of());
     }
 
     private static boolean hostsWitness(Machine host, Machine node) {

@@ -63,7 +63,9 @@ class ChoreResource {
             @Nullable ClaimDecision claims,
 
             @Schema(enumeration = {"none", "disk", "file-share", "cloud"}) @Nullable
-            String witness)
+            String witness,
+
+            @Nullable ClaimDecision placements)
             implements BodyRules {
         @Override
         public void check(Faults faults) {
@@ -74,11 +76,11 @@ class ChoreResource {
                 faults.add("/machines", "must name 1 to %,d machines".formatted(MACHINES_MAX));
             }
             boolean records = claims == ClaimDecision.RECORD;
-            if (Stream.of(ring, records ? null : window, skipReason, claims)
+            if (Stream.of(ring, records ? null : window, skipReason, claims, placements)
                             .filter(Objects::nonNull)
                             .count()
                     != 1) {
-                faults.add("", "must have exactly one of ring, window, skipReason and claims");
+                faults.add("", "must have exactly one of ring, window, skipReason, claims and placements");
             }
             if (witness != null && !(records && witness.matches("none|disk|file-share|cloud"))) {
                 faults.add(

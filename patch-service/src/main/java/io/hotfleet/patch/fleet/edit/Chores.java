@@ -18,6 +18,7 @@ import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.registry.MachineConversions;
 import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.registry.PolicyChange;
+import io.hotfleet.planner.registry.ReportedGuests;
 import io.hotfleet.planner.registry.RingMove;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.state.FleetTransaction;
@@ -74,6 +75,10 @@ record Chores(FleetTransaction in, FleetPlan plan) {
                             WindowBody.window(edit.window(), plan.definition().policy()));
         } else if (edit.claims() == ChoreResource.ClaimDecision.DISMISS) {
             new MachineConversions(in).dismiss(units(edit.machines()).keySet());
+        } else if (edit.placements() == ChoreResource.ClaimDecision.RECORD) {
+            new ReportedGuests(in).record(members(edit.machines()));
+        } else if (edit.placements() == ChoreResource.ClaimDecision.DISMISS) {
+            new ReportedGuests(in).dismiss(members(edit.machines()));
         } else if (edit.ring() != null) {
             moveToRing(edit.machines(), edit.ring());
         } else if (edit.window() != null) {
@@ -229,6 +234,12 @@ record Chores(FleetTransaction in, FleetPlan plan) {
         StatedCluster stated = new StatedCluster(
                 name, witness, body.clusteredRoles(), cluster.window(), cluster.nodes(), null, host, null, null);
         change(List.of(name), members -> members.change(cluster.withSettingsOf(stated, in.minute())));
+    }
+
+    private List<Member> members(List<String> machines) {
+        return units(machines).keySet().stream()
+                .map(name -> in.model().topology().find(name).orElseThrow())
+                .toList();
     }
 
     /// By the machine's name as the fleet spells it.

@@ -201,7 +201,10 @@ public final class FleetRenewal {
                         .forEach(machine -> reported.put(
                                 machine,
                                 new Membership.Reported(
-                                        roles, group.clusters().get(machine), shared.orNull(Fact.PRODUCT))));
+                                        roles,
+                                        group.clusters().get(machine),
+                                        shared.orNull(Fact.PRODUCT),
+                                        group.hardwareIds().get(machine))));
             }
             locked(fence, renewal, (transaction, row) -> new MemberTables(transaction, row, fleets).report(reported));
             after = facts.next();

@@ -1,0 +1,386 @@
+package io.hotfleet.planner.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hotfleet.domain.cluster.Placement;
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.fleet.Freeze;
+import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicySetting;
+import io.hotfleet.domain.fleet.UpdatePlan;
+import io.hotfleet.planner.ahead.PlanScope;
+import io.hotfleet.planner.ahead.RunAhead;
+import io.hotfleet.planner.cluster.ReportedVm;
+import io.hotfleet.planner.machine.Mark;
+import io.hotfleet.planner.machine.RestartCause;
+import io.hotfleet.planner.memory.StateCopy;
+import io.hotfleet.planner.problem.Problem;
+import io.hotfleet.planner.problem.ProblemKind;
+import io.hotfleet.planner.problem.Problems;
+import io.hotfleet.planner.registry.Membership;
+import io.hotfleet.planner.registry.ReportedGuests;
+import io.hotfleet.planner.slot.SlotCandidate;
+import io.hotfleet.planner.slot.SlotGrants;
+import io.hotfleet.planner.state.LiveContext;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Unless a test says otherwise, the hosts `hv-1` and `hv-2` lack January's baseline, and the controllers have it.
+class HostsAndGuestsTest extends FleetStory {
+    private static final String FIRST_HOST = "hv-1 " + BASELINE + " restart";
+    private static final String SECOND_HOST = "hv-2 " + BASELINE + " restart";
+    private static final String HOSTS_FIRST =
+            "'rings': [{'name': 'hosts', 'sharePercent': 0, 'machines': ['hv-*']}, {'name': 'broad', 'sharePercent': 100}]";
+
+    @Test
+    void theSecondHostWaitsForAHeartbeatOfTheFirstHostsGuestAlthoughThatHostListsNone() {
+        createReported();
+        settle();
+        assertThat(open()).containsExactly(FIRST_HOST);
+        assertThat(slot("hv-1", "agent")).isEqualTo("GRANTED");
+        silent.add("dc-1");
+        lists("hv-1");
+        fleet.releaseSlot(number("hv-1"));
+        finish("hv-1");
+        lists("hv-1");
+
+        assertThat(work()).isEmpty();
+        assertThat(refusal("hv-2")).contains("dc-1 is not back");
+        silent.clear();
+        assertThat(work()).containsExactly(SECOND_HOST);
+    }
+
+    @Test
+    void aGuestWithoutAnAgentIsBackAfterFifteenMinutesUnlessItsHostReportsItAsStopped() {
+        silent.addAll(names("dc", 2));
+        createReported();
+        assertThat(work()).containsExactly(FIRST_HOST);
+        settle(Duration.ofMinutes(14));
+        assertThat(open()).isEmpty();
+
+        fleet.reportGuests(number("hv-1"), List.of(new ReportedVm("dc-1", null, null, false, false, false)));
+        assertThat(work()).isEmpty();
+        assertThat(problems(ProblemKind.NOT_BACK)).containsExactly("dc-1");
+        lists("hv-1", "dc-1");
+        assertThat(work()).containsExactly(SECOND_HOST);
+    }
+
+    @Test
+    void aHostsReportHoldsOthersOnlyUntilItsRestartIsOverdue() {
+        createReported();
+        settle();
+        slot("hv-1", "agent");
+        settle(Duration.ofHours(3));
+
+        assertThat(open()).contains(SECOND_HOST);
+        assertThat(slot("hv-1", "agent")).isEqualTo("RELATED_MACHINE");
+    }
+
+    @Test
+    void aHostCannotHoldOthersForEverByRenewingItsSlot() {
+        createReported();
+        settle();
+        for (int renewal = 0; renewal < 16; renewal++) {
+            assertThat(slot("hv-1", "agent")).isEqualTo("GRANTED");
+            settle(Duration.ofMinutes(30));
+        }
+
+        assertThat(open()).containsExactly(FIRST_HOST);
+        assertThat(slot("hv-1", "agent")).isEqualTo("SLOT");
+    }
+
+    @Test
+    void aHoldOnAGuestHoldsItsHostOnlyWhileTheGuestRuns() {
+        createHosts();
+        place("hv-1", "dc-1");
+        hold("dc-1");
+        assertThat(work()).containsExactly(SECOND_HOST);
+        assertThat(refusal("hv-1")).contains("dc-1 would go down with hv-1", "change freeze");
+
+        switchOff("dc-1");
+        assertThat(work()).containsExactly(FIRST_HOST);
+    }
+
+    @Test
+    void aFreezeOfAGuestsRingHoldsItsHostUntilItEnds() {
+        createHosts(HOSTS_FIRST);
+        place("hv-1", "dc-1");
+        LocalDate today = LocalDate.parse("2025-01-15");
+        fleet.setPolicy(
+                present().with(PolicySetting.FREEZES, List.of(new Freeze("audit", today, today, "broad", null))));
+
+        assertThat(work()).containsExactly(SECOND_HOST);
+        assertThat(refusal("hv-1")).contains("dc-1 would go down with hv-1", "audit");
+        settle(Duration.ofHours(12));
+        assertThat(open()).containsExactly(FIRST_HOST);
+    }
+
+    @Test
+    void aHostWithBothControllersIsOneProblemAndNoPilotUntilTheOutageIsAllowed() {
+        createHosts("'rings': [{'name': 'pilot', 'sharePercent': 99}, {'name': 'broad', 'sharePercent': 100}]");
+        place("hv-1", "dc-1", "dc-2");
+
+        assertThat(warnings()).contains(DiagnosticCode.PLAN_HOST_HELD);
+        assertThat(work()).containsExactly(SECOND_HOST);
+        assertThat(ring(1)).containsExactly("hv-1");
+        assertThat(Problems.of(fleet.context())).extracting(Problem::kind).containsExactly(ProblemKind.HOST_HELD);
+
+        fleet.setPolicy(present().with(PolicySetting.ALLOW_OUTAGES, List.of("domain-controllers")));
+        assertThat(warnings()).contains(DiagnosticCode.PLAN_HOST_STOPS_SERVICE, DiagnosticCode.PLAN_GUESTS_GO_DOWN);
+        assertThat(work()).containsExactly(FIRST_HOST);
+    }
+
+    @Test
+    void aHeldHostInAnEarlierRingDelaysNoLaterOne() {
+        createHosts(HOSTS_FIRST);
+        place("hv-1", "dc-1", "dc-2");
+        installed = OLD;
+        servers("app", 1);
+
+        assertThat(work()).containsExactly(SECOND_HOST, "app-1 " + BASELINE + " restart");
+    }
+
+    @Test
+    void aNodeThatIsDownWithItsHostIsNoProblemForPeersInAClosedRing() {
+        createHosts(HOSTS_FIRST);
+        installed = OLD;
+        cluster("sql", 3);
+        place("hv-1", "sql-3");
+        settle();
+        silent.add("sql-3");
+        settle(Duration.ofMinutes(12));
+
+        assertThat(node("sql-3").online()).isFalse();
+        assertThat(Problems.of(fleet.context())).isEmpty();
+    }
+
+    @Test
+    void aGuestThatIsOffLosesItsCommandWhenItsHostGoesAhead() {
+        createHosts();
+        installed = OLD;
+        servers("app", 1);
+        place("hv-1", "app-1");
+        settle();
+        assertThat(open()).containsExactlyInAnyOrder("app-1 " + BASELINE + " restart", SECOND_HOST);
+
+        silent.add("app-1");
+        settle(Duration.ofMinutes(20));
+        assertThat(open()).containsExactlyInAnyOrder(FIRST_HOST, SECOND_HOST);
+    }
+
+    @Test
+    void aHostsRestartExcusesAPowerLossButNoStopError() {
+        createReported();
+        settle();
+        restart("dc-1", RestartCause.POWER_LOSS);
+        crash("dc-1");
+
+        assertThat(node("dc-1").marks().has(Mark.Kind.POWER_LOSS)).isFalse();
+        assertThat(node("dc-1").marks().has(Mark.Kind.STOP_ERROR)).isTrue();
+    }
+
+    @Test
+    void aHostsOwnPowerLossExcusesOnlyItsDeclaredGuests() {
+        createHosts();
+        work();
+        place("hv-1", "dc-1");
+        lists("hv-2", "dc-2");
+        List.of("dc-1", "dc-2", "hv-1", "hv-2").forEach(machine -> {
+            restart(machine, RestartCause.POWER_LOSS);
+            settle();
+        });
+
+        assertThat(node("dc-1").marks().has(Mark.Kind.POWER_LOSS)).isFalse();
+        assertThat(node("dc-2").marks().has(Mark.Kind.POWER_LOSS)).isTrue();
+    }
+
+    @Test
+    void oneRequestGetsNoSlotsForBothHostsOrForAHostAndItsGuest() {
+        createReported(EXTERNAL);
+        settle();
+        LiveContext in = fleet.context();
+        SlotGrants grants = new SlotGrants(
+                in,
+                "update-manager",
+                new MaintenanceWindow.Span(in.minute(), in.minute()),
+                now.plus(Duration.ofHours(1)));
+
+        for (String other : List.of("hv-2", "dc-1", "dc-2")) {
+            List<SlotCandidate> both = Stream.of("hv-1", other)
+                    .map(name -> SlotCandidate.of(
+                            in.topology(), in.topology().find(name).orElseThrow()))
+                    .toList();
+            assertThat(grants.judge(both.subList(1, 2))).isInstanceOf(SlotGrants.Granted.class);
+            assertThat(grants.judge(both)).isInstanceOf(SlotGrants.Refused.class);
+        }
+    }
+
+    @Test
+    void theHostsOfOneServiceSoakInTurn() {
+        createReported("'clusterSoakMinutes': 60");
+        assertThat(work()).containsExactly(FIRST_HOST);
+
+        settle(Duration.ofMinutes(50));
+        assertThat(open()).isEmpty();
+        settle(Duration.ofMinutes(10));
+        assertThat(open()).containsExactly(SECOND_HOST);
+    }
+
+    @Test
+    void aHostWithThirtyGuestsFinishesInOneWindowOfSixHours() {
+        window = MaintenanceWindow.parse("saturday 22:00 6 UTC");
+        inJanuary();
+        create(AUTO);
+        servers("app", 15);
+        servers("hv", 1);
+        servers("web", 15);
+        place(
+                "hv-1",
+                Stream.concat(names("app", 15).stream(), names("web", 15).stream())
+                        .toArray(String[]::new));
+
+        List<UpdatePlan.Entry> entries = plan().timed();
+
+        assertThat(entries).hasSize(31).allMatch(entry -> entry.night().equals(LocalDate.parse("2025-01-18")));
+        assertThat(entries.getLast().name()).isEqualTo("hv-1");
+        assertThat(entries.subList(0, 30))
+                .noneMatch(guest -> guest.end().isAfter(entries.getLast().start()));
+    }
+
+    @Test
+    void aPlanWarnsOfGuestsThatGoDownOutsideTheirWindows() {
+        createHosts();
+        window = MaintenanceWindow.parse("saturday 22:00 6 UTC");
+        servers("app", 1);
+        place("hv-1", "app-1", "dc-1");
+
+        assertThat(plan().diagnostics())
+                .filteredOn(one -> one.code() == DiagnosticCode.PLAN_GUESTS_OUTSIDE_WINDOW)
+                .flatExtracting(Diagnostic::machines)
+                .containsExactly("app-1");
+    }
+
+    @Test
+    void aVmIsMatchedByItsHardwareInEitherByteOrderOrByANameThatFitsOnlyOneMachine() {
+        createHosts();
+        register(null, List.of("app.a.example", "app.b.example"));
+        fleet.reportFacts(
+                number("dc-1"), new Membership.Reported(List.of(), null, null, "01020304-0506-0708-090A-0B0C0D0E0F10"));
+        fleet.reportGuests(
+                number("hv-1"),
+                List.of(
+                        new ReportedVm("dc-2", null, "{04030201-0605-0807-090a-0b0c0d0e0f10}", true, false, false),
+                        new ReportedVm("app", null, null, true, false, false),
+                        new ReportedVm("Shop (new)", "APP.b.example", null, true, false, false)));
+
+        assertThat(guestsOf("hv-1")).containsExactly("app.b.example", "dc-1");
+    }
+
+    @Test
+    void aStoppedGuestKeepsItsHostUnlessItRunsElsewhere() {
+        createHosts();
+        fleet.reportGuests(number("hv-1"), List.of(new ReportedVm("dc-1", null, null, false, false, false)));
+        assertThat(guestsOf("hv-1")).containsExactly("dc-1");
+
+        lists("hv-2", "dc-1");
+        assertThat(guestsOf("hv-1")).isEmpty();
+    }
+
+    @Test
+    void aReportThatClosesACycleIsIgnored() {
+        createHosts();
+        place("hv-2", "hv-1");
+        lists("hv-1", "hv-1", "hv-2", "dc-1");
+
+        assertThat(guestsOf("hv-1")).containsExactly("dc-1");
+        assertThat(guestsOf("hv-2")).containsExactly("dc-1", "hv-1");
+    }
+
+    @Test
+    void aDismissalAndARecordOutlastTheNextReport() {
+        createReported();
+        new ReportedGuests(fleet).dismiss(List.of(fleet.model().topology().machine(number("dc-1"))));
+        new ReportedGuests(fleet).record(List.of(fleet.model().topology().machine(number("dc-2"))));
+        lists("hv-1", "dc-1");
+        lists("hv-2");
+
+        assertThat(guestsOf("hv-1")).isEmpty();
+        assertThat(guestsOf("hv-2")).containsExactly("dc-2");
+    }
+
+    @Test
+    void aMoveWithinAClusterIsShownButChangesNoRevision() {
+        createHosts();
+        cluster("node", 3);
+        List<ReportedVm> role = List.of(new ReportedVm("dc-1", null, null, true, true, false));
+        fleet.reportGuests(number("node-1"), role);
+        int revision = fleet.model().topology().revision();
+        lists("node-1");
+        fleet.reportGuests(number("node-2"), role);
+
+        assertThat(fleet.model().topology().revision()).isEqualTo(revision);
+        assertThat(new ReportedGuests(fleet).current().hostsOf(number("dc-1")))
+                .extracting(guest -> guest.host().machine())
+                .containsExactly(number("node-2"));
+    }
+
+    private void createHosts(String... settings) {
+        inJanuary();
+        create(Stream.concat(Stream.of(AUTO), Stream.of(settings)).toArray(String[]::new));
+        roles = List.of("hyper-v");
+        servers("hv", 2);
+        installed = BASELINE;
+        roles = List.of("domain-controller");
+        servers("dc", 2);
+        roles = List.of();
+    }
+
+    private void createReported(String... settings) {
+        createHosts(settings);
+        lists("hv-1", "dc-1");
+        lists("hv-2", "dc-2");
+    }
+
+    private void lists(String host, String... guests) {
+        fleet.reportGuests(
+                number(host),
+                Stream.of(guests)
+                        .map(name -> new ReportedVm(name, null, null, true, false, false))
+                        .toList());
+    }
+
+    private void place(String host, String... guests) {
+        fleet.setPolicy(
+                present().with(PolicySetting.PLACEMENTS, List.of(Placement.on(host, List.of(guests), List.of()))));
+    }
+
+    private Policy present() {
+        return fleet.model().plan().definition().policy();
+    }
+
+    private List<String> guestsOf(String host) {
+        return fleet.model().topology().guestsOf(number(host));
+    }
+
+    private UpdatePlan plan() {
+        settle();
+        return RunAhead.plan(StateCopy.of(fleet.context()), new PlanScope.Through(YearMonth.of(2025, 1)), () -> false);
+    }
+
+    private List<DiagnosticCode> warnings() {
+        return plan().diagnostics().stream().map(Diagnostic::code).toList();
+    }
+
+    private List<String> problems(ProblemKind kind) {
+        return Problems.of(fleet.context()).stream()
+                .filter(problem -> problem.kind() == kind)
+                .flatMap(problem -> problem.names().stream())
+                .toList();
+    }
+}
