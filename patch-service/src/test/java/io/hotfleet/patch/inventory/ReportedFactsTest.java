@@ -28,6 +28,7 @@ class ReportedFactsTest extends LiveTest {
             "'rings': [{'name': 'pilot', 'sharePercent': 1, 'perRole': 1, 'soakMinutes': 600},"
                     + " {'name': 'broad', 'sharePercent': 100}]";
     private static final String BASELINE = "KB5050009";
+    private static final String HARDWARE = "01020304-0506-0708-090A-0B0C0D0E0F10";
 
     @Inject
     FleetRenewal renewal;
@@ -42,6 +43,31 @@ class ReportedFactsTest extends LiveTest {
         settle(Duration.ofMinutes(1));
 
         assertThat(fleet.open()).containsExactly("dc-1 " + BASELINE + " restart");
+    }
+
+    @Test
+    void aHostsGuestsAreShownAndCanBeRecordedOrDismissed() {
+        start("{" + AUTO + "}", "dc-1", "dc-2", "hv-1");
+        haveRole("domain-controller", List.of("dc-1", "dc-2"));
+        Api.put(fleet.path("/machines/hv-1/agent/guests"), """
+                {"vms": [{"name": "First DC", "hardwareId": "%s", "running": true, "clustered": false},
+                         {"name": "DC-2", "running": true, "clustered": false},
+                         {"name": "linux", "running": true, "clustered": false}]}""".formatted(HARDWARE))
+                .ok();
+        assertThat(Api.get(fleet.path("/machines/hv-1/placement")).findValuesAsText("name"))
+                .containsExactly("dc-1", "dc-2");
+        assertThat(Api.get(fleet.path("/machines/dc-1/placement")).findValuesAsText("declared"))
+                .containsExactly("false");
+
+        Api.post(fleet.path("/machine-edits"), "{\"machines\": [\"dc-1\"], \"placements\": \"RECORD\"}")
+                .ok();
+        Api.post(fleet.path("/machine-edits"), "{\"machines\": [\"dc-2\"], \"placements\": \"DISMISS\"}")
+                .ok();
+
+        JsonNode host = Api.get(fleet.path("/machines/hv-1/placement"));
+        assertThat(host.findValuesAsText("name")).containsExactly("dc-1");
+        assertThat(host.findValuesAsText("declared")).containsExactly("true");
+        assertThat(host.get("otherVms").asInt()).isEqualTo(2);
     }
 
     @Test
@@ -126,7 +152,15 @@ class ReportedFactsTest extends LiveTest {
                 200,
                 Map.of(
                         "items",
-                        List.of(Map.of("facts", facts, "since", "2025-01-01T00:00:00Z", "machines", machines))));
+                        List.of(Map.of(
+                                "facts",
+                                facts,
+                                "since",
+                                "2025-01-01T00:00:00Z",
+                                "machines",
+                                machines,
+                                "hardwareIds",
+                                Map.of("dc-1", HARDWARE)))));
         return renewal.renewNow(fleets.read(new FleetId(fleet.id()), LiveTransaction::fleet));
     }
 

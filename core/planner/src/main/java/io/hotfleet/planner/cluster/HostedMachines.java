@@ -58,15 +58,22 @@ public final class HostedMachines {
             return NONE;
         }
         HostedMachines built = new HostedMachines();
-        boolean hasOtherHost = countHosts(map.placements(), hypervisors) > 1;
-        List<Place> hosts = map.placements().guests().stream()
+        Placements placements = map.placements();
+        Set<Place> allHosts = new HashSet<>(hypervisors);
+        placements.guests().forEach(guest -> allHosts.add(guest.host()));
+        boolean hasHostOutside = placements.domainsOn(0).stream()
+                .anyMatch(domain -> domain.spec().host() != null);
+        List<Place> hosts = placements.guests().stream()
                 .filter(Placements.Guest::stays)
                 .map(Placements.Guest::host)
                 .distinct()
                 .toList();
         for (Place host : hosts) {
             ServiceMap.Loss loss = map.lossOf(Set.of(host.machine()), Set.of());
-            built.addHost(host, loss, map.placements());
+            built.addHost(host, loss, placements);
+            boolean hasOtherHost = hasHostOutside
+                    || placements.drains(host.machine())
+                    || allHosts.stream().anyMatch(other -> !loss.machines().contains(other.machine()));
             built.addStopped(
                     host.machine(),
                     loss,
@@ -76,17 +83,6 @@ public final class HostedMachines {
         }
         map.services().forEach(built::addService);
         return built;
-    }
-
-    /// A nested host is no second place for a guest.
-    private static int countHosts(Placements placements, List<Place> hypervisors) {
-        Set<Place> hosts = new HashSet<>(hypervisors);
-        placements.guests().forEach(guest -> hosts.add(guest.host()));
-        hosts.removeIf(host -> !placements.hostsOf(host.machine()).isEmpty());
-        boolean hasFurther = hosts.stream().anyMatch(host -> placements.drains(host.machine()))
-                || placements.domainsOn(0).stream()
-                        .anyMatch(domain -> domain.spec().host() != null);
-        return hosts.size() + (hasFurther ? 1 : 0);
     }
 
     private void addHost(Place host, ServiceMap.Loss loss, Placements placements) {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -91,7 +92,14 @@ public final class Placements {
                 .anyMatch(guest -> guest.report() != null && guest.report().running());
     }
 
+    /// Each of its hosts has to say so, because no other machine can know.
     public boolean isReportedStopped(int machine) {
-        return hostsOf(machine).stream().anyMatch(guest -> guest.report() != null) && !isReportedRunning(machine);
+        Set<Place> reporting = hostsOf(machine).stream()
+                .filter(guest -> guest.report() != null)
+                .map(Guest::host)
+                .collect(Collectors.toSet());
+        return !reporting.isEmpty()
+                && !isReportedRunning(machine)
+                && hostsOf(machine).stream().allMatch(guest -> reporting.contains(guest.host()));
     }
 }

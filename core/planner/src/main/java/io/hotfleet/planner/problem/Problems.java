@@ -29,6 +29,7 @@ import io.hotfleet.planner.selection.WithoutRings;
 import io.hotfleet.planner.state.LiveView;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.unit.Unit;
+import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.Decision;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
@@ -155,7 +156,7 @@ public final class Problems {
                         .set(member.number()));
                 MachineProblems own = new MachineProblems(reader, facts, member, lacking);
                 List<Problem> found =
-                        own.all(!neverSeen.contains(member.number()), () -> obstacle(ahead, facts, reader.minute()));
+                        own.all(!neverSeen.contains(member.number()), () -> obstacle(ahead, facts, reader.in()));
                 own.spared(rollouts).ifPresent(found::add);
                 ClaimProblems.of(reader.in(), member, facts.snapshot().node(member.number()))
                         .forEach(problem -> add(member.number(), problem));
@@ -282,15 +283,27 @@ public final class Problems {
     }
 
     /// A unit whose ring is still closed has no obstacle yet, so it is decided as if the ring were open.
-    private static Optional<Obstacle> obstacle(UpdateSelector ahead, UnitReader.Facts unit, long minute) {
-        boolean restartsWithHost =
-                unit.snapshot().nodes().stream().anyMatch(node -> node.marks().restartsWithHost());
-        if (unit.held() != null || unit.snapshot().state().open() != null || restartsWithHost) {
+    private static Optional<Obstacle> obstacle(UpdateSelector ahead, UnitReader.Facts unit, LiveView in) {
+        if (unit.held() != null || unit.snapshot().state().open() != null || awaitsHost(unit.snapshot(), in)) {
             return Optional.ofNullable(unit.held());
         }
-        return new UnitDecider(ahead, unit.restraints()).decide(unit.snapshot(), minute) instanceof Decision.Hold hold
+        return new UnitDecider(ahead, unit.restraints()).decide(unit.snapshot(), in.minute())
+                        instanceof Decision.Hold hold
                 ? Optional.of(new Obstacle(hold.code(), hold.message()))
                 : Optional.empty();
+    }
+
+    /// Whether one of its machines, or the server of its witness, is about to return with its host.
+    private static boolean awaitsHost(UnitSnapshot unit, LiveView in) {
+        List<Node> nodes = new ArrayList<>(unit.nodes());
+        int witness = in.topology().dependencies().witnessHost(unit.unit().number());
+        if (witness != 0 && !unit.cluster().quorum().witnessUp()) {
+            nodes.add(in.state()
+                    .load(new int[] {in.topology().unitNumberOf(witness)})
+                    .getFirst()
+                    .node(witness));
+        }
+        return nodes.stream().anyMatch(node -> node.marks().restartsWithHost());
     }
 
     private static List<Problem> missingMonths(LiveView in) {

@@ -12,6 +12,7 @@ import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.planner.ahead.PlanScope;
 import io.hotfleet.planner.ahead.RunAhead;
+import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.RestartCause;
@@ -24,6 +25,7 @@ import io.hotfleet.planner.registry.ReportedGuests;
 import io.hotfleet.planner.slot.SlotCandidate;
 import io.hotfleet.planner.slot.SlotGrants;
 import io.hotfleet.planner.state.LiveContext;
+import io.hotfleet.planner.topology.ClusterSpec;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -157,6 +159,22 @@ class HostsAndGuestsTest extends FleetStory {
         settle(Duration.ofMinutes(12));
 
         assertThat(node("sql-3").online()).isFalse();
+        assertThat(Problems.of(fleet.context())).isEmpty();
+    }
+
+    @Test
+    void aWitnessThatIsDownWithItsHostIsNoProblemForItsClusterInAClosedRing() {
+        createHosts(HOSTS_FIRST);
+        installed = OLD;
+        fleet.register(
+                new ClusterSpec("sql", true, null, null, names("sql", 2), List.of(), "dc-1", Quorum.Mode.DEFAULT));
+        register("sql", names("sql", 2));
+        place("hv-1", "dc-1");
+        settle();
+        silent.add("dc-1");
+        settle(Duration.ofMinutes(12));
+
+        assertThat(node("dc-1").online()).isFalse();
         assertThat(Problems.of(fleet.context())).isEmpty();
     }
 
@@ -300,6 +318,15 @@ class HostsAndGuestsTest extends FleetStory {
 
         assertThat(guestsOf("hv-1")).containsExactly("dc-1");
         assertThat(guestsOf("hv-2")).containsExactly("dc-1", "hv-1");
+    }
+
+    @Test
+    void aHostCannotFreeAnotherByReportingItAsItsGuest() {
+        createHosts();
+        place("hv-1", "dc-1", "dc-2");
+        lists("hv-2", "hv-1");
+
+        assertThat(work()).doesNotContain(FIRST_HOST);
     }
 
     @Test

@@ -23,7 +23,7 @@ record HostOracle(VirtualEstate estate) {
         for (VirtualEstate.Redundancy service : estate.services) {
             boolean stops = service.servesWithout(server -> !server.up)
                     && !service.servesWithout(isKnownDown.or(down::contains));
-            boolean isAccepted = estate.mayStop(service) && estate.cannotSpare(service, machine);
+            boolean isAccepted = estate.mayStop(service, machine) && estate.cannotSpare(service, machine);
             check(!stops || isAccepted, "no ordered restart stops a service", machine, service.name());
         }
         for (Server guest : down.subList(1, down.size())) {

@@ -139,14 +139,14 @@ final class VirtualEstate {
         return !service.servesWithout(downWith(machine)::contains);
     }
 
-    boolean mayStop(Redundancy service) {
+    boolean mayStop(Redundancy service, Server machine) {
         return service.kind() == Kind.GROUP
                 || allowedOutages.contains(service.name())
-                || hosts.stream().filter(host -> host.host == null).count() == 1;
+                || downWith(machine).containsAll(hosts);
     }
 
     boolean mustNotRestart(Server machine) {
-        return services.stream().anyMatch(service -> cannotSpare(service, machine) && !mayStop(service));
+        return services.stream().anyMatch(service -> cannotSpare(service, machine) && !mayStop(service, machine));
     }
 
     List<Placement> placements() {
