@@ -85,7 +85,6 @@
     <!-- the packaging that an ahead-of-time cache serves best: every class on the application's class path -->
     <quarkus.package.jar.type>aot-jar</quarkus.package.jar.type>
     <xz.version>1.11</xz.version>
-    <zstd-jni.version>1.5.7-28</zstd-jni.version>
 
     <clean-plugin.version>3.5.0</clean-plugin.version>
     <compiler-plugin.version>3.15.0</compiler-plugin.version>
@@ -311,11 +310,6 @@
         <groupId>org.dhatim</groupId>
         <artifactId>fastexcel-reader</artifactId>
         <version>${fastexcel.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.github.luben</groupId>
-        <artifactId>zstd-jni</artifactId>
-        <version>${zstd-jni.version}</version>
       </dependency>
       <dependency>
         <groupId>com.microsoft.azure</groupId>
@@ -1239,6 +1233,7 @@
         <quarkus.native.enabled>true</quarkus.native.enabled>
         <!-- The default needs AVX2, which a virtual machine in processor compatibility mode may lack. -->
         <quarkus.native.march>compatibility</quarkus.native.march>
+        <quarkus.native.additional-build-args>-Os</quarkus.native.additional-build-args>
         <quarkus.package.jar.enabled>false</quarkus.package.jar.enabled>
       </properties>
     </profile>

@@ -72,8 +72,6 @@
                     <include>org.dhatim:fastexcel-reader</include>
                     <include>com.fasterxml:aalto-xml</include>
                     <include>org.apache.commons:commons-compress</include>
-                    <include>com.github.luben:zstd-jni:*:*:runtime</include>
-                    <include>org.tukaani:xz:*:*:runtime</include>
                   </includes>
                 </bannedDependencies>
               </rules>
@@ -99,28 +97,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- The native compiler must resolve the optional codecs of Commons Compress, although no workbook uses them. -->
-    <profile>
-      <id>native-codecs</id>
-      <activation>
-        <property>
-          <name>native</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>com.github.luben</groupId>
-          <artifactId>zstd-jni</artifactId>
-          <scope>runtime</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.tukaani</groupId>
-          <artifactId>xz</artifactId>
-          <scope>runtime</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

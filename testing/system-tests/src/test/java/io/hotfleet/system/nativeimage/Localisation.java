@@ -3,6 +3,7 @@ package io.hotfleet.system.nativeimage;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MemberSelectTree;
+import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
 import io.hotfleet.system.nativeimage.Flow.Call;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 
@@ -48,7 +50,7 @@ final class Localisation extends TreePathScanner<Void, Void> {
                 case LOCALE + ".of", LOCALE + ".forLanguageTag", LOCALE + ".<init>" -> search.built(call);
                 // jsoup looks up the character set that a page declares
                 case "java.nio.charset.Charset.forName", "org.jsoup.Jsoup.parse" -> {
-                    if (!allCharsets) {
+                    if (!allCharsets && !search.initialisesStaticField(call)) {
                         search.missing.add("quarkus.native.add-all-charsets, needed by " + program.place(call.path()));
                     }
                 }
@@ -68,6 +70,13 @@ final class Localisation extends TreePathScanner<Void, Void> {
     public Void visitIdentifier(IdentifierTree tree, Void nothing) {
         constant();
         return super.visitIdentifier(tree, null);
+    }
+
+    /// The compiler runs such a call, and includes the character set that it returns.
+    private boolean initialisesStaticField(Call call) {
+        TreePath parent = call.path().getParentPath();
+        return parent.getLeaf() instanceof VariableTree
+                && program.trees.getElement(parent).getModifiers().contains(Modifier.STATIC);
     }
 
     private void constant() {

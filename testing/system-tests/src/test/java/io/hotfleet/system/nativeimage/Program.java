@@ -89,6 +89,7 @@ final class Program {
                     .flatMap(service -> service.sourceFolders().stream())
                     .distinct()
                     .flatMap(folder -> under(folder, ".java").stream())
+                    .filter(source -> !isSubstitution(source))
                     .toList();
             JavacTask task = (JavacTask) ToolProvider.getSystemJavaCompiler()
                     .getTask(
@@ -103,6 +104,15 @@ final class Program {
             task.analyze();
             refuse(services, said);
             return new Analysis(task, units);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// A substitution instructs the compiler, with annotations that no program is packaged with.
+    private static boolean isSubstitution(Path source) {
+        try {
+            return Files.readString(source).contains("import com.oracle.svm.core.annotate.TargetClass;");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
