@@ -34,7 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Witness hosts, storage pools, static quorum and groups in a rehearsal; `-Dseed=17` replays one random history.
+/// Witness hosts, storage pools, static quorum and groups in the deprecated scheduler behind `/steps`. Rehearsals use
+/// the rollout engine, and have `RelatedMachinesRehearsalTest`. `-Dseed=17` replays one random history.
 class RelatedMachinesTest {
     private static final Catalogue CATALOGUE = ShippedReleases.catalogue();
     private static final int RESTART_MINUTES = 30;
