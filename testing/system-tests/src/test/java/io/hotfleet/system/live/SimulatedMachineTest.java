@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SimulatedMachineTest {
 
     private static final List<String> NODES = List.of("sql-1", "sql-2", "sql-3");
+    private static final int VBS_CONFIGURED = 1;
 
     private final String token = SharedStack.token(SharedStack.CLI);
 
@@ -84,6 +85,27 @@ class SimulatedMachineTest {
         call(SIMULATOR, "POST", "nodes/web/faults", "{'fault': 'vbs-lost'}");
         call(SIMULATOR, "POST", "nodes/web/restart", null);
         awaitFact("vbs", "configured");
+    }
+
+    @Test
+    void aNodeWithoutVbsRestartsInsteadOfBeingPatchedInMemory() throws IOException {
+        apply("servers: [{name: web, vbs: configured}]");
+
+        succeed("fleet", "resume", "truth");
+        succeed("rollout", "status", "truth", "2025-08-windows-server-2025", "--watch");
+
+        JsonNode update = get(PATCH, "machines/web/updates")
+                .path("items")
+                .valueStream()
+                .filter(item -> item.path("at").asText().startsWith("2025-08"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(update.path("outcome").asText()).isEqualTo("RESTARTED");
+        // The fleet's clock keeps running, so the node is read as it was when the rollout had reached it.
+        JsonNode node = get(SIMULATOR, "nodes/web?at=" + update.required("at").asText());
+        assertThat(node.at("/vbs/status").asInt()).isEqualTo(VBS_CONFIGURED);
+        assertThat(node.requiredAt("/memory/hooks").asInt()).isZero();
+        assertThat(node.requiredAt("/memory/patchKiB").asInt()).isZero();
     }
 
     /// The fleet stays paused, so that no baseline replaces the hotpatch.
