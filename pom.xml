@@ -125,7 +125,7 @@
     <service.tags>service | io.quarkus.test.junit.QuarkusTest</service.tags>
     <infrastructure.groups>!(${service.tags} | long)</infrastructure.groups>
     <infrastructure.argLine>-Dprod.mode.tests=true</infrastructure.argLine>
-    <!-- So do all tests of the benchmark and scenario commands. -->
+    <!-- So do all tests of the tools: the benchmark and scenario commands, and cluster-node. -->
     <tools.skipTests>true</tools.skipTests>
     <!--
       So do the tests that start a service again with other settings. They are selected by name, because Quarkus builds
@@ -134,6 +134,8 @@
     <services.profile-tests>ReadinessTest,RecoveryTest,StatefulSetResourceTest,StoredRequestsTest</services.profile-tests>
     <services.includes>*Test</services.includes>
     <services.excludes>${services.profile-tests}</services.excludes>
+    <!-- For the same reason, the console's thorough tests are selected by name. -->
+    <console.excludes>ProviderSignInTest,UploadGateTest</console.excludes>
     <system-tests.download-phase>none</system-tests.download-phase>
     <!-- What tests and their services print goes to target/surefire-reports/*-output.txt. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -833,6 +835,7 @@
       </activation>
       <properties>
         <omitted.tags>long</omitted.tags>
+        <console.excludes>*$*</console.excludes>
       </properties>
     </profile>
     <profile>
@@ -861,17 +864,31 @@
       </activation>
       <properties>
         <skipTests>true</skipTests>
-        <system-tests.groups>!(unit | long | slow | packages | systemd | wine | keycloak | directory | cluster | scenarios | native-sources)</system-tests.groups>
+        <system-tests.groups>essential</system-tests.groups>
         <!-- Five test classes share the processors. -->
         <test.timeout>20m</test.timeout>
         <surefire.timeout>7200</surefire.timeout>
-        <infrastructure.groups>(${service.tags}) &amp; !long</infrastructure.groups>
+        <infrastructure.groups>essential</infrastructure.groups>
+        <services.excludes>*</services.excludes>
+        <system-tests.download-phase>process-test-classes</system-tests.download-phase>
+        <quarkus.generate-code.skip>true</quarkus.generate-code.skip>
+      </properties>
+    </profile>
+    <!-- With tier-system: the system tests that have no tag for another stage or pass. -->
+    <profile>
+      <id>exhaustive</id>
+      <activation>
+        <property>
+          <name>exhaustive</name>
+        </property>
+      </activation>
+      <properties>
+        <system-tests.groups>!(essential | unit | long | slow | packages | systemd | wine | keycloak | directory | cluster | scenarios | native-sources)</system-tests.groups>
+        <infrastructure.groups>(${service.tags}) &amp; !(essential | long)</infrastructure.groups>
         <infrastructure.argLine/>
         <services.includes>${services.profile-tests}</services.includes>
         <services.excludes>*$*</services.excludes>
         <tools.skipTests>${tests.skip}</tools.skipTests>
-        <system-tests.download-phase>process-test-classes</system-tests.download-phase>
-        <quarkus.generate-code.skip>true</quarkus.generate-code.skip>
       </properties>
     </profile>
     <profile>
@@ -904,19 +921,6 @@
         <maven.main.skip>true</maven.main.skip>
         <enforcer.skip>true</enforcer.skip>
         <jandex.skip>true</jandex.skip>
-      </properties>
-    </profile>
-    <!-- The release stages select tags of system-tests, so no test application needs to be built. -->
-    <profile>
-      <id>release-stage</id>
-      <activation>
-        <property>
-          <name>release-stage</name>
-        </property>
-      </activation>
-      <properties>
-        <infrastructure.argLine>-Dprod.mode.tests=true</infrastructure.argLine>
-        <services.excludes>*</services.excludes>
       </properties>
     </profile>
     <!-- -Dtest=NAME runs the named tests whatever their tags -->

@@ -10,6 +10,10 @@
 
   <artifactId>console</artifactId>
 
+  <properties>
+    <surefire.excludes>${console.excludes}</surefire.excludes>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hotfleet</groupId>

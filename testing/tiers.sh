@@ -16,11 +16,12 @@ Build Hotfleet and run one tier of tests.
 
   (default)  unit tests, and each service on PostgreSQL
   --unit     tests that need no database and no second process
-  --system   system, browser, PowerShell and compatibility tests of the packaged suite
-  --lint     no tests, but the format check and static analysis
+  --system   the essential system, browser, PowerShell and compatibility tests of the packaged suite
+  --lint     no tests, but the format check, static analysis and the list of native libraries
   --long     slow tests; PART is one of: ${LONG_PARTS[*]} (default: all)
 
 -Dthorough adds the slowest unit and service tests, as CI does.
+-Dexhaustive makes --system run the other system tests, except those tagged slow.
 -Dtest=NAME runs the named test classes only. The logs are written to target/test-logs.
 docs/testing.md lists the tools that some tests need, and the checks before a release.
 USAGE
@@ -94,9 +95,12 @@ use_analysis() {
 
 # The format check has a run of its own, so that it reports every module and does not prevent the analysis.
 run_lint() { # options
+  local status=0
+  PATH=${maven%/*}:$PATH "$checkout/testing/native-libraries" 2>&1 | tee -a "$test_log" || status=$?
+  exit_if_interrupted "$status"
   run_maven -q --fail-never spotless:check "$@" -T2 </dev/null 2>&1 | tee -a "$test_log" | show_progress "$*" || return
   run_goal test-compile -Dspotless.check.skip=true -Dquarkus.generate-code.skip=true "$@" &&
-    ! grep -q '\[ERROR\]' "$test_log"
+    ! grep -q '\[ERROR\]' "$test_log" && return "$status"
 }
 
 has_current_caches() {
@@ -155,6 +159,7 @@ run_tier() { # arguments of the command
     --*) [[ $("$maven" --help 2>&1) == *"${1%%=*}"* ]] ||
       fail "$1 is neither a tier (--unit, --system, --lint, --long) nor an option of Maven" 2 ;;
   esac
+  [[ $tier == system || " $* " != *" -Dexhaustive"* ]] || fail '-Dexhaustive needs --system' 2
   # .ci/run names its stage, and adds up the results of all stages.
   test_log=$logs/${HOTFLEET_TEST_STAGE:-$tier}.log
   results=${test_log%.log}.results

@@ -12,11 +12,11 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: ${{ matrix.stages == 'exhaustive' && 180 || 90 }}
     strategy:
       fail-fast: false
       matrix:
-        stages: [default system lint, exhaustive packages keycloak native]
+        stages: [default system lint, exhaustive, packages keycloak native]
     steps:
       - uses: actions/checkout@v5
         with:

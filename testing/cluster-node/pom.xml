@@ -12,8 +12,7 @@
   <artifactId>cluster-node</artifactId>
 
   <properties>
-    <groups>${infrastructure.groups}</groups>
-    <skipTests>${tests.skip}</skipTests>
+    <skipTests>${tools.skipTests}</skipTests>
   </properties>
 
   <dependencies>

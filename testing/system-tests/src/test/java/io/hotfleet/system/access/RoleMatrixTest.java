@@ -23,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @BesideSharedStack
 @ParameterizedClass
 @EnumSource(names = {"LICENSING", "PATCH", "SIMULATOR"})
+@Tag("essential")
 class RoleMatrixTest {
     private static final String UNAUTHENTICATED = "401 unauthenticated";
     private static final String FORBIDDEN = "403 forbidden";

@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Follows `docs/kubectl.md` on the local stack, without its `kubectl` commands.
 @ExtendWith(SharedStack.class)
+@Tag("essential")
 class CurlTutorialTest {
     private static Apis apis;
     private static List<String> requests;

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @BesideSharedStack
 @Order(SharedStack.SPOILS_ITS_STACK)
 @Tag("requests")
-@Tag("exhaustive")
+@Tag("slow")
 class HostileRequestsTest {
     @RegisterExtension
     static final SampleStack STACK = new SampleStack();

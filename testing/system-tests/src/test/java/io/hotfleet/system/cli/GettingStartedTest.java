@@ -7,11 +7,13 @@ import io.hotfleet.system.stack.Tutorial;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The commands of the README and of the tutorials that need no stack. `ApplyTest` runs the first rollout, and
 /// `CommandBlock` lists the remaining commands.
+@Tag("essential")
 class GettingStartedTest {
     @TempDir
     private static Path home;

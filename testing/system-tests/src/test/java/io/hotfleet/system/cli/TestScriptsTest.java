@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +45,7 @@ class TestScriptsTest {
                 List.of(".ci/run", ".ci/tools.sh", "testing/tiers.sh", "testing/summary.awk", SHARED_LOADER)) {
             write(file, Files.readString(Cli.ROOT.resolve(file)));
         }
+        write("testing/native-libraries", "");
         write("bin/chromium-headless-shell", "");
         write("bin/mvn", """
                 #!/bin/sh
@@ -68,7 +70,7 @@ class TestScriptsTest {
                 .endsWith("""
                         Skipped stages and parts:
                           cluster: no cluster: set HOTFLEET_TEST_KUBECONFIG
-                          system lint exhaustive packages systemd wine keycloak directory scenarios failover native: not requested; .ci/run release runs every stage
+                          system lint exhaustive packages systemd wine keycloak directory scenarios failover native long: not requested; .ci/run release runs every stage
 
                         1 passed, 0 failed, 0 skipped
                         """);
@@ -118,7 +120,7 @@ class TestScriptsTest {
     @ValueSource(booleans = {true, false})
     void testsAreCompiledWithTheAnalysisAndTheFormatDecidesOnlyItsStage(boolean passes) throws IOException {
         mavenReports(PASSED, "");
-        write(".ci/tools.sh", "from_apt() { :; }\nuse_browser() { :; }\nuse_program() { :; }\nuse_mkdocs() { :; }\n");
+        installNoTools();
         write(
                 "bin/mvn",
                 Files.readString(checkout.resolve("bin/mvn"))
@@ -149,64 +151,55 @@ class TestScriptsTest {
     }
 
     @Test
-    void changeRunsTheSlowTestsThatGuardIt() throws IOException {
-        commitSlowTests();
+    void exhaustiveRunsBothPassesAndCountsTheFailuresOfEach() throws IOException {
+        mavenReports(PASSED + FAILED, "");
+        installNoTools();
 
-        assertThat(slowTests("echo 2 >agent/Agent.ps1; HOTFLEET_TEST_BASE=HEAD"))
-                .contains("-Dtest=AgentTest ", "-Dhotfleet.start-by=");
-        assertThat(slowTests("echo 2 >tests/MapTest.java; HOTFLEET_TEST_BASE=HEAD"))
-                .contains("-Dtest=AgentTest,MapTest ");
+        Ended ended = run("HOTFLEET_NO_BUILD=1 .ci/run exhaustive");
+
+        assertThat(ended.status()).isEqualTo(1);
+        assertThat(ended.output()).contains("2 passed, 2 failed");
+        assertThat(Files.readAllLines(checkout.resolve("maven-calls")))
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("-Dtier=system", "-Dexhaustive"),
+                        second -> assertThat(second).contains("-Dtier=system", "-Dgroups=slow"));
     }
 
     @Test
-    void changeThatNoSlowTestGuardsRunsNone() throws IOException {
-        commitSlowTests();
-
-        assertThat(slowTests("HOTFLEET_TEST_BASE=HEAD")).isEmpty();
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"", "HOTFLEET_TEST_BASE=0000000000000000000000000000000000000000"})
-    void runWithoutABaseCommitSaysThatItRunsNoSlowTest(String setting) throws IOException {
-        commitSlowTests();
-
-        Ended ended = run(setting + " .ci/run touched");
-
-        assertThat(ended.status()).isZero();
-        assertThat(ended.output()).contains("touched: no base commit is known");
-    }
-
-    @Test
-    void lateRunNamesTheSlowTestsThatItLeavesOut() throws IOException {
-        commitSlowTests();
-
-        Ended ended =
-                run("echo 2 >agent/Agent.ps1; HOTFLEET_TEST_BASE=HEAD HOTFLEET_TEST_LAST_START=0 .ci/run touched");
-
-        assertThat(ended.status()).isZero();
-        assertThat(ended.output()).contains("touched: AgentTest: not started after minute 0");
-    }
-
-    private void commitSlowTests() throws IOException {
+    void releaseRunsAllSeedsAndTheTestsThatOnlyTheLongTierHas() throws IOException {
         mavenReports(PASSED, "");
-        write("testing/slow-tests.txt", "# classes\n\nQuorumTest engine\nAgentTest agent\nMapTest console\n");
-        write("agent/Agent.ps1", "1");
-        write("tests/MapTest.java", "1");
-        write("maven-calls", "");
-        // This stage's tools are not installed for a Maven that runs no test.
-        write(".ci/tools.sh", "from_apt() { :; }\n");
+        installNoTools();
         String script = Files.readString(checkout.resolve(".ci/run"));
-        write(".ci/run", script.replace("\n  use_system_tools\n", "\n"));
-        assertThat(run("git init -q && git add . && git -c user.name=a -c user.email=a@example.com commit -qm a")
-                        .status())
-                .isZero();
+        write(".ci/run", script.replaceFirst("RELEASE_STAGES=\\(.* long\\)", "RELEASE_STAGES=(long)"));
+
+        Ended ended = run("HOTFLEET_NO_BUILD=1 .ci/run release");
+
+        assertThat(ended.status()).as(ended.output()).isZero();
+        assertThat(checkout.resolve("maven-calls"))
+                .content()
+                .contains("-Dparts=seeds|fuzz|floods ", "-Dhotfleet.all-seeds=true");
     }
 
-    /// The arguments with which the stage calls Maven.
-    private String slowTests(String prefix) throws IOException {
-        Ended ended = run(prefix + " HOTFLEET_NO_BUILD=1 .ci/run touched");
-        assertThat(ended.status()).as(ended.output()).isZero();
-        return Files.readString(checkout.resolve("maven-calls"));
+    @Test
+    void changedLibraryFailsTheLint() throws IOException {
+        mavenReports("", "");
+        installNoTools();
+        write("testing/native-libraries", "echo 'the libraries differ'; exit 1");
+
+        Ended ended = run(".ci/run lint");
+
+        assertThat(ended.status()).isEqualTo(1);
+        assertThat(ended.output()).contains("the libraries differ", "did not pass: lint");
+    }
+
+    /// Replaces each function that finds or installs a tool with an empty one.
+    private void installNoTools() throws IOException {
+        write(
+                ".ci/tools.sh",
+                Files.readAllLines(Cli.ROOT.resolve(".ci/tools.sh")).stream()
+                        .filter(line -> line.matches("\\w+\\(\\) \\{.*"))
+                        .map(line -> line.replaceFirst("\\{.*", "{ :; }\n"))
+                        .collect(Collectors.joining()));
     }
 
     private void mavenReports(String cases, String log) throws IOException {

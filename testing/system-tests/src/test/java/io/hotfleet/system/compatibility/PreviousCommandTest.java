@@ -11,7 +11,6 @@ import io.hotfleet.system.stack.PublicStack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -32,7 +31,10 @@ class PreviousCommandTest {
 
     @BeforeAll
     static void signIn() throws IOException {
-        previous = new Cli(Cli.inTarget("previous command home").home(), null, built(newestRelease()));
+        previous = new Cli(
+                Cli.inTarget("previous command home").home(),
+                null,
+                built(Release.newest().commit()));
         stack = PublicStack.start(TODAY, Map.of());
         // A cold gateway's first handshake can outlast the command's time limit for connecting.
         stack.certificate();
@@ -113,12 +115,6 @@ class PreviousCommandTest {
         assertThat(run("machine", "show", "simulated", "a")).contains("KB5131077");
         assertThat(run("report", "simulated", "--month=2026-11")).contains("November 2026");
         run("fleet", "delete", "simulated", "--yes");
-    }
-
-    private static String newestRelease() throws IOException {
-        List<String> command = new ArrayList<>(List.of("git", "log", "--no-walk", "--format=%H"));
-        Release.all().forEach(release -> command.add(release.commit()));
-        return execute(command).lines().findFirst().orElseThrow();
     }
 
     /// A later run finds the command built.

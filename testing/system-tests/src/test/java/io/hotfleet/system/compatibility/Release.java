@@ -33,6 +33,16 @@ record Release(String commit) {
         }
     }
 
+    static Release newest() throws IOException {
+        Release newest = all().getFirst();
+        for (Release release : all()) {
+            if (release.format() > newest.format()) {
+                newest = release;
+            }
+        }
+        return newest;
+    }
+
     Path file(String name) {
         return FOLDER.resolve(commit).resolve(name);
     }

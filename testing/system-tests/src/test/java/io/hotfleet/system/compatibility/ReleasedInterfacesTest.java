@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// A program that was written for a release works with today's command line and services.
 @ExtendWith(SharedStack.class)
+@Tag("essential")
 class ReleasedInterfacesTest {
     /// Today's OpenAPI document of each service.
     private static final Map<String, JsonNode> DOCUMENTS = new HashMap<>();

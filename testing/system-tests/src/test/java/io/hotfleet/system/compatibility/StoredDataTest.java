@@ -18,6 +18,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,9 +50,22 @@ class StoredDataTest {
         STACK.run("down");
     }
 
+    static List<Release> earlierReleases() throws IOException {
+        List<Release> releases = new ArrayList<>(Release.all());
+        releases.remove(Release.newest());
+        return releases;
+    }
+
+    @Test
+    @Tag("essential")
+    @Execution(ExecutionMode.SAME_THREAD)
+    void newestReleaseOpensWholeAndFinishesItsRollouts() throws IOException, SQLException, InterruptedException {
+        opensWholeAndFinishesItsRollouts(Release.newest());
+    }
+
     @ParameterizedTest
     @Execution(ExecutionMode.SAME_THREAD)
-    @MethodSource("io.hotfleet.system.compatibility.Release#all")
+    @MethodSource("earlierReleases")
     void opensWholeAndFinishesItsRollouts(Release release) throws IOException, SQLException, InterruptedException {
         StoredBackup backup = new StoredBackup(release);
         if (Files.exists(backup.file())) {
@@ -74,6 +89,9 @@ class StoredDataTest {
         }
         if (release.format() >= 6) {
             new EmergencyFleets(client).finish();
+        }
+        if (release.format() >= 7) {
+            new DerivedFleets(client).finish();
         }
         finishRollouts(client);
         assertThat(STACK.home().resolve("log/licensing-service.log")).content().contains("\"service\":\"renamed\"");

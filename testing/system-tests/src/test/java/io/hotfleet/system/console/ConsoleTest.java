@@ -13,6 +13,7 @@ import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith({SharedStack.class, Visit.class})
+@Tag("essential")
 class ConsoleTest {
     private static Visitor visitor;
     private static Page page;

@@ -17,12 +17,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// November 2026's hotpatch crashes the first node of a two-node and a four-node cluster. The policy stops and
 /// undoes it, patch-service is killed during the undo, and the fix follows. The nodes' own timelines are the evidence.
 @BesideSharedStack
+@Tag("essential")
 class BadHotpatchTest {
     @RegisterExtension
     static final LiveStack STACK = LiveStack.shared();

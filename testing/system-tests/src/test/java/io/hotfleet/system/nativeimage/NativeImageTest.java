@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// What a native executable must be told and may not do, held against what the sources say, without a GraalVM.
 @BesideSharedStack
 @Order(0) // before the stack of its lane starts, which would be idle meanwhile
+@Tag("essential")
 class NativeImageTest {
     private static final Pattern AT_RUN_TIME = Pattern.compile("--initialize-at-run-time=([\\w.$,\\\\]+)");
     private static final Pattern MEMORY_REQUEST = Pattern.compile("requests: .*memory: (\\d+)Mi");

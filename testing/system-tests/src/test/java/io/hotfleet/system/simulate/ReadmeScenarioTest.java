@@ -13,12 +13,14 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The README's scenario prints what the README shows, through the command and through curl.
 @ExtendWith(Simulation.class)
 @BesideSharedStack
+@Tag("essential")
 class ReadmeScenarioTest {
     private static final Duration LONGEST = Duration.ofMinutes(5);
 
