@@ -15,8 +15,8 @@ import org.apache.commons.compress.compressors.deflate.DeflateParameters;
 import org.jspecify.annotations.NullMarked;
 
 /// Restricts Commons Compress in a native executable to the two compression methods that a workbook may use. The
-/// original method refers to every codec, so the compiler would need zstd-jni and XZ for Java. A JVM ignores this
-// class.
+/// original method refers to every codec, so the compiler would need zstd-jni and XZ for Java.
+/// A JVM ignores this class.
 @TargetClass(className = "org.apache.commons.compress.archivers.zip.ZipFile", onlyWith = NativeZipFile.IsPackaged.class)
 @NullMarked
 final class NativeZipFile {
