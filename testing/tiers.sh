@@ -78,7 +78,8 @@ run_on_packages() { # options of the tier, then the user's
   fi
   train_cli
   # The services' start caches pay off only in a run that starts many stacks.
-  if ! [[ " $* " =~ \ -D(test=|groups=|parts=scenarios\ ) ]] && ! has_current_caches; then
+  if [[ " $* " =~ \ -D(exhaustive|tier=long) ]] && ! [[ " $* " =~ \ -D(test=|groups=|parts=scenarios\ ) ]] &&
+    ! has_current_caches; then
     # The tests run the services without the optimising compiler, so they need no profiles for it.
     HOTFLEET_JAVA_OPTIONS=-XX:TieredStopAtLevel=1 learn
   fi
