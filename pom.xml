@@ -119,7 +119,7 @@
     -->
     <omitted.tags>long | thorough</omitted.tags>
     <groups>!(${omitted.tags})</groups>
-    <system-tests.groups>unit</system-tests.groups>
+    <system-tests.groups>unit &amp; !(${omitted.tags})</system-tests.groups>
     <system-tests.phase>integration-test</system-tests.phase>
     <!-- Where a library or a tool starts servers or processes of its own, those tests belong to the system tier. -->
     <service.tags>service | io.quarkus.test.junit.QuarkusTest</service.tags>
@@ -143,6 +143,7 @@
     <argLine/>
     <test.heap>512m</test.heap>
     <test.compiler-level>1</test.compiler-level>
+    <planner.compiler-level>1</planner.compiler-level>
     <!-- At level 4, these limits save more than the optimising compiler's best code would: packaging/launcher/java.sh -->
     <test.compiler-limits>-XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=6 -XX:LoopUnrollLimit=0 -XX:-LoopUnswitching -XX:LoopOptsCount=5 -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=40000 -XX:Tier4BackEdgeThreshold=120000</test.compiler-limits>
     <!-- A test that hangs prints a thread dump and fails. A JVM that hangs outside a test is ended by Surefire. -->
@@ -836,6 +837,7 @@
       <properties>
         <omitted.tags>long</omitted.tags>
         <console.excludes>*$*</console.excludes>
+        <planner.compiler-level>4</planner.compiler-level>
       </properties>
     </profile>
     <profile>
@@ -905,6 +907,7 @@
         <system-tests.groups>${parts}</system-tests.groups>
         <test.timeout>12h</test.timeout>
         <test.compiler-level>4</test.compiler-level>
+        <planner.compiler-level>4</planner.compiler-level>
         <surefire.timeout>0</surefire.timeout>
       </properties>
     </profile>
@@ -939,6 +942,7 @@
         <tools.skipTests>${tests.skip}</tools.skipTests>
         <system-tests.download-phase>process-test-classes</system-tests.download-phase>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <planner.compiler-level>4</planner.compiler-level>
       </properties>
     </profile>
     <!-- Error Prone on new sources and tests, NullAway on new main sources: CONTRIBUTING.md -->

@@ -11,8 +11,8 @@
   <artifactId>planner</artifactId>
 
   <properties>
-    <!-- The model tests run long enough for the optimising compiler. -->
-    <test.compiler-level>4</test.compiler-level>
+    <!-- With all their seeds, the model tests run long enough for the optimising compiler. -->
+    <test.compiler-level>${planner.compiler-level}</test.compiler-level>
   </properties>
 
   <dependencies>

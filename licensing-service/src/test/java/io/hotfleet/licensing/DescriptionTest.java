@@ -136,6 +136,7 @@ class DescriptionTest {
 
     @Test
     @Tag("requests")
+    @Tag("thorough")
     void noBodyBreaksTheService() {
         HostileBodies.requireThatAllAreRefused();
         HostileBodies.requireThatNoneFails();

@@ -9,10 +9,12 @@ import io.hotfleet.access.Verdict;
 import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.OfferedAction;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// An action names its command and its operation as text, so the compiler cannot check them.
+@Tag("thorough")
 class OfferedCommandsTest {
     @ParameterizedTest
     @EnumSource(ActionKind.class)

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// What must not change a verdict, for any fleet. `-Dinventory.seed=17` replays one.
 @Tag("seeds")
 class InventoryPropertiesTest {
+    private static final int SEEDS = Boolean.getBoolean("thorough") ? 30 : 3;
     private static final Catalogue RELEASES = VendorFiles.shipped().catalogue();
     /// What says which row it is, and whose.
     private static final List<String> IDENTITY = List.of(
@@ -50,7 +51,7 @@ class InventoryPropertiesTest {
     static LongStream seeds() {
         String one = System.getProperty("inventory.seed");
         return one == null
-                ? LongStream.range(0, Boolean.getBoolean("hotfleet.all-seeds") ? 150 : 30)
+                ? LongStream.range(0, Boolean.getBoolean("hotfleet.all-seeds") ? 150 : SEEDS)
                 : LongStream.of(Long.parseLong(one));
     }
 

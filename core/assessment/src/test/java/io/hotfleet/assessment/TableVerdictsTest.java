@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// How a table was saved never changes a verdict.
 @Tag("seeds")
 class TableVerdictsTest {
+    private static final int SEEDS = Boolean.getBoolean("thorough") ? 100 : 10;
     private static final Assessments RULES = new Assessments(VendorFiles.shipped());
     private static final Instant AT = Instant.parse("2026-11-30T00:00:00Z");
 
@@ -156,7 +157,7 @@ class TableVerdictsTest {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, Boolean.getBoolean("hotfleet.all-seeds") ? 2_000 : 100);
+        return LongStream.range(0, Boolean.getBoolean("hotfleet.all-seeds") ? 2_000 : SEEDS);
     }
 
     @ParameterizedTest(name = "seed {0}")

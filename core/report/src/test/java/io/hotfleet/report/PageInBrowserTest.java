@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Opens the page in a real browser. Without one it is skipped, unless HOTFLEET_REQUIRE_BROWSER is set.
 @Tag("service")
+@Tag("thorough")
 class PageInBrowserTest {
     private static final int TIMEOUT_SECONDS = 60;
     private static final List<String> NAMES =

@@ -19,6 +19,7 @@ import org.jose4j.jws.AlgorithmIdentifiers;
 import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.jwt.JwtClaims;
 import org.jose4j.lang.JoseException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TokenVerifierTest {
@@ -94,6 +95,7 @@ class TokenVerifierTest {
 
     /// As Keycloak makes them; its keys change while we run.
     @Test
+    @Tag("thorough")
     void tokensOfAProviderAreBelievedWhenItsKeysChange() throws Exception {
         AtomicReference<RsaJsonWebKey> current = new AtomicReference<>(rsa("first"));
         AtomicInteger asked = new AtomicInteger();

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("service")
+@Tag("thorough")
 class CredentialTest {
     private static final String PASSWORD = "of-this-test";
 

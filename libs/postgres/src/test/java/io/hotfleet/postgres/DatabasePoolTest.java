@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The pool has one connection. It leads through a relay that can drop all data without closing anything.
 @Tag("service")
+@Tag("thorough")
 class DatabasePoolTest {
     private static final String AWAIT_CHECK = """
             do $$ begin

@@ -23,12 +23,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Pages saved at different times and revised documents give the same catalogue in any order, whether they are imported
 /// together or one after the other. `-Dseed=N` repeats one case.
+@Tag("thorough")
 class ImportOrderTest {
     private static final VendorDocument SHIPPED = VendorFiles.shippedDocument();
 

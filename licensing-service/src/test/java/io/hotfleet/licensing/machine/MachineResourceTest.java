@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,6 +78,7 @@ class MachineResourceTest {
     }
 
     @Test
+    @Tag("thorough")
     void twoWhoTellTheSameMachinesCrosswiseAreBothAnswered() {
         AtomicInteger batch = new AtomicInteger();
 

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("seeds")
+@Tag("thorough")
 class VerifiedPackagesTest {
     private static final String PRODUCT = "windows-server-2025";
     private static final String KB = "KB5065474";

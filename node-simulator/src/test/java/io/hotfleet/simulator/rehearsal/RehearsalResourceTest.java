@@ -21,6 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import org.awaitility.Awaitility;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -100,6 +101,7 @@ class RehearsalResourceTest {
     }
 
     @Test
+    @Tag("thorough")
     void aRehearsalThatNeedsTheHeapRunsAlone() {
         fleets.holdRuns(gate);
         int machines = SizeLimit.ofThisHeap().machines() / 4 + 2;

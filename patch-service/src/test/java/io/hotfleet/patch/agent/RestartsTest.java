@@ -8,6 +8,7 @@ import io.hotfleet.patch.testing.RehearsalDriver;
 import io.hotfleet.patch.testing.TestFleet;
 import io.quarkus.test.junit.QuarkusTest;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// One machine through a period of real releases: how often does it restart?
 @QuarkusTest
+@Tag("thorough")
 class RestartsTest {
     private static final String AZURE_EDITION = "windows-server-2022-azure-edition";
     private static final String CLIENT = "windows-11-24h2";

@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,7 @@ class FleetStatusTest extends LiveTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3})
+    @Tag("thorough")
     void theyAreWhatThereIsWhoeverReportsComesGoesOrFallsSilent(long seed) {
         Random random = new Random(seed);
         fleet = new LiveFleetDriver(FAST);

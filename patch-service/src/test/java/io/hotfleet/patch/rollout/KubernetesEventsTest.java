@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 /// Against Fabric8's own server, which keeps what it is given.
 @EnableKubernetesMockClient(crud = true)
 @Tag("service")
+@Tag("thorough")
 class KubernetesEventsTest {
     private static final Rollout APRIL = new Rollout(
             new Rollout.Key(

@@ -24,11 +24,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// What a leader remembers of its rollouts, beside a count of all machines; `-Dseed=17` replays one.
 @QuarkusTest
+@Tag("thorough")
 class RolloutCountsTest extends LiveTest {
     private static final Duration TICK = Duration.ofSeconds(2);
     private static final int ROUNDS = 40;

@@ -14,10 +14,12 @@ import org.dmfs.rfc5545.DateTime;
 import org.dmfs.rfc5545.recur.InvalidRecurrenceRuleException;
 import org.dmfs.rfc5545.recur.RecurrenceRule;
 import org.dmfs.rfc5545.recur.RecurrenceRuleIterator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Random schedules against lib-recur's recurrence rules (RFC 5545), for more than a year each. Local times become
 /// instants by a search with the offsets of java.util.TimeZone.
+@Tag("thorough")
 class RecurrenceRulesTest {
     private static final int DAY = 1_440;
     private static final long MILLIS = 60_000;

@@ -8,8 +8,10 @@ import io.hotfleet.node.memory.Setup.Retention;
 import io.hotfleet.node.memory.Setup.Shape;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("thorough")
 class RandomMemoryTest {
     private static final int RUNS = 60;
     private static final int EVENTS = 40;

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("seeds")
+@Tag("thorough")
 class RandomNodeTest {
     private static final int RUNS = 1_000;
     private static final int CHECKED = Boolean.getBoolean("hotfleet.all-seeds") ? RUNS : RUNS / 10;

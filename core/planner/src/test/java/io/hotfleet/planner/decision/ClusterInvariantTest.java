@@ -18,10 +18,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A cluster through a year, with nodes that go offline, fail and come back; `-Dseed=17` replays one.
+@Tag("thorough")
 class ClusterInvariantTest {
     private static final int DECISIONS_MAX = 2_000;
 

@@ -13,11 +13,13 @@ import io.hotfleet.planner.steps.StepResult;
 import io.hotfleet.planner.steps.StoredFleet;
 import io.hotfleet.planner.summary.FleetSummary;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("thorough")
 class InMemoryFleetStateTest extends FleetStateContract {
     private static final Catalogue CATALOGUE = ShippedReleases.catalogue();
 

@@ -30,12 +30,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Witness hosts, storage pools, static quorum and groups in the deprecated scheduler behind `/steps`. Rehearsals use
 /// the rollout engine, and have `RelatedMachinesRehearsalTest`. `-Dseed=17` replays one random history.
+@Tag("thorough")
 class RelatedMachinesTest {
     private static final Catalogue CATALOGUE = ShippedReleases.catalogue();
     private static final int RESTART_MINUTES = 30;

@@ -43,6 +43,7 @@ import org.junit.jupiter.api.Test;
 
 /// After each event of the histories of [RolloutModelTest], every offered action is tried on a copy of the fleet.
 @Tag("seeds")
+@Tag("thorough")
 class ActionModelTest {
     private static final Remark REMARK = new Remark("operator", null);
 

@@ -7,9 +7,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The outage figures agree with a plain count. `-Dseed=17` runs one seed, and `-Dseeds=1000` more of them.
 class OutageModelTest {
+    private static final int SEEDS = Boolean.getBoolean("thorough") ? 40 : 5;
+
     static LongStream seeds() {
         Long one = Long.getLong("seed");
-        return one == null ? LongStream.range(0, Integer.getInteger("seeds", 40)) : LongStream.of(one);
+        return one == null ? LongStream.range(0, Integer.getInteger("seeds", SEEDS)) : LongStream.of(one);
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 /// finds gets a directed test.
 @Tag("seeds")
 class RolloutModelTest {
-    private static final int SEEDS = Boolean.getBoolean("thorough") ? 1_000 : 200;
+    private static final int SEEDS = Boolean.getBoolean("thorough") ? 1_000 : 30;
 
     @Test
     @Timeout(value = 2, unit = TimeUnit.HOURS) // 100,000 histories take longer than the default allows

@@ -31,10 +31,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Several simulators on one database, each with its own memory: one after the other, between each other, at once.
 @QuarkusTest
+@Tag("thorough")
 class SharedFleetTest {
     private static final Instant DAY = Instant.parse("2025-02-11T18:00:00Z");
     private static final int EXCHANGE_SECONDS = 20;

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
@@ -88,6 +89,7 @@ class UpdateAgentTest {
     }
 
     @Test
+    @Tag("thorough")
     void aHaltedCommandIsReturnedBeforeItsRestartOrHotpatch() {
         fleet("halted");
         patch.ask(DAY, "KB2-CU", "web-1", "web-2", "web-4");
@@ -302,6 +304,7 @@ class UpdateAgentTest {
     }
 
     @Test
+    @Tag("thorough")
     void aBadWayChangesWhenThingsAreHeardButNotHowTheyEnd() {
         fleet("good");
         patch.ask(DAY, "KB2", ALL);
@@ -335,6 +338,7 @@ class UpdateAgentTest {
     }
 
     @Test
+    @Tag("thorough")
     void theSameSeedLosesTheSameReports() {
         List<List<UpdateReport>> heard = new ArrayList<>();
         for (String name : List.of("once", "twice")) {

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("unit")
+@Tag("thorough")
 class AuditedTest {
     private static final Pattern UNAUDITED =
             Pattern.compile("(?s)\n    @(?:PUT|POST|PATCH|DELETE)\n(?!    @Audited).*?\n    public [^(]* (\\w+)\\(");

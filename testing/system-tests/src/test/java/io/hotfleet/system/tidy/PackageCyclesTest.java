@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Maven refuses cycles between modules, so each module is checked alone.
 @Tag("unit")
+@Tag("thorough")
 class PackageCyclesTest {
     static Stream<Path> modules() {
         return Sources.files("pom.xml").stream()

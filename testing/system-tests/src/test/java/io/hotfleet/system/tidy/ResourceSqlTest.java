@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 /// A REST resource may pass a transaction to a store, but neither contains statements nor runs them. This reads the
 /// sources, because ArchUnit does not see the text of a statement.
 @Tag("unit")
+@Tag("thorough")
 class ResourceSqlTest {
     private static final Pattern SQL = Pattern.compile(String.join(
             "|",
