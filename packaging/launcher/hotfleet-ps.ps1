@@ -9,8 +9,15 @@ trap { break }
 
 $text = ''
 foreach ($argument in $args) {
-    # A script cannot tell a,b from a variable that holds two arguments.
-    if ($argument -is [Collections.ICollection]) { throw "An argument is a list. Quote a value that has commas ('a,b'), or pass an array as @name." }
+    if ($argument -is [Collections.ICollection]) {
+        # Only the caller's text distinguishes a,b from a variable that holds two arguments.
+        $items = @(foreach ($item in $argument) { $item.PSObject.ToString() })
+        $typed = @(foreach ($item in $items) { '[''"]?' + [regex]::Escape($item) + '[''"]?' }) -join '\s*,\s*'
+        if ($items.Count -lt 2 -or @(Get-PSCallStack)[1].Position.Text -cnotmatch "\s$typed(?![^\s;|)}])") {
+            throw "An argument is a list. Quote a value that has commas ('a,b'), or pass an array as @name."
+        }
+        $argument = $items -join ','
+    }
     # Only the wrapper remembers how a number such as 2d or 007 was written.
     if ($null -ne $argument) { $text += $argument.PSObject.ToString() }
     $text += [char] 0

@@ -47,8 +47,18 @@ class PowerShellLauncherTest {
     }
 
     @Test
+    void aTypedListIsOneArgument() throws IOException {
+        assertThat(run(
+                                "echo \"${1#*:}\" | base64 -d | tr '\\0' ';'",
+                                "hotfleet sql-1,sql-2 `\n --rings=a,b 'R&D', web-* 1,2")
+                        .succeeded())
+                .isEqualTo("sql-1,sql-2;--rings=a,b;R&D,web-*;1,2;");
+    }
+
+    @Test
     void anAmbiguousListIsRefused() throws IOException {
-        assertThat(run("echo ran", "hotfleet --rings a,b").error()).contains("Quote a value that has commas");
+        assertThat(run("echo ran", "$both = 'a', 'b'; hotfleet --rings $both").error())
+                .contains("Quote a value that has commas");
     }
 
     private PowerShell.Result run(String batchFile, String line) throws IOException {
