@@ -29,14 +29,15 @@
 .PARAMETER HealthScript
     Your own health check, a .ps1 file. The agent runs a protected copy as SYSTEM before each update and before it
     releases the slot; $env:HOTFLEET_PHASE is BeforeDrain or BeforeRelease. The check fails if the script exits with a
-    code other than 0, writes an error, returns $false or times out. The first 4,096 characters of its output are read,
-    and their beginning is reported to patch-service. An empty string removes the script.
+    code other than 0, writes a PowerShell error, returns $false or times out, or if its last program exits with a code
+    other than 0 and writes to standard error. The beginning of a failed script's output is reported to patch-service.
+    A script that PowerShell cannot start is refused. An empty string removes the script.
 .PARAMETER HealthTimeoutSeconds
     The time after which the health script is ended and counts as failed. The default is 120.
 .PARAMETER PreScript
     A .ps1 file that prepares the machine for work with a restart, for example by stopping an application. It is installed
-    and judged like the health script, and its failure defers the work. It runs at most twice in six hours, and gets
-    $env:HOTFLEET_ACTION, HOTFLEET_KB and HOTFLEET_RESTART.
+    and judged like the health script, and its failure defers the work. It runs at most twice in six hours without
+    an installation, removal or restart, and gets $env:HOTFLEET_ACTION, HOTFLEET_KB and HOTFLEET_RESTART.
 .PARAMETER PreTimeoutSeconds
     The time after which the pre-script is ended and counts as failed. The default is 600.
 .PARAMETER PostScript

@@ -10,6 +10,9 @@
     For the next hour, the agent skips the health script and releases the slot without checks. Use it to undo an
     update that broke a check. It also restarts although Windows reports a running installation. The built-in checks of
     the cluster before a drain still apply. A post-script that has failed runs once more, and is then dismissed.
+.PARAMETER IgnoreFailedPreScript
+    Lets the next removal of an update within 24 hours go ahead, even if the pre-script fails or has reached its limit.
+    The pre-script and the post-script still run. Installations and plain restarts are not affected.
 .PARAMETER Repeat
     For the scheduled task. Runs every minute for an hour, or exits at once if another process is doing that.
 .EXAMPLE
@@ -17,7 +20,7 @@
     Shows what a run would do, without requesting a slot, sending reports or changing Windows.
 #>
 [CmdletBinding(SupportsShouldProcess)]
-param([switch] $IgnoreFailedCheck, [switch] $Repeat)
+param([switch] $IgnoreFailedCheck, [switch] $Repeat, [switch] $IgnoreFailedPreScript)
 
 $ErrorActionPreference = 'Stop'
 if ($Repeat) {
@@ -30,5 +33,5 @@ Import-Module (Join-Path $PSScriptRoot 'module/Hotfleet.psm1') -Force
 if ($WhatIfPreference) {
     "What if: $(Get-HotfleetPlan)."
 } elseif ($PSCmdlet.ShouldProcess($env:COMPUTERNAME, 'Run the agent')) {
-    if ($Repeat) { Invoke-HotfleetTask } else { Invoke-HotfleetRun -IgnoreFailedCheck:$IgnoreFailedCheck }
+    if ($Repeat) { Invoke-HotfleetTask } else { Invoke-HotfleetRun -IgnoreFailedCheck:$IgnoreFailedCheck -IgnoreFailedPreScript:$IgnoreFailedPreScript }
 }

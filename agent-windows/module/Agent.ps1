@@ -108,9 +108,10 @@ function Invoke-Run([pscustomobject] $Settings) {
     }
 }
 
-function Invoke-HotfleetRun([switch] $IgnoreFailedCheck) {
+function Invoke-HotfleetRun([switch] $IgnoreFailedCheck, [switch] $IgnoreFailedPreScript) {
     $settings = Get-Setting
     if ($IgnoreFailedCheck) { Set-HealthOverride }
+    if ($IgnoreFailedPreScript) { Set-RemovalForced }
     Invoke-WithDeadline { Invoke-Run $settings }
 }
 

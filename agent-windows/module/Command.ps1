@@ -60,7 +60,8 @@ function Get-Obstacle($State, $Work) {
             return $refusal
         }
         # Until the slot is taken, the command can be withdrawn. A snapshot can bring back one that has ended.
-        if ((-not $held -or $State.mustProbe) -and (Get-OpenCommand).id -ne $Work.command) { return 'the command is no longer open' }
+        $mayHaveEnded = -not $held -or $State.mustProbe -or (Test-OnlyPrepared $Work)
+        if ($mayHaveEnded -and (Get-OpenCommand).id -ne $Work.command) { return 'the command is no longer open' }
     } catch {
         "the request for the slot failed: $_"
     }
@@ -180,6 +181,7 @@ function Invoke-Installer([pscustomobject] $State, [scriptblock] $Installer) {
         throw
     }
     $State.work.inInstaller = $false
+    Set-StateValue $State.work hasChanged $true
 }
 
 function Test-Exhausted([pscustomobject] $Work) {
@@ -229,6 +231,7 @@ function Test-SlotKept([pscustomobject] $State) {
 function Complete-Work($State, $Work) {
     if ($Work.paused) { Save-OwnPause $Work }
     Add-WastedDrain $State $Work
+    Complete-PreScript $Work
     $isUnchecked = $Work.restartMs -and $Work.outcome -ne 'RESTARTED'
     # A drain alone can cost a role, and a pre-script an application.
     $isDegraded = $Work.outcome -in 'DEFERRED', 'FAILED' -and ($Work.paused -or $Work.hasScripts -or (Invoke-Check 'role' { Get-OfflineRole }).Problem)

@@ -22,7 +22,7 @@ function Invoke-Preparation([pscustomobject] $State, [pscustomobject] $Work, [bo
     if (-not (Test-ScriptWanted $Work)) { return }
     $problem = Invoke-PreScript $State $Work
     if ($problem) { return Stop-Work $Work DEFERRED $problem PREPARATION_FAILED }
-    # A peer may have failed while the script ran.
+    # A peer may have failed, or the command may have been cancelled, while the script ran.
     Resolve-Obstacle $State $Work
 }
 

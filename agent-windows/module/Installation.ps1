@@ -103,8 +103,18 @@ function Resolve-Installation([pscustomobject] $State, [pscustomobject] $Work) {
     'drain'
 }
 
+# Searches what Windows has kept from the download. The application is stopped by now, and may be the update source
+# itself. The source is contacted only if Windows no longer knows the command's updates.
+function Search-DownloadedUpdate([pscustomobject] $Work, [switch] $MayBeInstalled) {
+    $search = Invoke-Optional 'The offline search' { Search-MissingUpdate -Offline }
+    if (-not $search.IsComplete) { return Search-MissingUpdate }
+    $kbs = @($Work.kb; if ($Work.isForOthers) { $Work.others.kb })
+    $isKnown = $MayBeInstalled -or ($kbs | Where-Object { Find-Update $_ $search.Updates }) -or (Test-Package $Work.kb 'Installed', 'InstallPending')
+    if ($isKnown) { $search } else { Search-MissingUpdate }
+}
+
 function Invoke-Installation([pscustomobject] $State, [pscustomobject] $Work) {
-    $search = Search-MissingUpdate
+    $search = Search-DownloadedUpdate $Work
     $update = Find-NeededUpdate $Work.kb $search
     if (-not $update -and -not (Test-InstalledOrPending $Work.kb $search)) { return Stop-NotOffered $Work $search }
     # An update that waits for its restart is still offered.
@@ -113,7 +123,7 @@ function Invoke-Installation([pscustomobject] $State, [pscustomobject] $Work) {
         if ($next) { return $next }
         Invoke-Installer $State { Install-Update $update }
     }
-    if ($Work.isForOthers) { $search = Search-MissingUpdate }
+    if ($Work.isForOthers) { $search = Search-DownloadedUpdate $Work -MayBeInstalled }
     Install-OtherUpdate $State $search
     $Work.installSeconds = Get-SecondsSince $Work.stepMs
     if ($Work.restart -and $Work.isForOthers -and -not (Test-RestartPending)) { return 'resume' }

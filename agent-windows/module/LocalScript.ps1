@@ -1,5 +1,5 @@
 # Installs and runs the administrator's own scripts. They run as SYSTEM, so the agent uses only their copies in the state
-# folder, which ordinary users can neither read nor change. A process of its own lets the agent end a script.
+# folder, which ordinary users can neither read nor change.
 
 # By the installer's option. A script is installed if its setting holds a time limit.
 $LocalScripts = [ordered] @{
@@ -7,62 +7,15 @@ $LocalScripts = [ordered] @{
     PreScript = @{ Name = 'pre-script'; File = 'pre.ps1'; Setting = 'preScriptSeconds'; TimeoutOption = 'PreTimeoutSeconds'; Seconds = 600 }
     PostScript = @{ Name = 'post-script'; File = 'post.ps1'; Setting = 'postScriptSeconds'; TimeoutOption = 'PostTimeoutSeconds'; Seconds = 600 }
 }
-$ScriptOutputCharactersMax = 4096
 
-# Returns the first characters of standard output and of standard error, or $null after the timeout.
-# The rest is read and dropped, so that a full pipe does not block the script.
-function Read-ProcessOutput([Diagnostics.Process] $Process, [int] $TimeoutSeconds) {
-    $streams = foreach ($reader in $Process.StandardOutput, $Process.StandardError) {
-        $buffer = [char[]] (' ' * $ScriptOutputCharactersMax)
-        @{ Reader = $reader; Buffer = $buffer; Text = ''; Read = $reader.ReadAsync($buffer, 0, $buffer.Length) }
-    }
-    $watch = [Diagnostics.Stopwatch]::StartNew()
-    while ($watch.Elapsed.TotalSeconds -lt $TimeoutSeconds) {
-        $hasExited = $Process.HasExited
-        $open = @($streams | Where-Object { $_.Read })
-        if (-not $open.Count -and $Process.WaitForExit(100)) { return $streams.Text }
-        if (-not $open.Count) { continue }
-        $ready = [Threading.Tasks.Task]::WaitAny([Threading.Tasks.Task[]] @($open.Read), 1000)
-        # A program that the script left running may keep the pipes open.
-        if ($ready -lt 0 -and $hasExited) { return $streams.Text }
-        if ($ready -lt 0) { continue }
-        $stream = $open[$ready]
-        $count = $stream.Read.Result
-        $stream.Text += [string]::new($stream.Buffer, 0, [Math]::Min($count, $ScriptOutputCharactersMax - $stream.Text.Length))
-        $stream.Read = if ($count) { $stream.Reader.ReadAsync($stream.Buffer, 0, $stream.Buffer.Length) }
-    }
-}
-
-function Start-LocalScript([string] $Path, [hashtable] $Variables) {
-    $program = 'powershell.exe', 'pwsh.exe', 'pwsh' | ForEach-Object { Join-Path $PSHOME $_ } |
-        Where-Object { Test-Path -LiteralPath $_ } | Select-Object -First 1
-    $start = [Diagnostics.ProcessStartInfo]::new($program, (Format-PowerShellArgument $Path))
-    $start.UseShellExecute = $false
-    $start.CreateNoWindow = $true
-    $start.RedirectStandardOutput = $true
-    $start.RedirectStandardError = $true
-    $start.RedirectStandardInput = $true
-    $start.WorkingDirectory = $StateFolder
-    foreach ($name in $Variables.Keys) { $start.EnvironmentVariables["HOTFLEET_$name"] = $Variables[$name] }
-    $start.EnvironmentVariables['NO_COLOR'] = '1'
-    $process = [Diagnostics.Process]::Start($start)
-    $process.StandardInput.Close()
-    $process
-}
-
-# PowerShell exits with 0 after a non-terminating error and after "return $false", so both count as failures here.
-function Wait-LocalScript([object] $Process, [int] $Seconds) {
-    $output = Read-ProcessOutput $Process $Seconds
-    if ($null -eq $output) {
-        Stop-ProcessTree $Process.Id
-        return "did not finish within $Seconds seconds"
-    }
-    $text, $errors = $output | ForEach-Object { $_.Trim() }
-    $result =
-        if ($Process.ExitCode -ne 0) { "exited with code $($Process.ExitCode)" }
-        elseif ($errors) { 'wrote an error' }
-        elseif ($text -cmatch '(?m)^False\z') { 'returned False' }
-    if ($result) { "${result}: $(($errors, $text -join ' ') -replace '\s+', ' ' -replace '^ ')".TrimEnd(': '.ToCharArray()) }
+# Why an installed script cannot start; nothing if it can, or is not installed.
+function Get-StartProblem([string] $Option) {
+    $kind = $LocalScripts[$Option]
+    if (-not (Read-Document 'settings').($kind.Setting)) { return }
+    $path = Join-Path $StateFolder $kind.File
+    if (-not [IO.File]::Exists($path)) { return "the $($kind.Name) is missing; run the installer again with -$Option" }
+    try { $problem = Get-LoadProblem $path } catch { $problem = "$_" }
+    if ($problem) { Hide-Secret "the $($kind.Name) cannot be started: $problem" }
 }
 
 # Returns the script's problem; nothing if it succeeds or is not installed. $OnStart gets the ID of its process.
@@ -71,11 +24,11 @@ function Invoke-LocalScript([string] $Option, [hashtable] $Variables, [scriptblo
     $seconds = (Read-Document 'settings').($kind.Setting)
     if (-not $seconds) { return }
     $path = Join-Path $StateFolder $kind.File
-    if (-not [IO.File]::Exists($path)) { return "the $($kind.Name) is missing; run the installer again with -$Option" }
+    if (-not [IO.File]::Exists($path)) { return Get-StartProblem $Option }
     try { $process = Start-LocalScript $path $Variables } catch { return "the $($kind.Name) cannot be started: $_" }
     try {
         & $OnStart $process.Id
-        $problem = Wait-LocalScript $process $seconds
+        $problem = Wait-LocalScript $process $seconds $kind.Name
         if ($problem) { "the $($kind.Name) $problem" }
     } finally {
         $process.Dispose()
@@ -89,8 +42,9 @@ function Install-LocalScript([string] $Option, [hashtable] $Options) {
     $stored = $seconds = (Read-Document 'settings').($kind.Setting)
     $isChanged = $false
     if ($Options[$Option]) {
-        $isChanged = -not [IO.File]::Exists($path) -or [IO.File]::ReadAllText($path) -cne [IO.File]::ReadAllText($Options[$Option])
-        [IO.File]::WriteAllBytes($path, [IO.File]::ReadAllBytes($Options[$Option]))
+        $bytes = [IO.File]::ReadAllBytes($Options[$Option])
+        $isChanged = -not [IO.File]::Exists($path) -or [Convert]::ToBase64String([IO.File]::ReadAllBytes($path)) -cne [Convert]::ToBase64String($bytes)
+        [IO.File]::WriteAllBytes($path, $bytes)
         if (-not $seconds) { $seconds = $kind.Seconds }
     } elseif ($Options.ContainsKey($Option)) {
         [IO.File]::Delete($path)
@@ -101,11 +55,22 @@ function Install-LocalScript([string] $Option, [hashtable] $Options) {
     $seconds
 }
 
+# Windows PowerShell reads a file without a byte-order mark in the machine's code page. The agent does not add the mark,
+# because a signature or an App Control rule may depend on the file's bytes.
+function Get-EncodingProblem([string] $Path) {
+    $text = [Text.Encoding]::UTF8.GetString([IO.File]::ReadAllBytes($Path))
+    $isMarkedOrNotUtf8 = $text -cmatch '^\uFEFF|\uFFFD'
+    if ($isMarkedOrNotUtf8 -or $text -cnotmatch '^[\x00-\x7F]*[^\x00-\x7F]') { return }
+    "is UTF-8 without a byte-order mark, so Windows PowerShell misreads line $($Matches[0].Split("`n").Count). Save it as 'UTF-8 with BOM'."
+}
+
 function Assert-ScriptFile([string] $Option, [string] $Path) {
     $name = $LocalScripts[$Option].Name
     if ($Path -notlike '*.ps1' -or -not [IO.File]::Exists($Path)) { throw "-$Option must be an existing .ps1 file, but $Path is not." }
     $text = [IO.File]::ReadAllText($Path)
     if (-not $text.Trim()) { throw "The $name $Path is empty." }
+    $problem = Get-EncodingProblem $Path
+    if ($problem) { throw "The $name $Path $problem" }
     try { $null = [scriptblock]::Create($text) } catch { throw "The $name $Path has a syntax error: $($_.Exception.GetBaseException().Message)" }
 }
 
@@ -117,5 +82,21 @@ function Assert-ScriptOption([hashtable] $Options) {
         } elseif ($Options[$kind.TimeoutOption] -and -not [IO.File]::Exists((Join-Path $StateFolder $kind.File))) {
             throw "-$($kind.TimeoutOption) needs a script. Add -$option."
         }
+    }
+}
+
+# Tries copies, because the originals may be on a share or marked as downloads, which the execution policy treats differently.
+function Assert-ScriptStart([hashtable] $Options) {
+    foreach ($option in $LocalScripts.Keys | Where-Object { $Options[$_] }) {
+        $folder = [IO.Directory]::CreateDirectory((Join-Path $StateFolder 'trial')).FullName
+        $copy, $hostCopy = (Join-Path $folder $LocalScripts[$option].File), (Join-Path $folder 'ScriptHost.ps1')
+        try {
+            [IO.File]::WriteAllBytes($copy, [IO.File]::ReadAllBytes($Options[$option]))
+            [IO.File]::WriteAllBytes($hostCopy, [IO.File]::ReadAllBytes($ScriptHostPath))
+            $problem = Get-LoadProblem $copy $hostCopy
+        } finally {
+            Remove-Item -LiteralPath $folder -Recurse -Force -ErrorAction SilentlyContinue
+        }
+        if ($problem) { throw "The $($LocalScripts[$option].Name) $($Options[$option]) cannot be started: $problem" }
     }
 }

@@ -2,10 +2,11 @@
 #
 # The document 'post-script' is written before the pre-script starts, and removed when the post-script has succeeded. It
 # is kept apart from the state, so the post-script runs even if the command or the state is gone. The document
-# 'pre-script' lists that script's latest starts.
+# 'pre-script' lists that script's latest starts that no successful installation, removal or restart has followed.
 
 $PreScriptRunsMax = 2
 $PreScriptPeriodMs = 6 * $HourMs
+$ForcedRemovalMs = 24 * $HourMs
 $PostScriptRunsMax = 3
 $PostScriptPauseMs = 10 * $MinuteMs
 $ScriptOutcomes = @{ INSTALLED = 'SUCCEEDED'; RESTARTED = 'SUCCEEDED'; FAILED = 'FAILED'; DEFERRED = 'DEFERRED' }
@@ -24,9 +25,42 @@ function Get-PreScriptRefusal([pscustomobject] $Work) {
     if (-not (Test-ScriptWanted $Work)) { return }
     if (Read-Document 'post-script') { return 'the post-script of the last command has not succeeded' }
     $starts = @(Get-RecentPreScriptStart)
-    if ($starts.Count -lt $PreScriptRunsMax) { return }
+    if ($starts.Count -lt $PreScriptRunsMax -or (Test-RemovalForced $Work)) { return Get-StartProblem PostScript }
     $problem = (Read-Document 'pre-script').problem
-    "the pre-script has run $PreScriptRunsMax times, and does not run again before $(Format-Time ($starts[0] + $PreScriptPeriodMs))$(if ($problem) { "; $problem" })"
+    $next = Format-Time ($starts[-$PreScriptRunsMax] + $PreScriptPeriodMs)
+    Add-ForceAdvice $Work "the pre-script has run $($starts.Count) times, and does not run again before $next$(if ($problem) { "; $problem" })"
+}
+
+# It is stored, because the task's runs may be the ones that get the command.
+function Set-RemovalForced {
+    Write-Document 'forced-removal' @{ atMs = Get-NowMs; kb = $null }
+    Write-AgentLog WARN "An administrator lets one removal pass the pre-script's limit and failure, until $(Format-Time ((Get-NowMs) + $ForcedRemovalMs))"
+}
+
+function Test-RemovalForced([pscustomobject] $Work) {
+    $forced = if ($Work.action -eq 'UNINSTALL') { Read-Document 'forced-removal' }
+    $forced -and (-not $forced.kb -or $forced.kb -eq $Work.kb) -and -not (Test-Elapsed $forced.atMs $ForcedRemovalMs)
+}
+
+# Shortens the problem, so that a report has room for the advice.
+function Add-ForceAdvice([pscustomobject] $Work, [string] $Problem) {
+    if ($Work.action -ne 'UNINSTALL') { return $Problem }
+    $advice = '; to undo anyway, run Invoke-HotfleetAgent.ps1 -IgnoreFailedPreScript'
+    $Problem.Substring(0, [Math]::Min($Problem.Length, $ReasonCharactersMax - $advice.Length)) + $advice
+}
+
+# At the end of a command. A deferred removal comes back as another command, so it stays forced.
+function Complete-PreScript([pscustomobject] $Work) {
+    $hasSucceeded = $Work.hasChanged -or $Work.downSeconds -or $Work.outcome -in 'INSTALLED', 'RESTARTED'
+    if ($Work.preScriptMs -and $hasSucceeded) { Remove-Document 'pre-script' }
+    if (-not (Test-RemovalForced $Work)) { return }
+    if ($Work.outcome -ne 'DEFERRED') { return Remove-Document 'forced-removal' }
+    Write-Document 'forced-removal' @{ atMs = (Read-Document 'forced-removal').atMs; kb = $Work.kb }
+}
+
+# Whether the pre-script has run, but Windows is still unchanged.
+function Test-OnlyPrepared([pscustomobject] $Work) {
+    $Work.isPrepared -and $Work.step -in 'drain', 'install' -and -not $Work.installerRuns -and $Work.others.tried -notcontains $true
 }
 
 # Returns the script's problem. The process is recorded, because it outlives an agent that crashes. A run counts only
@@ -64,7 +98,8 @@ function Invoke-PreScript([pscustomobject] $State, [pscustomobject] $Work) {
     $problem = Invoke-WorkScript PreScript $pending
     if ($problem) {
         Write-Document 'pre-script' ($starts + @{ problem = $problem })
-        return $problem
+        if (-not (Test-RemovalForced $Work)) { return Add-ForceAdvice $Work $problem }
+        Write-AgentLog WARN "The removal is forced, although $problem"
     }
     Set-StateValue $Work isPrepared $true
     # The script has its own limit, so its time makes the command neither late nor its drain longer.

@@ -50,4 +50,5 @@ function Invoke-HotfleetSelfTest([string] $PatchUrl, [string] $LicensingUrl, [bo
     Test-ClusterHealth $settings
     Test-Network $PatchUrl $LicensingUrl $issuer
     Test-InstalledAgent $settings $InTask
+    Test-LocalScript $settings
 }

@@ -30,14 +30,12 @@ function Test-Session {
         if (Test-Elevated) { New-Pass 'This session has administrator rights.' } else { New-Failure 'This session is not elevated.' }
     }
     Invoke-SelfCheck 'Execution policy' 'Sign the scripts with a certificate that the machine trusts, or set the policy to RemoteSigned.' {
-        # Group Policy overrides the policy on the task's command line.
-        $policy = "$(Get-ExecutionPolicy -Scope MachinePolicy)"
-        if ($policy -eq 'Undefined') { $policy = (Format-PowerShellArgument '') -replace '.*-ExecutionPolicy (\w+).*', '$1' }
+        $policy = Get-EffectivePolicy
         if ($policy -eq 'Restricted') { return New-Failure 'Group Policy forbids scripts.' 'Enable the policy "Turn on Script Execution".' }
         if ($policy -eq 'AllSigned') {
             $unsigned = @($SourceFolder, $PSScriptRoot, (Join-Path $SourceFolder 'cau') | ForEach-Object { Get-ChildItem -LiteralPath $_ -File } |
                 Where-Object { $_.Name -match '\.psm?1$' -and $_.Name -ne 'onboarding.ps1' } |
-                Where-Object { "$((Get-AuthenticodeSignature -LiteralPath $_.FullName).Status)" -ne 'Valid' })
+                Where-Object { -not (Test-Signed $_.FullName) })
             if ($unsigned.Count) { return New-Failure "The policy is AllSigned, but $($unsigned[0].Name) has no valid signature." }
         }
         New-Pass "The task can run the scripts under $policy."
@@ -203,6 +201,18 @@ function Get-TaskResult {
     if ($minutes -gt $TaskSilenceMinutesMax) { return New-Failure "The task last ran $minutes minutes ago, but should run every minute." }
     if ($info.LastTaskResult -notin 0, $TaskRunning) { return New-Failure ('The last run ended with result 0x{0:X}.' -f $info.LastTaskResult) }
     New-Pass "The task runs, and its last run $(if ($info.LastTaskResult) { 'is still going' } else { 'succeeded' })."
+}
+
+function Test-LocalScript([pscustomobject] $Settings) {
+    foreach ($option in $LocalScripts.Keys | Where-Object { $Settings.($LocalScripts[$_].Setting) }) {
+        $kind = $LocalScripts[$option]
+        Invoke-SelfCheck "Your $($kind.Name)" "Correct the script, and run the installer again with -$option." {
+            $problem = Get-StartProblem $option
+            if ($problem) { return New-Failure "An update would wait, because $problem" }
+            $problem = Get-EncodingProblem (Join-Path $StateFolder $kind.File)
+            if ($problem) { New-Warning "It $problem" } else { New-Pass 'PowerShell can start it. It was not run.' }
+        }
+    }
 }
 
 function Test-InstalledAgent([pscustomobject] $Settings, [bool] $InTask) {

@@ -84,6 +84,7 @@ function Install-HotfleetAgent([hashtable] $Options) {
     $lock = Wait-Lock
     try {
         Assert-PostScriptKept $Options
+        Assert-ScriptStart $Options
         # A proxy or issuer that does not work must not replace one that does.
         $previous = @{ Proxy = Read-Document 'proxy'; Issuer = (Read-Document 'issuer').pem }
         Set-StoredRoute $proxy $source.Issuer

@@ -238,9 +238,10 @@ function Invoke-Searcher([object] $Searcher, [string] $Criteria) {
 
 # Searches the machine's own source: Windows Update or WSUS. What an incomplete search returns is valid, but an
 # update's absence from it proves nothing.
-function Search-Update([string] $Criteria, [switch] $IncludeSuperseded, [int] $Server) {
+function Search-Update([string] $Criteria, [switch] $IncludeSuperseded, [int] $Server, [switch] $Offline) {
     $searcher = (New-UpdateSession).CreateUpdateSearcher()
     if ($Server) { $searcher.ServerSelection = $Server }
+    if ($Offline) { $searcher.Online = $false }
     $searcher.IncludePotentiallySupersededUpdates = $IncludeSuperseded.IsPresent
     $result = Invoke-Operation 'search' { Invoke-Searcher $searcher $Criteria }
     if ($result.ResultCode -notin $Succeeded, $SucceededWithErrors) { throw [Net.WebException] "The search for updates failed with result $($result.ResultCode)." }
@@ -249,10 +250,10 @@ function Search-Update([string] $Criteria, [switch] $IncludeSuperseded, [int] $S
 
 # A command may name last month's update, or an optional out-of-band one. The default search omits both.
 # Windows Update offers only the newest update whatever is requested; a WSUS server may still offer an older one.
-function Search-MissingUpdate {
+function Search-MissingUpdate([switch] $Offline) {
     $criteria = 'Installation', 'OptionalInstallation' |
         ForEach-Object { "IsInstalled=0 and IsHidden=0 and Type='Software' and DeploymentAction='$_'" }
-    Search-Update ($criteria -join ' or ') -IncludeSuperseded
+    Search-Update ($criteria -join ' or ') -IncludeSuperseded -Offline:$Offline
 }
 
 function Search-InstalledUpdate {
@@ -415,19 +416,39 @@ function Stop-ProcessTree([int] $Id) {
     $null = & { $ErrorActionPreference = 'Continue'; taskkill.exe /PID $Id /T /F 2>$null }
 }
 
+function Get-TaskProgram {
+    "$env:SystemRoot\System32\WindowsPowerShell\v1.0\powershell.exe"
+}
+
+function Get-TaskPolicy {
+    if ('AllSigned' -in (Get-ExecutionPolicy), (Get-ExecutionPolicy -Scope LocalMachine)) { 'AllSigned' } else { 'RemoteSigned' }
+}
+
+# Group Policy overrides the policy on the task's command line.
+function Get-EffectivePolicy {
+    $policy = "$(Get-ExecutionPolicy -Scope MachinePolicy)"
+    if ($policy -eq 'Undefined') { Get-TaskPolicy } else { $policy }
+}
+
+function Test-Signed([string] $Path) {
+    "$((Get-AuthenticodeSignature -LiteralPath $Path -ErrorAction Stop).Status)" -eq 'Valid'
+}
+
+function Format-Literal([string] $Text) {
+    "'" + $Text.Replace("'", "''") + "'"
+}
+
 # Not -File, which App Control refuses for a trusted script with [CmdletBinding()]. -Command needs help with the exit code.
 function Format-PowerShellArgument([string] $Script, [string] $Option) {
-    $policy = if ('AllSigned' -in (Get-ExecutionPolicy), (Get-ExecutionPolicy -Scope LocalMachine)) { 'AllSigned' } else { 'RemoteSigned' }
     $exit = 'if ($?) { exit 0 }; if ($LASTEXITCODE) { exit $LASTEXITCODE }; exit 1'
-    $call = ("& '" + $Script.Replace("'", "''") + "' $Option").TrimEnd()
-    "-NoProfile -NonInteractive -ExecutionPolicy $policy -Command `"$call; $exit`""
+    $call = "& $(Format-Literal $Script) $Option".TrimEnd()
+    "-NoProfile -NonInteractive -ExecutionPolicy $(Get-TaskPolicy) -Command `"$call; $exit`""
 }
 
 # Runs may overlap: while one installs, the following ones send the heartbeats. The task has no time limit, because Task
 # Scheduler would also end an installer.
 function Register-Task([string] $Script, [switch] $OnDemand) {
-    $action = New-ScheduledTaskAction -Execute "$env:SystemRoot\System32\WindowsPowerShell\v1.0\powershell.exe" `
-        -Argument (Format-PowerShellArgument $Script $(if (-not $OnDemand) { '-Repeat' }))
+    $action = New-ScheduledTaskAction -Execute (Get-TaskProgram) -Argument (Format-PowerShellArgument $Script $(if (-not $OnDemand) { '-Repeat' }))
     $schedule = @{}
     if (-not $OnDemand) { $schedule.Trigger = (New-ScheduledTaskTrigger -Once -At (Get-Date) -RepetitionInterval (New-TimeSpan -Minutes 1)), (New-ScheduledTaskTrigger -AtStartup) }
     $settings = New-ScheduledTaskSettingsSet -MultipleInstances Parallel -StartWhenAvailable -AllowStartIfOnBatteries `

@@ -10,3 +10,4 @@ function Start-LocalScript([string] $Path, [hashtable] $Variables) {
 }
 
 function Read-ProcessOutput { '', '' }
+function Get-LoadProblem { }

@@ -45,5 +45,6 @@ function whoami.exe { "account $($global:FakeAccount ?? 'S-1-5-21-1-500')", 'BUI
 
 # "about_Execution_Policies": servers default to RemoteSigned, and Group Policy overrides every other scope.
 function Get-ExecutionPolicy($Scope) { $Scope -eq 'MachinePolicy' ? ($Fake.machinePolicy ?? 'Undefined') : ($Fake.machinePolicy ?? 'RemoteSigned') }
-function Get-AuthenticodeSignature { @{ Status = 'NotSigned' } }
+# "about_Signing": a signature is a block of comments at the end of the file. Here every one is valid.
+function Get-AuthenticodeSignature($LiteralPath) { @{ Status = [IO.File]::ReadAllText($LiteralPath) -match '(?m)^# SIG # Begin' ? 'Valid' : 'NotSigned' } }
 function Get-ScheduledTaskInfo { @{ LastRunTime = ConvertTo-FakeDate ($Fake.nowMs - $Fake.taskIdleMs); LastTaskResult = $Fake.taskResult ?? 0 } }

@@ -377,8 +377,10 @@ function Test-FakeSuperseded([string] $Kb) {
 # "OperationResultCode": with 3, succeeded with errors, the result may be incomplete; here it lacks `overlooked`.
 # "ServerSelection": 2 is Windows Update, which also has the updates of `notOnWsus`.
 # Server 2016's support articles: the cumulative update is not offered before the servicing stack update is installed.
-function Search-Fake([string] $Criteria, [bool] $WithSuperseded, [int] $Server) {
+# "IUpdateSearcher::Online": an offline search does not contact the source. With `cacheLost`, it finds nothing.
+function Search-Fake([string] $Criteria, [bool] $WithSuperseded, [int] $Server, [bool] $Online = $true) {
     Assert-FakeCriteria $Criteria
+    if (-not $Online -and $Fake.cacheLost) { return @{ ResultCode = 2; Updates = @() } }
     if ($Fake.searchError) { throw [Runtime.InteropServices.COMException]::new('Die Suche ist fehlgeschlagen.', [int] $Fake.searchError) }
     $found = if ($Criteria -match 'IsInstalled=1') {
         @($Fake.hotfixes) + @($Fake.silentlyInstalled) | Where-Object { $_ }
@@ -389,13 +391,13 @@ function Search-Fake([string] $Criteria, [bool] $WithSuperseded, [int] $Server) 
             Where-Object { $FakeOthers[$_].Type -ne 2 -or $Criteria -notmatch "Type='Software'" }
     }
     $found = $found | Where-Object { $_ -notin $Fake.overlooked -and ($Server -eq 2 -or $_ -notin $Fake.notOnWsus) }
-    @{ ResultCode = $Fake.sourceAway ? 4 : ($Fake.searchResult ?? 2); Updates = @($found | ForEach-Object { New-FakeUpdate $_ }) }
+    @{ ResultCode = $Online -and $Fake.sourceAway ? 4 : ($Fake.searchResult ?? 2); Updates = @($found | ForEach-Object { New-FakeUpdate $_ }) }
 }
 
 function New-FakeSearcher {
     New-FakeObject @{
-        IncludePotentiallySupersededUpdates = $false; ServerSelection = 0
-        Search = { Search-Fake $args[0] $this.IncludePotentiallySupersededUpdates $this.ServerSelection }
+        IncludePotentiallySupersededUpdates = $false; ServerSelection = 0; Online = $true
+        Search = { Search-Fake $args[0] $this.IncludePotentiallySupersededUpdates $this.ServerSelection $this.Online }
         GetTotalHistoryCount = { $Fake.history.Count }
         QueryHistory = { Get-FakeHistory }
     }

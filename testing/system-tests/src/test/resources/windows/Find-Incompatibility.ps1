@@ -9,7 +9,7 @@ $portable = @{
     'Get-ChildItem' = 'LiteralPath File'; 'Get-Command' = ''; 'Get-Date' = ''; 'Get-Random' = 'Minimum Maximum'
     'Import-Module' = 'Force'; 'Invoke-RestMethod' = 'Method Uri Headers ContentType Body'; 'Join-Path' = ''
     'Measure-Object' = 'Property Sum'; 'Move-Item' = 'LiteralPath Destination Force'; 'New-TimeSpan' = 'Hours Minutes Seconds'
-    'Out-String' = ''; 'Remove-Item' = 'LiteralPath Recurse Force'; 'Select-Object' = 'First Last Skip'
+    'Out-Host' = ''; 'Out-String' = ''; 'Remove-Item' = 'LiteralPath Recurse Force'; 'Select-Object' = 'First Last Skip'
     'Set-StrictMode' = 'Version'; 'Sort-Object' = 'Descending Unique'; 'Split-Path' = ''; 'Start-Sleep' = 'Seconds Milliseconds'
     'Test-Path' = 'LiteralPath'; 'Where-Object' = ''; 'Write-Warning' = ''
     'Group-Object' = ''; 'Get-UICulture' = ''; 'New-Item' = 'Path ItemType Force'; 'Set-Content' = 'LiteralPath Value'; 'Set-ExecutionPolicy' = 'Scope Force'
@@ -29,7 +29,7 @@ Math::Min NullString::Value object::ReferenceEquals scriptblock::Create SHA256::
 Environment::GetEnvironmentVariable NetworkCredential::new Process::Start ProcessStartInfo::new SqlConnectionStringBuilder::new
 Environment::Is64BitProcess Parser::ParseFile string::new Task::WaitAny uri::UnescapeDataString WebProxy::new
 Expression::Call Expression::Constant Expression::Lambda Expression::Parameter Expression::Property ::AndAlso ::Block ::Call ::Constant ::Decrement ::Equal ::OrElse
-byte[]::new Directory::GetFiles Path::Combine Path::GetExtension Path::GetFileNameWithoutExtension regex::Unescape
+byte[]::new Console::Error Directory::GetFiles Path::Combine Path::GetExtension Path::GetFileNameWithoutExtension regex::Unescape
 hashtable::new long::MaxValue Math::Ceiling Math::Round Oid::new regex::Matches StringCollection::new TcpClient::new X509Certificate2::new X509Chain::new
 '@
 $seam = 'Windows.ps1', 'Cluster.ps1', 'Sql.ps1', 'InventorySource.ps1', 'SelfTestWindows.ps1', 'onboarding.ps1',

@@ -22,7 +22,7 @@ $common = 'ErrorAction', 'ErrorVariable', 'WarningAction', 'File', 'Encoding'
 $otherMethods = -split @'
 AcceptEula CreateUpdateDownloader CreateUpdateInstaller CreateUpdateSearcher Download Download2 EvaluateExtendedDynamicProperty
 ExtendedStaticProperty GetTotalHistoryCount GetUpdateResult Install QueryHistory Search
-GetNetworkCredential GetUnresolvedProviderPathFromPSPath ShouldContinue ShouldProcess
+GetCommand GetNetworkCredential GetSteppablePipeline GetUnresolvedProviderPathFromPSPath ShouldContinue ShouldProcess
 '@
 
 $trees = Get-ChildItem $Path -Recurse -Include *.ps1, *.psm1 | ForEach-Object { [Parser]::ParseFile($_.FullName, [ref] $null, [ref] $null) }

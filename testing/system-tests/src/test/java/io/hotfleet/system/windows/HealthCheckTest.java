@@ -1,14 +1,12 @@
 package io.hotfleet.system.windows;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.hotfleet.system.stack.BesideSharedStack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,35 +102,6 @@ class HealthCheckTest {
         $Fake.failoverMs = 3600000; $Fake.sleepFactor = 30 | did not finish within 5 minutes""")
     void aFailoverThatFailsOrDoesNotFinishIsAProblem(String when, String problem) throws IOException {
         assertThat(inModule(GROUP + when, "Move-PrimaryReplica")).contains(problem);
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-        'fine'; $true                    | ^$
-        $env:HOTFLEET_PHASE; exit 3      | the health script exited with code 3: BeforeDrain
-        throw 'IIS is down'              | the health script exited with code 1: .*IIS is down.*
-        Get-Item /no/such/file           | the health script wrote an error: .*
-        $false                           | the health script returned False: False
-        'x' * 5000000; exit 1            | the health script exited with code 1: x{4096}""")
-    void theAdministratorsScript(String script, String problem) throws IOException {
-        assertThat(runScript(script, 600)).matches(problem);
-    }
-
-    @Test
-    void aScriptThatHangsIsEnded() throws IOException {
-        assertThat(runScript("[Threading.Thread]::Sleep(-1)", 1))
-                .isEqualTo("the health script did not finish within 1 seconds");
-
-        await().until(() -> ProcessHandle.current()
-                .descendants()
-                .noneMatch(process -> process.info().commandLine().orElse("").contains(folder.toString())));
-    }
-
-    private String runScript(String script, int seconds) throws IOException {
-        Files.writeString(server.installed().resolve("state/health.ps1"), script);
-        return inModule(
-                "",
-                "Write-Document settings @{ healthScriptSeconds = %d }; Get-HealthScriptProblem".formatted(seconds));
     }
 
     private String inModule(String when, String script) throws IOException {

@@ -21,6 +21,8 @@ class PrePostScriptsTest {
     private static final String NODE =
             "Set-FakeVersion 2025; Initialize-FakeAgent INSTALL KB5050009 -InCluster\n" + SCRIPTS;
     private static final String UPDATED = "pre drain install restart resume post-SUCCEEDED";
+    private static final String REMOVED = "pre drain uninstall restart resume post-SUCCEEDED";
+    private static final String ADVICE = "; to undo anyway, run Invoke-HotfleetAgent.ps1 -IgnoreFailedPreScript";
 
     @RegisterExtension
     static final PowerShell SHELL = new PowerShell();
@@ -38,6 +40,10 @@ class PrePostScriptsTest {
         $Fake.exitCodes.pre = 1; Run                                       | health pre post-DEFERRED health: DEFERRED
         $Fake.exitCodes.pre = $Fake.exitCodes.post = 1; Run 1 2            | health pre post-DEFERRED (slot): DEFERRED
         $Fake.after.pre = '$Fake.nodes.peer = "Down"'; Run                 | health pre post-DEFERRED (slot): DEFERRED
+        $Fake.after.pre = '$Fake.service.command = $null'; Run             | health pre post-DEFERRED health:
+        $Fake.after.pre = '$Fake.sourceAway = $true'; Run 1 2              | health pre drain install restart resume post-SUCCEEDED health: RESTARTED
+        $Fake.after.pre = '$Fake.cacheLost = $true'; Run 1 2               | health pre drain install restart resume post-SUCCEEDED health: RESTARTED
+        $Fake.exitCodes.pre = 1; Invoke-HotfleetRun -IgnoreFailedPreScript | health pre post-DEFERRED health: DEFERRED
         $Fake.offers.KB5050009 = 'fails'; Run 1 3                          | health pre drain install install install resume post-FAILED health: FAILED
         $Fake.offers.KB5050009 = 'fails'; Run; Start-Fake power-loss; Run  | health pre drain install resume post-DEFERRED health: DEFERRED
         $Fake.offers.KB5050009 = 'rolls-back'; Run 1 2                     | health pre drain install restart resume post-FAILED health: FAILED
@@ -91,6 +97,50 @@ class PrePostScriptsTest {
     }
 
     @Test
+    void runsThatLedToARestartDoNotDelayAnUndo() throws IOException {
+        assertThat(
+                        shown(
+                                NODE
+                                        + "$Fake.restartFirst = $true; Run 1 4; Order FIX; Run 1 2; Show; Order UNINSTALL; Run 1 2; Show"))
+                .containsExactly(
+                        "pre drain restart resume post-DEFERRED " + UPDATED
+                                + " pre drain restart resume post-SUCCEEDED: RESTARTED",
+                        REMOVED + ": RESTARTED");
+    }
+
+    @Test
+    void anOperatorForcesOneRemovalPastTheLimitAndTheFailure() throws IOException {
+        assertThat(shown(NODE + """
+                Run 1 2; $null = Show; $Fake.exitCodes.pre = 1; function Read-ProcessOutput { ('x' * 300), '' }
+                Order UNINSTALL; Run 1 2; Invoke-HotfleetRun -IgnoreFailedCheck; Show; $Fake.service.reports[-1] -replace ', and.*xx'
+                $Fake.restartFirst = $true; Invoke-HotfleetRun -IgnoreFailedPreScript; Run 1 3; Show
+                $Fake.hotfixes += 'KB5050009'; Order UNINSTALL; Run; Show"""))
+                .containsExactly(
+                        "pre post-DEFERRED pre post-DEFERRED: DEFERRED",
+                        "DEFERRED PREPARATION_FAILED the pre-script has run 2 times" + ADVICE,
+                        "pre drain restart resume post-DEFERRED " + REMOVED + ": RESTARTED",
+                        "pre post-DEFERRED: DEFERRED");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1439, pre uninstall restart (slot):", "1440, pre post-DEFERRED: DEFERRED"})
+    void aRemovalStaysForcedForADay(int minutes, String expected) throws IOException {
+        assertThat(shown("Initialize-FakeAgent UNINSTALL KB5050009\n" + SCRIPTS
+                        + "$Fake.exitCodes.pre = 1; Set-RemovalForced; Run %d; Show".formatted(minutes)))
+                .containsExactly(expected);
+    }
+
+    @Test
+    void thePreScriptDoesNotRunIfThePostScriptCannotStart() throws IOException {
+        assertThat(shown("""
+                Initialize-FakeAgent UNINSTALL KB5050009
+                Set-FakeOption @{ PreScript = '1 > ran'; PostScript = '#Requires -Version 7.99' }
+                Run; Test-Path $StateFolder/ran; Show; $Fake.service.reports -replace ':.*'"""))
+                .containsExactly(
+                        "False", ": DEFERRED", "DEFERRED PREPARATION_FAILED the post-script cannot be started");
+    }
+
+    @Test
     void overridingAFailedPostScriptAllowsNoRestartDuringAnotherInstallation() throws IOException {
         assertThat(shown(NODE + """
                 $Fake.exitCodes.post = 2; Run 1 3; Set-HealthOverride; Run; $Fake.installerBusy = $true
@@ -140,7 +190,8 @@ class PrePostScriptsTest {
                 .containsExactly(
                         "PreScript UNINSTALL KB5050009 true []",
                         "PostScript UNINSTALL KB5050009 true [DEFERRED]",
-                        "DEFERRED PREPARATION_FAILED the pre-script exited with code 4: no snapshot with token=***");
+                        "DEFERRED PREPARATION_FAILED the pre-script exited with code 4: no snapshot with token=***"
+                                + ADVICE);
     }
 
     @Test
@@ -166,6 +217,7 @@ class PrePostScriptsTest {
                 function Sync-Status { }
                 function Watch-Machine { }
                 function Run { Invoke-FakeRun @args }
+                function Order($Action) { $Fake.service.command, $Fake.service.issuedMs = @{ id = 100 * $Fake.service.seq; action = $Action; kb = 'KB5050009'; restart = $true }, $null }
                 function Show {
                     "$($Fake.calls)$(if ($Fake.service.slotUntilMs) { ' (slot)' }): $($Fake.service.outcome)".Trim()
                     $Fake.calls, $Fake.restarts = @(), 0
