@@ -86,7 +86,7 @@ class AgentDecisionTest {
         fails       | $Fake.hresult = 0x80070070     | 1 | DEFERRED | DISK_FULL          | drain install resume
         no-download | $Fake.hresult = 0x80070005     | 3 | DEFERRED | PREPARATION_FAILED | ''
         restart     | $Fake.searchError = 0x80244022 | 3 | DEFERRED | SOURCE_UNREACHABLE | ''
-        restart     | $Fake.after.drain = '$Fake.sourceAway = $true' | 3 | DEFERRED | SOURCE_UNREACHABLE | drain resume
+        restart     | $Fake.after.drain = '$Fake.sourceAway = $Fake.cacheLost = $true' | 3 | DEFERRED | SOURCE_UNREACHABLE | drain resume
         restart     | $Fake.roleStays = $true        | 1 | DEFERRED | DRAIN_FAILED       | drain resume""")
     void onlyAnErrorOfTheInstallerIsAFailure(
             String offer, String when, int runs, String outcome, String code, String calls) throws IOException {

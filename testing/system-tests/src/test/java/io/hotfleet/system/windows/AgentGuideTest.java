@@ -50,7 +50,7 @@ class AgentGuideTest {
         List<String> commands = commands(guide);
         assertThat(commands).hasSize(6);
         String check = "function Get-Service { @{ Status = 'Running' } }\n"
-                + guide.replaceFirst("(?s).*```powershell\n(.*?)```.*", "$1");
+                + guide.replaceFirst("(?s).*?```powershell\n(.*?)```.*", "$1");
 
         install(server, server.healthScript(check));
         fleet.awaitCommand("sql-1");
