@@ -37,6 +37,7 @@ import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -44,6 +45,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -157,7 +159,7 @@ final class LiveDecisions {
         UnitDecider planner = planner(rollouts);
         List<String> withdrawn = new ArrayList<>();
         // The fence of a withdrawn restart can be an objection to the command of a related machine.
-        while (withdrawn.addAll(withdraw(planner))) {
+        while (withdrawn.addAll(withdraw(planner, units.snapshots()))) {
             planner = planner(rollouts);
         }
         if (uncountedOutage) {
@@ -179,6 +181,7 @@ final class LiveDecisions {
                 }
             }
         }
+        more |= withdrawn.addAll(withdraw(planner, overtakenClaimants()));
         wakeLostRestarts();
         wakeAgain(hostsOutOfTurn());
         wakeAgain(lostCommand);
@@ -306,7 +309,32 @@ final class LiveDecisions {
     private List<UnitSnapshot> inHand() {
         List<UnitSnapshot> sorted = units.snapshots();
         sorted.sort(units.decisionOrder());
+        if (!in.topology().claims().isEmpty()) {
+            // Declared nodes need not wait for a claimant, so it has to see their commands.
+            sorted.sort(Comparator.comparing(unit -> !claimedNodes(unit).isEmpty()));
+        }
         return sorted;
+    }
+
+    private List<Dependencies.Link> claimedNodes(UnitSnapshot unit) {
+        return in.topology().dependencies().claimedNodes(unit.nodes().getFirst().machine());
+    }
+
+    /// The claimants whose restart a declared node has just overtaken, as units that are due.
+    private List<UnitSnapshot> overtakenClaimants() {
+        Set<Integer> overtaken = new TreeSet<>();
+        for (Command command : in.topology().claims().isEmpty() ? List.<Command>of() : commands) {
+            in.topology()
+                    .dependencies()
+                    .claimants(command.machine())
+                    .forEach(claimant -> overtaken.add(claimant.unit()));
+        }
+        return overtaken.stream()
+                .map(units::unit)
+                .filter(unit ->
+                        unit.state().open() != null && unit.state().open().restart())
+                .map(unit -> unit.due(minute))
+                .toList();
     }
 
     private UnitDecider planner(RolloutGates rollouts) {
@@ -369,10 +397,10 @@ final class LiveDecisions {
     }
 
     /// Returns the unit and the reason of each command that was withdrawn.
-    private List<String> withdraw(UnitDecider planner) {
+    private List<String> withdraw(UnitDecider planner, List<UnitSnapshot> among) {
         Map<Integer, String> objections = new HashMap<>();
         List<Withdrawals.Request> requests = new ArrayList<>();
-        for (UnitSnapshot unit : units.snapshots()) {
+        for (UnitSnapshot unit : among) {
             Command open = unit.state().open();
             if (open != null && unit.state().due() <= minute) {
                 new WaitReasons(planner)

@@ -38,7 +38,7 @@ class ClaimedClustersTest extends FleetStory {
     @Test
     void theNodesWaitForAClaimantsRestartUntilItIsOverdueAndOnlyOnce() {
         createCluster();
-        settle();
+        letClaimantGoFirst();
         assertThat(open()).containsExactly("added-1 " + BASELINE + " restart");
         assertThat(slot("added-1", "agent")).isEqualTo("GRANTED");
         assertThat(slot("hv-1", "cau")).isEqualTo("RELATED_MACHINE");
@@ -94,6 +94,27 @@ class ClaimedClustersTest extends FleetStory {
 
         assertThat(fleet.model().topology().claims()).isEmpty();
         assertThat(work()).containsExactly("hv-1 " + BASELINE + " restart");
+    }
+
+    @Test
+    void aClaimantThatHasUsedUpItsTurnNeverHasACommandBesideANode() {
+        createCluster();
+        letClaimantGoFirst();
+
+        settle(Duration.ofHours(3));
+        assertThat(open()).containsExactly("hv-1 " + BASELINE + " restart");
+        finish("hv-1");
+        settle();
+        assertThat(open()).containsExactly("hv-2 " + BASELINE + " restart");
+        finish("hv-2");
+        assertThat(work()).containsExactly("added-1 " + BASELINE + " restart");
+    }
+
+    private void letClaimantGoFirst() {
+        hold("hv");
+        settle();
+        fleet.lift("freeze");
+        settle();
     }
 
     private void createCluster() {
