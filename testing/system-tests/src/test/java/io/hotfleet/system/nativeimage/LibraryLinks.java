@@ -108,13 +108,24 @@ final class LibraryLinks {
                     Optional<String> used = type.isModuleInfo()
                             ? Optional.empty()
                             : absent(type).findFirst();
-                    if (used.isPresent()) {
+                    if (used.isPresent() && !belongsToConditionalSubstitution(zip, entry)) {
                         return Optional.of(entry.getName() + " " + used.get());
                     }
                 }
             }
         }
         return Optional.empty();
+    }
+
+    /// The compiler ignores a substitution whose condition fails, as it does where the substituted library is missing.
+    private static boolean belongsToConditionalSubstitution(ZipFile zip, ZipEntry entry) throws IOException {
+        ZipEntry outer = zip.getEntry(entry.getName().replaceFirst("\\$.*", ".class"));
+        if (outer == null) {
+            return false;
+        }
+        return annotation(ClassFile.of().parse(zip.getInputStream(outer).readAllBytes()), "TargetClass").stream()
+                .flatMap(target -> target.elements().stream())
+                .anyMatch(element -> element.name().equalsString("onlyWith"));
     }
 
     private Stream<String> absent(ClassModel type) {
