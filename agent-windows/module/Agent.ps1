@@ -73,6 +73,7 @@ function Invoke-Run([pscustomobject] $Settings) {
     try {
         # Read first: an agent that cannot tell how it is must not look healthy.
         $condition = Get-Condition $holder
+        Invoke-Optional 'Checking the Cluster service' { Send-ClusterAbsence }
         try { $restore = Send-Heartbeat } catch { $unheard = $_ }
         # This run may hang like the one that it has just ended.
         if ($CurrentRun.hasFailed) { Sync-Condition $condition }

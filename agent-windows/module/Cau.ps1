@@ -66,6 +66,7 @@ function Request-CauSlot([pscustomobject] $State) {
     Clear-HealthReport $State
     # What was installed before this update is not to be charged with its restart.
     Invoke-Survey $State
+    Send-CurrentGuest
     # If the response is lost, a later run releases what may have been granted.
     $before = $State.cau
     if (-not $before) { $State.cau = [pscustomobject] @{ untilMs = 0; unused = $true } }

@@ -10,7 +10,7 @@ $ReplyCharactersMax = 4MB
 
 # Without the files' signatures, because PowerShell rejects code that follows a signature block.
 function Get-RemoteScript {
-    $parts = foreach ($file in 'Windows.ps1', 'InventorySource.ps1', 'Inventory.ps1') {
+    $parts = foreach ($file in 'Windows.ps1', 'GuestSource.ps1', 'InventorySource.ps1', 'Inventory.ps1') {
         [IO.File]::ReadAllText((Join-Path $PSScriptRoot $file)) -replace '(?ms)^# SIG # Begin.*'
     }
     $preferences = '$ErrorActionPreference = "Stop"; $ProgressPreference = "SilentlyContinue"'

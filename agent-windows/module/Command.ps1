@@ -50,6 +50,7 @@ function Get-Obstacle($State, $Work) {
     try {
         $obstacle = if ($Work.restart) { Get-BuiltInProblem -MayBePaused:$Work.paused }
         if ($obstacle) { return $obstacle }
+        if ($Work.restart) { Send-CurrentGuest }
         # A request whose answer is lost may have been granted.
         $held = $Work.slot
         $Work.slot = $true

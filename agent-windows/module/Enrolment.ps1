@@ -44,7 +44,7 @@ function Connect-Machine([hashtable] $Source, [pscustomobject] $Installed) {
     Assert-SetupAnswer $answer
     $enrolment = Get-Body $answer
     # The original's command and reports are not the clone's.
-    if ($Installed -and $Installed.machine -ne $enrolment.machine) { 'state', 'paused', 'roles', 'pre-script', 'forced-removal', 'post-script', 'signals', 'offers' | ForEach-Object { Remove-Document $_ } }
+    if ($Installed -and $Installed.machine -ne $enrolment.machine) { 'state', 'paused', 'roles', 'pre-script', 'forced-removal', 'post-script', 'signals', 'offers', 'guests' | ForEach-Object { Remove-Document $_ } }
     if ($keyName -ne 'key') { 'key', 'token', 'error' | ForEach-Object { Remove-Document $_ } }
     Save-SentFact (ConvertFrom-Json $report)
     $enrolment

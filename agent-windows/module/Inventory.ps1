@@ -1,7 +1,7 @@
 # Reads one machine's inventory, and exports it. The collector sends this file and Windows.ps1 to each server, so
 # neither may depend on another part of the module.
 
-$MachineFileKinds = 'registry.json', 'deviceguard.json', 'computerinfo.json', 'secureboot.txt', 'hotfix.json', 'azcmagent.json'
+$MachineFileKinds = 'registry.json', 'deviceguard.json', 'computerinfo.json', 'secureboot.txt', 'hotfix.json', 'azcmagent.json', 'hyperv.json'
 $ClusterFileKinds = 'clusternode.json', 'clustergroup.json', 'clusterquorum.json', 'availabilitygroup.json'
 
 # Returns the JSON text of each source that has rows. Errors and warnings are added to the inventory.

@@ -52,6 +52,7 @@ function Get-InventorySource {
         'computerinfo.json' = { Get-ComputerInfoRow }
         'secureboot.txt'    = { try { Confirm-SecureBootUEFI -ErrorAction Stop } catch [PlatformNotSupportedException] { } }
         'hotfix.json'       = { Get-HotFixRow -SkipHistory:$SkipHistory }
+        'hyperv.json'       = { if (Test-HyperVHost) { Get-VmRow } }
     }
     if (Get-Command azcmagent -ErrorAction SilentlyContinue) {
         $sources['azcmagent.json'] = { Get-ArcAgentRow }

@@ -59,12 +59,40 @@ function Send-PresentState([pscustomobject] $State, [string] $Restore) {
     }
 }
 
-# The Cluster service needs a while after a restart, so only a settled node counts as having left its cluster.
+# The Cluster service needs a while after a restart, so only a settled node is newly found outside its cluster here.
 function Watch-ClusterMembership([pscustomobject] $State) {
     $isOutside = ($State.isOutside -or (Test-Settled $State)) -and (Test-OutsideCluster)
     if ($isOutside -eq [bool] $State.isOutside) { return }
     Set-StateValue $State isOutside $isOutside
     Set-StateValue $State mustProbe $true
+}
+
+# Before the first heartbeat after a start or a saved state. patch-service would take that heartbeat for the return of a
+# guest that went down with its host, and let the host of the next node restart.
+function Send-ClusterAbsence {
+    $last = Read-OptionalDocument 'state'
+    # A node that is being updated keeps its own slot until it has rejoined.
+    if (-not $last -or $last.work -or $last.cau) { return }
+    $isUnsent = $last.isOutside -and $last.mustProbe
+    if (-not $isUnsent -and -not (Test-Elapsed $last.ranMs $RunGapMsMax) -and -not (Test-RestartedSince $last.ranMs)) { return }
+    $lock = if (Test-Clustered) { Open-Lock }
+    if (-not $lock) { return }
+    try {
+        $state = Read-State
+        # First, so that a query that hangs does not delay the next run's heartbeat too.
+        Watch-RunGap $state
+        if (-not (Test-OutsideCluster)) { return }
+        Set-StateValue $state isOutside $true
+        Set-StateValue $state mustProbe $true
+        Save-State $state
+        Watch-Restart $state
+        # The probe must not overtake a report that has its number.
+        foreach ($item in @($state.outbox | Where-Object { $_.seq })) { Send-Report $state $item }
+        Send-Probe $state
+        Save-State $state
+    } finally {
+        $lock.Dispose()
+    }
 }
 
 # Call it between commands and after Send-Outbox: the statement also shows that no command is under way.

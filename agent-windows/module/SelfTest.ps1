@@ -48,6 +48,7 @@ function Invoke-HotfleetSelfTest([string] $PatchUrl, [string] $LicensingUrl, [bo
     Test-RestartSign
     Test-Observation $settings
     Test-ClusterHealth $settings
+    Test-GuestList
     Test-Network $PatchUrl $LicensingUrl $issuer
     Test-InstalledAgent $settings $InTask
     Test-LocalScript $settings

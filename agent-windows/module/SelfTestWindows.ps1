@@ -191,6 +191,13 @@ function Test-ClusterHealth([pscustomobject] $Settings) {
     }
 }
 
+function Test-GuestList {
+    Invoke-SelfCheck 'Virtual machines' 'Install the feature Hyper-V-PowerShell, and start the service vmms. Without the list, the agent defers restarts.' {
+        if (-not (Test-HyperVHost)) { return New-Skip 'This machine is not a Hyper-V host.' }
+        New-Pass "The agent can list the host's virtual machines (without replicas: $(@(Get-VmRow).Count))."
+    }
+}
+
 function Get-TaskResult {
     $task = Get-ScheduledTask -TaskName $TaskName -ErrorAction SilentlyContinue
     if (-not $task) { return New-Failure "The task '$TaskName' does not exist." 'Run Install-HotfleetAgent.ps1 again.' }

@@ -100,6 +100,7 @@ function Sync-Status([pscustomobject] $State, [string] $Restore) {
     if (-not $statusLock) { return }
     try {
         Set-Operation 'run'
+        Invoke-Optional 'Sending the virtual machines' { Sync-Guest $Restore }
         $isSettled = Test-Settled $State
         if (-not $State.work) { Invoke-Optional 'Repeating the failed checks' { Clear-SolvedCheck } }
         if ($isSettled) { Invoke-Optional 'The daily checks' { Update-DailyCheck } }

@@ -7,7 +7,7 @@
 
 function Get-FakeService {
     # W32Time has a start trigger, and CDPUserSvc_4a1f3 is the instance of a per-user service.
-    foreach ($name in @('DNS', 'Kdc', 'W32Time', 'CDPUserSvc_4a1f3') + @($Fake.services ?? @()) + @(if ($Fake.nodes.Count) { 'ClusSvc' })) {
+    foreach ($name in @('DNS', 'Kdc', 'W32Time', 'CDPUserSvc_4a1f3') + @($Fake.services ?? @()) + @(if ($Fake.nodes.Count) { 'ClusSvc' }; if ($null -ne $Fake.vms) { 'vmms' })) {
         @{ Name = $name; StartMode = 'Auto'; State = $name -in $Fake.stopped ? 'Stopped' : 'Running'; ProcessId = $name -eq 'W32Time' ? 900 : 700; PathName = "C:\Services\$name.exe" }
     }
     @{ Name = 'wuauserv'; StartMode = $Fake.updateService ?? 'Manual'; State = 'Running'; ProcessId = 800 }
@@ -27,6 +27,8 @@ function Get-FakeClass([string] $Class) {
             @{ DeviceID = 'C:'; DriveType = 3; FileSystem = 'NTFS'; FreeSpace = $Fake.freeBytes ?? 50GB }, @{ DeviceID = 'D:'; DriveType = 5; FileSystem = 'UDF' }
             @{ DeviceID = 'E:'; DriveType = 3; FileSystem = $Fake.unreadableVolume ? $null : 'ReFS' }
         }
+        root\virtualization\v2:Msvm_VirtualSystemSettingData { Get-FakeVmSetting }
+        root\virtualization\v2:Msvm_KvpExchangeComponent { Get-FakeVmExchange }
         root\MSCluster:MSCluster_DiskPartition { @{ Path = 'E:' } }
         root\StandardCimv2:MSFT_Net???Setting { @{ DynamicPortRangeStartPort = $null }, @{ DynamicPortRangeStartPort = [uint16] ($Fake.dynamicStart ?? 49152) } }
         root\StandardCimv2:MSFT_NetUDPEndpoint { @{ LocalAddress = '0.0.0.0'; LocalPort = 53 }, @{ LocalAddress = '0.0.0.0'; LocalPort = 50123 } }

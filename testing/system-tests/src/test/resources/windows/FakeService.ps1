@@ -32,12 +32,13 @@ function Invoke-Service([string] $Method, [uri] $Url, [string] $Json) {
         '*/node-tokens' { @{ expiresInSeconds = 900 } }
         '*/heartbeats' { $service.heartbeatMs = $Fake.nowMs; @{ received = 1 } }
         '*/condition' { $service.condition = $Json; @{ acceptedRoles = $service.accepted } }
+        '*/guests' { $service.guests += @($Json); return @{ Status = $service.guestStatus ?? 204; Detail = 'no list was stored' } }
         '*/reports' { Receive-FakeReport (ConvertFrom-Json $Json)[0] }
         '*/changes' {
             $service.issuedMs ??= $Fake.nowMs
             @{ items = @(if ($service.command) { [pscustomobject] ($service.command + @{ at = Format-Time $service.issuedMs }) }) }
         }
-        'PUT */slots/*' { $service.slotUntilMs = $Fake.nowMs + 4 * $HourMs; @{ holder = 'agent'; until = 'later' } }
+        'PUT */slots/*' { $service.slotUntilMs = $Fake.nowMs + 4 * $HourMs; @{ holder = (ConvertFrom-Json $Json).holder; until = 'later' } }
         'DELETE */slots/*' { $service.slotUntilMs = 0; return @{ Status = 204 } }
         default { @{} }
     }

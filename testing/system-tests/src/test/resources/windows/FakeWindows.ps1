@@ -381,7 +381,7 @@ function Test-FakeSuperseded([string] $Kb) {
 function Search-Fake([string] $Criteria, [bool] $WithSuperseded, [int] $Server, [bool] $Online = $true) {
     Assert-FakeCriteria $Criteria
     if (-not $Online -and $Fake.cacheLost) { return @{ ResultCode = 2; Updates = @() } }
-    if ($Fake.searchError) { throw [Runtime.InteropServices.COMException]::new('Die Suche ist fehlgeschlagen.', [int] $Fake.searchError) }
+    if ($Online -and $Fake.searchError) { throw [Runtime.InteropServices.COMException]::new('Die Suche ist fehlgeschlagen.', [int] $Fake.searchError) }
     $found = if ($Criteria -match 'IsInstalled=1') {
         @($Fake.hotfixes) + @($Fake.silentlyInstalled) | Where-Object { $_ }
     } else {
@@ -460,4 +460,5 @@ function New-Object($ComObject, $TypeName, $ArgumentList) {
 . "$PSScriptRoot/FakeVersions.ps1"
 . "$PSScriptRoot/FakeLoad.ps1"
 . "$PSScriptRoot/FakeSql.ps1"
+. "$PSScriptRoot/FakeHyperV.ps1"
 if ([IO.File]::Exists("$PSScriptRoot/FakeTopology.ps1")) { . "$PSScriptRoot/FakeTopology.ps1" }

@@ -16,7 +16,7 @@ $portable = @{
     'Get-Process' = 'Id'; 'Stop-Process' = 'Id Force'
     'Receive-Job' = 'Job WarningAction'; 'Remove-Job' = 'Job Force'; 'Write-Progress' = 'Activity Status Completed'
 }
-$ofWindows = '-Cluster|-ScheduledTask|-WindowsPackage|-StorageMaintenanceMode|-StorageFaultDomain|^(Get-(CimInstance|ItemProperty|HotFix|WinEvent|ComputerInfo|VirtualDisk|StorageJob|WindowsFeature|ExecutionPolicy)' +
+$ofWindows = '^Hyper-V\\|-Cluster|-ScheduledTask|-WindowsPackage|-StorageMaintenanceMode|-StorageFaultDomain|^(Get-(CimInstance|ItemProperty|HotFix|WinEvent|ComputerInfo|VirtualDisk|StorageJob|WindowsFeature|ExecutionPolicy)' +
     '|Confirm-SecureBootUEFI|Restart-Computer|Invoke-Command|New-Object|New-PSSessionOption|icacls.exe|taskkill.exe|quser.exe|msg.exe|azcmagent|Get-AuthenticodeSignature|Get-CauClusterRole|whoami.exe)$'
 $statics = -split @'
 AuthenticationHeaderValue::new Convert::FromBase64String Convert::ToBase64String DateTimeOffset::FromUnixTimeMilliseconds
@@ -33,7 +33,7 @@ byte[]::new Console::Error Directory::GetFiles Path::Combine Path::GetExtension 
 hashtable::new long::MaxValue Math::Ceiling Math::Round Oid::new regex::Matches StringCollection::new TcpClient::new X509Certificate2::new X509Chain::new
 '@
 $seam = 'Windows.ps1', 'Cluster.ps1', 'Sql.ps1', 'InventorySource.ps1', 'SelfTestWindows.ps1', 'onboarding.ps1',
-    'Facts.ps1', 'ObservationSource.ps1', 'SelfTestHotpatch.ps1', 'Deployment.ps1'
+    'Facts.ps1', 'GuestSource.ps1', 'ObservationSource.ps1', 'SelfTestHotpatch.ps1', 'Deployment.ps1'
 $newTokens = 'QuestionMark', 'QuestionQuestion', 'QuestionQuestionEquals', 'QuestionDot', 'QuestionLBracket', 'AndAnd', 'OrOr', 'Clean'
 
 function Find-Node($Tree, [type] $Type) { $Tree.FindAll({ $args[0] -is $Type }, $true) }

@@ -30,7 +30,8 @@ $own = $trees.FindAll({ $args[0] -is [FunctionDefinitionAst] }, $true).Name
 
 function Find-InCommand([CommandAst] $Call) {
     $name = $Call.GetCommandName()
-    if (-not $name -or $name -in $own -or $name -match '\.exe$|^azcmagent$') { return }
+    # The lists do not cover Hyper-V's module.
+    if (-not $name -or $name -in $own -or $name -match '\.exe$|^azcmagent$|^Hyper-V\\Get-VM$') { return }
     foreach ($platform in $commands.ContainsKey("powershell-5.1 $name") ? 'powershell-5.1' : $servers) {
         if (-not $commands.ContainsKey("$platform $name")) { return "$name on $platform" }
         foreach ($parameter in $Call.CommandElements.ParameterName) {

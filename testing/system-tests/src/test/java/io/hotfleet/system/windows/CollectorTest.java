@@ -82,6 +82,22 @@ class CollectorTest {
     }
 
     @Test
+    void aHyperVHostListsItsVirtualMachines() throws IOException {
+        server("hv-1", windows -> windows.set("vms", Json.parse("""
+                [{"name": "Controller", "guest": "dc-1", "biosGuid": "A1"},
+                 {"name": "dc-2", "state": "Off", "replicationMode": "Replica"}]""")));
+        server("dc-1", windows -> {});
+
+        collect("Collect -ComputerName hv-1, dc-1").succeeded();
+
+        assertThat(files()).filteredOn(name -> name.endsWith("hyperv.json")).containsExactly("hv-1.hyperv.json");
+        assertThat(Json.parse(Files.readString(inventory().resolve("collected/hv-1.hyperv.json"))))
+                .isEqualTo(Json.parse("""
+                        {"Name": "Controller", "ComputerName": "HV-1", "State": "Running", "IsClustered": false,
+                         "GuestName": "dc-1", "BIOSGUID": "A1"}"""));
+    }
+
+    @Test
     void oddNamesStayInsideTheFolderAndAreReported() throws IOException {
         server("liar", windows -> windows.put("name", "../../escaped"));
         server("node", windows -> windows.put("cluster", "../escaped")

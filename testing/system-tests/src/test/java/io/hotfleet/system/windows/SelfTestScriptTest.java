@@ -80,6 +80,8 @@ class SelfTestScriptTest {
         server.script("Install-Fake KB5052105").succeeded();
         server.install("").succeeded();
         server.script("$null = Get-WindowsPackage -Online").succeeded();
+        // The machine's clock has stood still during the installation.
+        server.change(windows -> windows.put("nowMs", System.currentTimeMillis()));
         Map<Path, String> before = files();
         requests.clear();
 
@@ -89,7 +91,7 @@ class SelfTestScriptTest {
         assertThat(report)
                 .contains("PASS  Installed hotpatches: KB5052105 is listed by the update history and DISM.")
                 .contains("PASS  SQL Server", "PASS  Sign-in", "PASS  Clock", "PASS  Scheduled task")
-                .endsWith("29 passed, 0 failed, 7 skipped.\nexit 0");
+                .endsWith("29 passed, 0 failed, 8 skipped.\nexit 0");
         assertThat(files()).isEqualTo(before);
         assertThat(requests).containsOnly("GET /q/health/ready", "POST /api/v1/node-tokens");
     }
@@ -141,6 +143,7 @@ class SelfTestScriptTest {
             {"blockedClass": "Microsoft.Update.UpdateColl"} | App Control: The COM class Microsoft.Update.UpdateColl
             {"packages": {"KB5052105": "Installed"}}        | Hotpatch build: KB5052105 has the revision 3107
             {"brokenClass": "Win32_LogicalDisk"}            | Observations: Invalid class
+            {"vms": [], "stopped": ["vmms"]}                | Virtual machines: Der Hyper-V-Verwaltungsdienst
             {"task": null}                                  | Scheduled task: The task 'Hotfleet agent' does not exist
             {"taskResult": 1}                               | Scheduled task: The last run ended with result 0x1
             {"taskIdleMs": 3600000}                         | Scheduled task: The task last ran 60 minutes ago

@@ -1,0 +1,86 @@
+package io.hotfleet.system.windows;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hotfleet.system.stack.BesideSharedStack;
+import io.hotfleet.system.stack.Json;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// What a Hyper-V host reports about its virtual machines, and when.
+@BesideSharedStack
+class GuestReportTest {
+    @RegisterExtension
+    static final PowerShell SHELL = new PowerShell();
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void theListOmitsReplicasAndInvalidGuestNames() throws IOException {
+        String report = onHost("""
+                $Fake.vms = @(
+                    @{ name = 'DC 1'; guest = 'dc-1.corp.example'; biosGuid = 'A1' }
+                    @{ name = 'failed over'; replicationMode = 'Replica'; guest = 'x' * 300; biosGuid = 'A2' }
+                    @{ name = 'saved'; state = 'Saved'; clustered = $true; replicationMode = 'Primary'; guest = 'sql'; biosGuid = 'A3' }
+                    @{ name = 'replica'; state = 'Off'; replicationMode = 'Replica' }
+                    @{ name = 'replica - Test'; replicationMode = 'TestReplica' }
+                )
+                Sync-Guest; $Fake.service.guests""");
+
+        assertThat(Json.parse(report)).isEqualTo(Json.parse("""
+                {"vms": [
+                  {"name": "DC 1", "running": true, "clustered": false, "computerName": "dc-1.corp.example", "hardwareId": "A1"},
+                  {"name": "failed over", "running": true, "clustered": false, "hardwareId": "A2"},
+                  {"name": "saved", "running": false, "clustered": true, "hardwareId": "A3"}]}"""));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Look 0 59 1                                                   | [a] [a]
+        Look 0; Sync-Guest restored                                   | [a] [a]
+        Look 0; $Fake.vmsLoadMs = 300000; Start-Fake; Look 1 1 5 1    | [a] [] [a]
+        Look 0; $Fake.vms = $null; Look 60 60                         | [a] []
+        $Fake.stopped = 'vmms'; Look 0; $Fake.stopped = @(); Look 10  | [a]
+        $Fake.vms = $null; Look 0; Invoke-FakeRun                     | install restart
+        $Fake.after.install = '$Fake.vms += @{ name = "b" }'; Invoke-FakeRun | [a] [a] [a] [a b] install restart
+        Request-CauSlot (Read-State)                                  | [a]
+        $Fake.service.guestStatus = 404; Invoke-FakeRun               | [a] [a] [a] [a] install restart
+        $Fake.service.guestStatus = 500; Invoke-FakeRun               | [a] DEFERRED
+        Look 0; $Fake.stopped = 'vmms'; Invoke-FakeRun                | [a] install restart
+        Look 0; $Fake.stopped = 'vmms'; Invoke-FakeRun 1440           | [a] DEFERRED
+        $Fake.stopped = 'vmms'; Invoke-HotfleetRun -IgnoreFailedCheck | install restart""")
+    void theListIsSentRegularlyAndBeforeEachStepToARestart(String steps, String expected) throws IOException {
+        assertThat(onHost(steps + """
+
+                $lists = foreach ($json in $Fake.service.guests) { "[$((ConvertFrom-Json $json).vms.name)]" }
+                "$lists $($Fake.calls)$($Fake.service.outcome)".Trim()""").strip()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Start-Fake", "$Fake.nowMs += 600000"})
+    void aReturningNodeReportsItsStoppedClusterServiceBeforeItsHeartbeat(String outage) throws IOException {
+        assertThat(onHost("""
+                Initialize-FakeAgent -InCluster; $Fake.nodes[$Fake.name] = 'Down'; %s
+                function Send-Heartbeat { $Fake.beforeHeartbeat ??= "$($Fake.service.reports)" }
+                Invoke-FakeRun 0; $Fake.beforeHeartbeat
+                $Fake.nodes[$Fake.name] = 'Up'; Invoke-FakeRun; (Read-State).isOutside""".formatted(outage)).lines())
+                .containsExactly("PROGRESS reporting; outside its cluster", "False");
+    }
+
+    /// `Look` lets each of its numbers of minutes pass, and does a run's regular look after each.
+    private String onHost(String script) throws IOException {
+        return Server.create(SHELL, folder, "hv-1").inModule("""
+                . $FakeFolder/FakeService.ps1
+                function Sync-Status { }
+                function Watch-Machine { }
+                function Look { foreach ($minutes in $args) { $Fake.nowMs += $minutes * $MinuteMs; Invoke-Optional 'Looking' { Sync-Guest } } }
+                Set-FakeVersion 2025; Initialize-FakeAgent INSTALL KB5050009; $Fake.vms = @(@{ name = 'a' })
+                """ + script);
+    }
+}
