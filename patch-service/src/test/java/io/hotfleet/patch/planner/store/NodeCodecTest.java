@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.patch.rollout.LiveTest;
 import io.hotfleet.patch.testing.Api;
 import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.machine.HostOutage;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Mark.Event;
 import io.hotfleet.planner.machine.Mark.Kind;
@@ -42,6 +43,8 @@ class NodeCodecTest extends LiveTest {
         REPORT_ONLY 7 false -
         OVERDUE 8 false KB2
         OUTSIDE_CLUSTER 8 false KB2
+        WITH_HOST 23 true RETURNING 1736881200000 false
+        CLAIM_TURN 90 false KB2
         RETURNED_WITHOUT 8 false KB2
         OUTAGE 8 false KB2
         EXCUSED_RESTART 8 false KB2
@@ -93,6 +96,8 @@ class NodeCodecTest extends LiveTest {
                     new Mark.ReportOnly(7),
                     new Event(Kind.OVERDUE, "KB2", 8, false),
                     new Event(Kind.OUTSIDE_CLUSTER, "KB2", 8, false),
+                    new HostOutage(HostOutage.Phase.RETURNING, 23, 1_736_881_200_000L, true, false),
+                    new Mark.ClaimTurn("KB2", 90),
                     new Event(Kind.RETURNED_WITHOUT, "KB2", 8, false),
                     new Event(Kind.OUTAGE, "KB2", 8, false),
                     new Event(Kind.EXCUSED_RESTART, "KB2", 8, false),

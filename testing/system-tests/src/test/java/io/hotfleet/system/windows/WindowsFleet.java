@@ -90,6 +90,16 @@ final class WindowsFleet implements AfterEachCallback {
         assertThat(result.exitCode()).as("%s", result.err()).isZero();
     }
 
+    /// Registers stand-alone servers that lack the baseline, in a paused fleet that expects heartbeats.
+    void enterServers(String... machines) throws IOException {
+        create(BASELINE, "{}, \"heartbeatSeconds\": 3600", machines);
+        patch("POST", "/pause", "{}");
+        patch(
+                "PUT",
+                "/machines",
+                each("{\"machine\": \"%s\", \"product\": \"windows-server-2025\", \"kb\": \"" + kb + "\"}"));
+    }
+
     private void create(String due, String policy, String... machines) throws IOException {
         Apis apis = APIS.computeIfAbsent(stack, Apis::of);
         licensing = apis.licensing();
