@@ -182,7 +182,7 @@ public enum WaitText implements MessageCode {
     CONFIRMED_NOT_OFFERED(
             "the confirmed update is no longer offered to the machine",
             "das bestätigte Update wird dem Computer nicht mehr angeboten"),
-    NO_LONGER_REQUESTED("the restart is no longer requested", "der Neustart ist nicht mehr angefordert"),
+    NO_LONGER_REQUESTED("the request was cancelled", "die Anforderung wurde zurückgezogen"),
     NOT_CONFIRMED(
             "{0} is due now, and was not confirmed; make a new request",
             "{0} ist jetzt fällig, wurde aber nicht bestätigt; erstellen Sie eine neue Anforderung"),

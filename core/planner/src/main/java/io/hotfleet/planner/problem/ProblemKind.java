@@ -103,6 +103,8 @@ public enum ProblemKind {
             case IMPORT_FAILED -> Duration.ofHours(1);
             // An apply writes the two services one after the other.
             case HOST_HELD, CLUSTER_CLAIMED, PRODUCT_CLAIMED -> Duration.ofMinutes(10);
+            // A node reports this after each start, until its Cluster service runs.
+            case OUTSIDE_CLUSTER -> Duration.ofMinutes(5);
             // A role may still be starting.
             case ROLE_OFFLINE -> Duration.ofMinutes(10);
             // The agent repeats a failed check after an hour.

@@ -177,11 +177,16 @@ record SlotRules(
         return minute < planner().freeUntil(unit, minute) && (open.restart() || RestartSlot.staysUp(holder, open));
     }
 
-    /// The agent renews its slot before each step, so a plain restart can be cancelled while users are being warned.
+    /// The agent renews its slot before each step, so requested work can be cancelled during its pre-script, or while
+    /// users are being warned.
     private static Optional<Obstacle> calledOff(UnitSnapshot unit) {
         Command open = unit.state().open();
         OpenRequest request = unit.node(open.machine()).marks().request(RequestAction.RESTART);
-        return open.reason() == Reason.Due.REQUESTED && !(request instanceof OpenRequest.Granted)
+        boolean isRestartUnwanted = open.reason() == Reason.Due.REQUESTED && !(request instanceof OpenRequest.Granted);
+        boolean isCancelled = Stream.of(RequestAction.UPDATE, RequestAction.UNDO)
+                .map(unit.node(open.machine()).marks()::request)
+                .anyMatch(other -> other instanceof OpenRequest.Cancelled && other.isCommanded(open, open.machine()));
+        return isRestartUnwanted || isCancelled
                 ? Optional.of(new Obstacle(WaitCode.NOT_OFFERED, WaitText.NO_LONGER_REQUESTED.of()))
                 : Optional.empty();
     }

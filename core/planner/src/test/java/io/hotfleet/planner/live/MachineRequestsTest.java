@@ -47,6 +47,25 @@ class MachineRequestsTest extends FleetStory {
     }
 
     @Test
+    void aCancelledUpdateStopsAtTheRenewalOfItsSlot() {
+        create();
+        servers("web", 1);
+        settle();
+        submit("r", UPDATE, "web-1");
+        settle();
+        assertThat(slot("web-1", "agent")).isEqualTo("GRANTED");
+
+        requests().cancel("r", "operator");
+        settle();
+
+        assertThat(slot("web-1", "agent")).isEqualTo("NOT_OFFERED");
+        fleet.releaseSlot(number("web-1"));
+        answer("web-1", Outcome.DEFERRED, "the slot was denied");
+        assertThat(work()).isEmpty();
+        assertThat(states("r")).containsExactly("CANCELLED");
+    }
+
+    @Test
     void aRestartThatItsAgentHasJustDeferredGivesNobodyASlot() {
         create();
         servers("web", 1);
