@@ -22,6 +22,7 @@ import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.setup.FleetText;
 import io.hotfleet.rehearsal.setup.FleetSetup;
+import io.hotfleet.rehearsal.setup.GroupOrder;
 import io.hotfleet.report.section.WarningDigest;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.terminal.Messages;
@@ -76,6 +77,14 @@ final class SetupOptions {
             description =
                     "a ring for each patch group, in this order (default: test groups first, then by their windows and numbers)")
     private List<String> rings = List.of();
+
+    @Option(
+            names = "--group-order",
+            paramLabel = "GROUP",
+            split = ",",
+            description =
+                    "the order of the patch groups; in the suggested order, those that would delay each other share a ring")
+    private List<String> groupOrder = List.of();
 
     @Option(
             names = "--window",
@@ -235,7 +244,16 @@ final class SetupOptions {
                 .map(file -> file.with(more))
                 .toList();
         try {
-            return new FleetSetup(fleet, zone, test, rings, window, testWindow, approval, answer(hotpatching), pace)
+            return new FleetSetup(
+                            fleet,
+                            zone,
+                            test,
+                            GroupOrder.of(rings, groupOrder),
+                            window,
+                            testWindow,
+                            approval,
+                            answer(hotpatching),
+                            pace)
                     .propose(
                             sources,
                             new FleetSetup.Context(vendor, Instant.now(), name -> Optional.empty()),
@@ -243,7 +261,8 @@ final class SetupOptions {
         } catch (InvalidInput e) {
             InvalidInput.Violation first = e.violations().getFirst();
             throw Failure.badInput(
-                    first.where().replace("/", "--").replace("testWindow", "test-window") + " " + first.detail());
+                    first.where().replace("/", "--").replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT) + " "
+                            + first.detail());
         } catch (FleetInvalid e) {
             throw Failure.badInput(String.valueOf(e.getMessage()));
         }

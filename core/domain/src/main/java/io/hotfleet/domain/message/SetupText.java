@@ -55,6 +55,12 @@ public enum SetupText implements MessageCode {
     OWN_RINGS_COST(
             "With a ring for each group (--rings {0}), each would wait for those before it, also after a delay. Servers that would miss their first window for that: {1} next month, and possibly more in other months or if updates are slow. Servers that could lose an update: {2} instead of {3}.",
             "Mit einem Ring für jede Gruppe (--rings {0}) würde jede auf die vorherigen warten, auch nach einer Verzögerung. Server, die dadurch ihr erstes Wartungsfenster verpassen würden: {1} im nächsten Monat, in anderen Monaten oder bei langsamen Updates möglicherweise mehr. Server, die ein Update verlieren könnten: {2} statt {3}."),
+    OWN_RINGS_DELAY(
+            "A ring for each group costs servers their first window. To keep the windows, use --group-order {0} in place of --rings; groups may then share a ring.",
+            "Ein Ring für jede Gruppe kostet Server ihr erstes Wartungsfenster. Um die Wartungsfenster einzuhalten, verwenden Sie --group-order {0} statt --rings; Gruppen können sich dann einen Ring teilen."),
+    CONTROLLERS_ARE_PILOTS(
+            "Your first patch groups or test servers include every domain controller, so a bad update reaches them untested. Move at least one to a later group: {0}",
+            "Ihre ersten Patchgruppen oder Testserver enthalten alle Domänencontroller, sodass ein fehlerhaftes Update sie ungetestet erreicht. Verschieben Sie mindestens einen in eine spätere Gruppe: {0}"),
     WINDOW_IN_OTHER_RING(
             "Servers with the window {0} join the ring {1}, because in their own ring they would miss it or delay others: {2}",
             "Server mit dem Wartungsfenster {0} kommen in den Ring {1}, weil sie es in ihrem eigenen Ring verpassen oder andere verzögern würden: {2}"),

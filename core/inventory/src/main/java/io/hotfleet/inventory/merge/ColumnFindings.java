@@ -37,6 +37,7 @@ public final class ColumnFindings {
     final Map<String, String> clusters = new HashMap<>();
 
     private @Nullable Location unreadSchedule;
+    private boolean onlyWithoutWindow;
 
     public void seen(String heading) {
         headings.add(Headings.key(heading));
@@ -60,8 +61,18 @@ public final class ColumnFindings {
         unreadSchedule = schedule;
     }
 
-    /// Why a strict reading fails.
+    /// A list of objects cannot state windows, so its unread hours are only a question if other files state them.
+    public void refuseOnlyWithoutWindow() {
+        onlyWithoutWindow = true;
+    }
+
+    /// Why a strict reading fails, whatever the other files say.
     public Optional<FleetInvalid> refusal() {
+        return onlyWithoutWindow ? Optional.empty() : refusalWithoutWindow();
+    }
+
+    /// Why it fails if a machine of this file has no window.
+    Optional<FleetInvalid> refusalWithoutWindow() {
         return Optional.ofNullable(unreadSchedule).map(place -> place.invalid(WindowText.PART_UNREAD.of()));
     }
 

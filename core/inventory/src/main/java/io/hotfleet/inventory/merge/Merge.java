@@ -176,6 +176,9 @@ public final class Merge {
                                     List.of()))
                             .toList());
         }
+        if (strict) {
+            windows.requireBesideUnreadHours(described, lookup, policy.appliedTo(live, DeclaredPolicy.NONE));
+        }
         return rings.checked(new Fleet(
                 name(files),
                 described,

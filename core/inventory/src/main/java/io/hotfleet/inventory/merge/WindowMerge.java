@@ -8,7 +8,10 @@ import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.ScheduleRules;
 import io.hotfleet.domain.fleet.ScheduleText;
 import io.hotfleet.domain.fleet.Window;
+import io.hotfleet.domain.ring.RingUnit;
 import io.hotfleet.inventory.FleetInvalid;
+import io.hotfleet.inventory.FleetRings;
+import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.document.Location;
 import io.hotfleet.inventory.document.Value;
 import java.util.ArrayList;
@@ -16,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -82,6 +86,28 @@ final class WindowMerge {
             inUtc.add(machine);
         }
         return result.orElse(null);
+    }
+
+    /// @param complete the policy with the members of its rings
+    /// @throws FleetInvalid if a file has hours that were not read, and one of its machines could restart at any time
+    void requireBesideUnreadHours(List<Machine> machines, MachineLookup lookup, Policy complete) {
+        for (InventoryFile file : files) {
+            Optional<FleetInvalid> refusal = file.columns.refusalWithoutWindow();
+            if (refusal.isEmpty()) {
+                continue;
+            }
+            Set<String> listed = new HashSet<>();
+            file.machineNames().map(lookup::find).forEach(listed::addAll);
+            FleetRings rings =
+                    new FleetRings(machines, complete, FleetRings.DEFAULT_SEED, machine -> RingUnit.Takes.UNKNOWN);
+            for (int i = 0; i < machines.size(); i++) {
+                boolean hasWindow = machines.get(i).window() != null
+                        || complete.allRingWindows().containsKey(Objects.toString(rings.of(i), complete.ringName(0)));
+                if (!hasWindow && listed.contains(machines.get(i).name())) {
+                    throw refusal.get();
+                }
+            }
+        }
     }
 
     /// Call it last.

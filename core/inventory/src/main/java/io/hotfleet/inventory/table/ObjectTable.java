@@ -56,5 +56,6 @@ public final class ObjectTable {
             review.checkWindowsOfExport();
         }
         review.finish();
+        inventory.columns().refuseOnlyWithoutWindow();
     }
 }

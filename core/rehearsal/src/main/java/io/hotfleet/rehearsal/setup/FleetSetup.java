@@ -43,7 +43,6 @@ import io.hotfleet.inventory.setup.FleetText;
 import io.hotfleet.inventory.table.ColumnChoices;
 import io.hotfleet.rehearsal.FleetPaces;
 import io.hotfleet.windows.HostName;
-import io.hotfleet.windows.MachineRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
@@ -67,7 +66,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param zone null to see only what the tables contain
 /// @param test names or patterns of test servers, in place of patch groups
-/// @param rings the order of the patch groups; empty for the suggested one
 /// @param window of the machines for which the tables have none
 /// @param testWindow the same for those of the first ring
 /// @param hotpatching whether it is enabled in Azure; null to leave that unknown
@@ -76,7 +74,7 @@ public record FleetSetup(
         String fleet,
         @Nullable String zone,
         List<String> test,
-        List<String> rings,
+        GroupOrder order,
         @Nullable String window,
         @Nullable String testWindow,
         boolean approval,
@@ -101,7 +99,7 @@ public record FleetSetup(
             @Nullable String window,
             @Nullable String testWindow,
             boolean approval) {
-        this(fleet, zone, test, rings, window, testWindow, approval, null, null);
+        this(fleet, zone, test, GroupOrder.of(rings, List.of()), window, testWindow, approval, null, null);
     }
 
     /// What the set-up needs besides the files.
@@ -152,7 +150,7 @@ public record FleetSetup(
             columns = reading.survey(
                     column -> live.map(policy -> TableReading.namesRingOf(policy, column))
                             .orElse(test.isEmpty()),
-                    rings);
+                    order.groups());
             tables = reading.withoutDoubts(isNew ? TableReading.withRingsFor(reading.groups(columns), zone) : null);
             problem = reading.problem();
         } catch (FleetInvalid e) {
@@ -197,6 +195,10 @@ public record FleetSetup(
         if (written != null && tables != null && scheduled != null) {
             notes.addAll(written.notes());
             costOfOwnRings(written, scheduled, tables, reading, context).ifPresent(notes::add);
+            if (order.ownRings() && written.delayed() > 0) {
+                notes.add(SetupText.OWN_RINGS_DELAY.of(
+                        ShellCommand.local().word(String.join(",", scheduled.suggestedOrder()))));
+            }
         }
         Fleet result = written == null ? tables : written.fleet();
         return new SetupProposal(
@@ -329,6 +331,15 @@ public record FleetSetup(
                             policy.rings().get(policy.lastPilotRing()).soakMinutes())));
         }
         FleetRings ringOf = new FleetRings(result, FleetRings.DEFAULT_SEED, machine -> RingUnit.Takes.UNKNOWN);
+        List<Integer> controllers = IntStream.range(0, result.machines().size())
+                .filter(i -> ScheduledRings.isController(result.machines().get(i)))
+                .boxed()
+                .toList();
+        if (!controllers.isEmpty() && controllers.stream().allMatch(i -> ringOf.stated(i) <= policy.lastPilotRing())) {
+            notes.add(SetupText.CONTROLLERS_ARE_PILOTS.of(ChangeWords.names(controllers.stream()
+                    .map(i -> result.machines().get(i).name())
+                    .toList())));
+        }
         List<MaintenanceWindow> answered = Stream.of(window, testWindow)
                 .filter(Objects::nonNull)
                 .map(text -> Window.parse(text).resolve(policy))
@@ -456,7 +467,7 @@ public record FleetSetup(
 
     private static List<String> controllers(Fleet tables) {
         List<String> found = tables.machines().stream()
-                .filter(machine -> machine.facts().roles().contains(MachineRole.DOMAIN_CONTROLLER))
+                .filter(ScheduledRings::isController)
                 .map(Machine::name)
                 .toList();
         return found.size() < MachineGroup.MACHINES_MIN ? List.of() : found;

@@ -83,13 +83,14 @@ final class PatchGroups {
     }
 
     /// The groups in the user's order; empty if there is none.
-    static List<String> ordered(List<String> groups, List<String> order) {
-        List<List<String>> chosen =
-                order.stream().map(name -> RingCells.rings(groups, name)).toList();
+    static List<String> ordered(List<String> groups, GroupOrder order) {
+        List<List<String>> chosen = order.groups().stream()
+                .map(name -> RingCells.rings(groups, name))
+                .toList();
         if (!chosen.isEmpty()
                 && (chosen.size() != groups.size()
                         || !groups.stream().map(List::of).allMatch(chosen::contains))) {
-            throw new InvalidInput("/rings", "must name each patch group once; the tables have " + groups);
+            throw new InvalidInput(order.pointer(), "must name each patch group once; the tables have " + groups);
         }
         return chosen.stream().map(List::getFirst).toList();
     }

@@ -17,10 +17,13 @@ import io.hotfleet.inventory.table.WindowCells;
 import io.hotfleet.rehearsal.setup.RingLayout.Group;
 import io.hotfleet.rehearsal.setup.RingLayout.Slot;
 import io.hotfleet.rehearsal.setup.RingLayout.Stage;
+import io.hotfleet.windows.MachineRole;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,17 +109,31 @@ final class ScheduledRings {
 
     /// The patch groups in the order of their rings.
     List<String> order() {
-        List<String> chosen = PatchGroups.ordered(List.copyOf(members.keySet()), answers.rings());
-        return members.isEmpty() || !chosen.isEmpty()
-                ? chosen
-                : orderOf(derived().getFirst());
+        List<String> chosen = PatchGroups.ordered(List.copyOf(members.keySet()), answers.order());
+        return members.isEmpty() || !chosen.isEmpty() ? chosen : suggestedOrder();
+    }
+
+    List<String> suggestedOrder() {
+        return orderOf(derived().getFirst());
     }
 
     /// Whether the user has chosen other rings than the windows give.
     boolean isReordered() {
-        return !answers.rings().isEmpty()
-                && (sharesRings(derived().getFirst())
-                        || !order().equals(orderOf(derived().getFirst())));
+        if (answers.order().groups().isEmpty()) {
+            return false;
+        }
+        List<Stage> suggested = derived().getFirst();
+        if (answers.order().ownRings()) {
+            return sharesRings(suggested) || !order().equals(orderOf(suggested));
+        }
+        // Version 0.5.0 listed the groups of a shared ring by their size.
+        List<String> bySize = suggested.stream()
+                .flatMap(stage -> stage.slots().stream())
+                .filter(Slot::main)
+                .map(Slot::group)
+                .filter(members::containsKey)
+                .toList();
+        return !order().equals(orderOf(suggested)) && !order().equals(bySize);
     }
 
     private boolean sharesRings(List<Stage> stages) {
@@ -125,7 +142,7 @@ final class ScheduledRings {
 
     /// The same as [#order()] for the draft that was chosen, which need not be the first.
     List<String> order(Draft draft) {
-        if (members.isEmpty() || !answers.rings().isEmpty()) {
+        if (members.isEmpty() || !answers.order().groups().isEmpty()) {
             return order();
         }
         List<String> rings =
@@ -144,7 +161,7 @@ final class ScheduledRings {
                 .map(Policy.Ring::name)
                 .filter(members::containsKey)
                 .toList();
-        return rings.equals(expected) || !answers.rings().isEmpty() ? List.of() : expected;
+        return rings.equals(expected) || !answers.order().groups().isEmpty() ? List.of() : expected;
     }
 
     /// The policies with a ring for each group.
@@ -163,7 +180,7 @@ final class ScheduledRings {
         return isReordered()
                 ? inOrder(order())
                 : derived().stream()
-                        .filter(stages -> answers.rings().isEmpty() || !sharesRings(stages))
+                        .filter(stages -> !answers.order().ownRings() || !sharesRings(stages))
                         .map(this::ofPatchGroups)
                         .distinct()
                         .toList();
@@ -206,13 +223,14 @@ final class ScheduledRings {
                         ? order.stream().takeWhile(PatchGroups::isPilot)
                         : order.stream().filter(PatchGroups::isPilot))
                 .toList();
-        String earliest = order.stream()
-                .min(Comparator.comparingLong(name -> fixed
-                        ? 0
-                        : CommonWindow.opening(Objects.requireNonNull(slots.get(name))
-                                .getFirst()
-                                .window())))
-                .orElseThrow();
+        String earliest = (fixed ? order : possiblePilots(order))
+                .stream()
+                        .min(Comparator.comparingLong(name -> fixed
+                                ? 0
+                                : CommonWindow.opening(Objects.requireNonNull(slots.get(name))
+                                        .getFirst()
+                                        .window())))
+                        .orElseThrow();
         List<String> pilots = new ArrayList<>(named.isEmpty() ? List.of(earliest) : named);
         if (pilots.size() == order.size() && ungrouped.isEmpty()) {
             pilots.removeLast();
@@ -242,6 +260,56 @@ final class ScheduledRings {
                                         .toList())),
                 () -> groups.add(new Group(false, added)));
         return groups;
+    }
+
+    /// A group that has every domain controller goes first only if its number says so, or no other group can.
+    private List<String> possiblePilots(List<String> groups) {
+        List<String> spare = groups.stream()
+                .filter(group -> !hasAllControllers(Objects.requireNonNull(members.get(group))))
+                .toList();
+        List<String> ordinary = spare.stream().filter(PatchGroups::takesOthers).toList();
+        return spare.equals(groups) || ordinary.isEmpty() || PatchGroups.areNumbered(groups) ? groups : ordinary;
+    }
+
+    private boolean hasAllControllers(List<Machine> servers) {
+        long count = servers.stream().filter(ScheduledRings::isController).count();
+        return count > 0
+                && count
+                        == machines.stream()
+                                .filter(ScheduledRings::isController)
+                                .count();
+    }
+
+    static boolean isController(Machine machine) {
+        return machine.facts().roles().contains(MachineRole.DOMAIN_CONTROLLER);
+    }
+
+    /// The servers with the earliest window. If every domain controller is among them, only the first of several
+    /// stays, because a bad update must not reach them all untested.
+    private Set<String> pilotsByWindow(List<Slot> slots) {
+        Set<String> names = new HashSet<>(
+                Collections.min(slots, Comparator.comparingLong(slot -> CommonWindow.opening(slot.window())))
+                        .machines());
+        List<Machine> earliest = machines.stream()
+                .filter(machine -> names.contains(machine.name()))
+                .toList();
+        if (slots.size() > 1 && hasAllControllers(earliest)) {
+            List<Machine> all =
+                    earliest.stream().filter(ScheduledRings::isController).toList();
+            Set<String> waiting = all.stream()
+                    .skip(all.size() > 1 ? 1 : 0)
+                    .map(ScheduledRings::unit)
+                    .collect(Collectors.toSet());
+            earliest.stream()
+                    .filter(machine -> waiting.contains(unit(machine)))
+                    .map(Machine::name)
+                    .forEach(names::remove);
+        }
+        return names;
+    }
+
+    private static String unit(Machine machine) {
+        return Objects.toString(machine.cluster(), machine.name());
     }
 
     /// The slot of the machines that follow the ring's window is the main one, or else the largest.
@@ -350,10 +418,7 @@ final class ScheduledRings {
         boolean named = !answers.test().isEmpty();
         List<Slot> slots = slots(BROAD, machines, false);
         boolean stated = machines.stream().anyMatch(machine -> machine.window() != null);
-        Set<String> earliest = Set.copyOf(slots.stream()
-                .min(Comparator.comparingLong(slot -> CommonWindow.opening(slot.window())))
-                .orElseThrow()
-                .machines());
+        Set<String> earliest = pilotsByWindow(slots);
         Set<String> testClusters = machines.stream()
                 .filter(machine ->
                         machine.cluster() != null && (test.matches(machine.name()) || test.matches(machine.cluster())))
@@ -365,7 +430,7 @@ final class ScheduledRings {
                         : earliest.contains(machine.name())));
         List<Machine> first = Objects.requireNonNull(pilots.get(true));
         List<Machine> rest = Objects.requireNonNull(pilots.get(false));
-        if (!stated || rest.isEmpty()) {
+        if (!stated || first.isEmpty() || rest.isEmpty()) {
             return byShare(slots);
         }
         List<String> names =

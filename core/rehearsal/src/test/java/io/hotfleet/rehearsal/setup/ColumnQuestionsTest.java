@@ -340,6 +340,24 @@ class ColumnQuestionsTest {
                 .contains("looks like part");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "defaults: {window: Sat 20:00-04:00}",
+                "policy: {rings: [{name: all, share: 100%, window: Sat 20:00-04:00}]}"
+            })
+    void hoursInAListOfObjectsAreOnlyAQuestionIfEveryServerHasAWindow(String fleetFile) {
+        String json = "[{\"Name\": \"a1\", \"OS\": \"%s\", \"Staffed\": \"Mon-Fri 08:00-18:00\"}]".formatted(OS);
+        Fleet fleet = FleetReader.forLiveFleet(
+                List.of(Setups.source("fleet.yaml", fleetFile), Setups.source("list.json", json)),
+                VendorFiles.shipped(),
+                name -> Policy.DEFAULT);
+
+        assertThat(starts(fleet)).isEqualTo("16T20:00");
+        assertThat(open(fleet)).hasSize(1);
+        assertThat(outcome(json)).contains("looks like part");
+    }
+
     @Test
     void orderDoesNotCrossRings() {
         String table = table("Patch group,Sequence,Window", "Test,2,%1$s~Prod,1,%1$s~Prod,2,%1$s".formatted(SATURDAY));

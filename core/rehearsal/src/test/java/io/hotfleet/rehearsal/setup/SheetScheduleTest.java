@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The nights that a sheet states are those of the plan. Patch Tuesday is 12 January 2027.
 class SheetScheduleTest {
@@ -294,7 +296,8 @@ class SheetScheduleTest {
     private static Fleet answered(HotpatchAnswer answer, String table) {
         return Setups.fleet(
                 Setups.propose(
-                        new FleetSetup("f", "UTC", List.of(), List.of(), null, null, false, answer, null), table),
+                        new FleetSetup("f", "UTC", List.of(), GroupOrder.SUGGESTED, null, null, false, answer, null),
+                        table),
                 table);
     }
 
@@ -319,5 +322,45 @@ class SheetScheduleTest {
                 .stream()
                 .collect(Collectors.toMap(
                         Entry::name, entry -> entry.start().toString().replaceAll("^2027-01-|:00Z$", "")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 2027-01-23", "false, 2027-01-16"})
+    void groupsWithOneShortWindowShareItUnlessEachGetsItsOwnRing(boolean ownRings, String night) {
+        String table = """
+                Server,OS,Patch group,Window
+                t1,Windows Server 2019,Test,Wed 20:00-23:00
+                a1,Windows Server 2019,A,Sat 22:00-23:00
+                b1,Windows Server 2019,B,Sat 22:00-23:00
+                """;
+        GroupOrder order = new GroupOrder(List.of("Test", "A", "B"), ownRings);
+        SetupProposal proposal =
+                Setups.propose(new FleetSetup("f", "UTC", List.of(), order, null, null, false, null, null), table);
+
+        assertThat(proposal.nights().getLast().date()).hasToString(night);
+        assertThat(proposal.notes().toString().matches(".*--group-order .?Test,A,B.*"))
+                .isEqualTo(ownRings);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            dc01,,Thu~dc02,,Thu~app1,,Thu~web1,,Sun    | dc01 app1 | false
+            dc01,,Thu~app1,,Thu~web1,,Sun              | app1      | false
+            dc01,,Thu~web1,,Sun                        | web1      | false
+            dc01,Infra,Thu~dc02,Infra,Thu~web1,Web,Sun | web1      | false
+            dc01,Pilot,Thu~dc02,Pilot,Thu~web1,Web,Sun | dc01 dc02 | true
+            """)
+    void onlyTheUserMakesAllControllersPilotsAndIsWarned(String rows, String pilots, boolean warned) {
+        String table =
+                "Server,Patch group,Window,OS\n" + (rows + "~").replace("~", " 19:00-23:00,Windows Server 2019\n");
+        SetupProposal proposal = Setups.propose(Setups.in("UTC"), table);
+        UpdatePlan plan = Setups.plan(Setups.fleet(proposal, table), YearMonth.of(2027, 1));
+
+        assertThat(plan.timed())
+                .filteredOn(entry -> entry.ring().equals(plan.rings().getFirst()))
+                .map(UpdatePlan.Entry::name)
+                .containsExactlyInAnyOrder(pilots.split(" ", -1));
+        assertThat(proposal.notes().stream().anyMatch(note -> note.is(SetupText.CONTROLLERS_ARE_PILOTS)))
+                .isEqualTo(warned);
     }
 }

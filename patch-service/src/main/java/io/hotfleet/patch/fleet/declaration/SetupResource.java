@@ -12,6 +12,7 @@ import io.hotfleet.inventory.reader.TableSurvey;
 import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.patch.fleet.Fleets;
 import io.hotfleet.rehearsal.setup.FleetSetup;
+import io.hotfleet.rehearsal.setup.GroupOrder;
 import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.StrictForm;
@@ -87,6 +88,9 @@ class SetupResource {
 
         @RestForm
         public @Nullable String hotpatching;
+
+        @RestForm
+        public List<String> groupOrder = List.of();
     }
 
     @POST
@@ -103,7 +107,7 @@ class SetupResource {
                 Objects.toString(ApplyRequest.given(form.fleet), "my-fleet"),
                 ApplyRequest.given(form.zone),
                 form.test,
-                form.rings,
+                GroupOrder.of(form.rings, form.groupOrder),
                 ApplyRequest.given(form.window),
                 ApplyRequest.given(form.testWindow),
                 ApplyRequest.flag("approval", form.approval),
