@@ -42,6 +42,11 @@ async function send(address, body) {
   }
 }
 
+function withdrawPreview() {
+  const roles = byId('roles');
+  byId('confirm')?.replaceWith(...roles ? [roles] : []);
+}
+
 export function beginSetup() {
   if (files.files.length) {
     // The answers survive a new upload, apart from a name that came from the earlier files.
@@ -58,9 +63,9 @@ export function beginSetup() {
 
 byId('zone-names')?.append(...Intl.supportedValuesOf('timeZone').map(zone => new Option(zone)));
 // The button applies what was previewed, so it is removed as soon as an answer changes.
-form?.addEventListener('input', ({ target }) => target.closest('#confirm') ?? byId('confirm')?.remove());
+form?.addEventListener('input', ({ target }) => target.closest('#confirm') ?? withdrawPreview());
 form?.addEventListener('change', ({ target }) => {
-  if (target.name === 'prune' || target.name === 'pace') {
+  if (['prune', 'pace', 'keepApart'].includes(target.name)) {
     send('/setup/preview', new FormData(form));
   }
   // A group that takes another place swaps with the one that had it.

@@ -23,6 +23,7 @@ import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.setup.FleetText;
 import io.hotfleet.rehearsal.setup.FleetSetup;
 import io.hotfleet.rehearsal.setup.GroupOrder;
+import io.hotfleet.rehearsal.setup.ServiceAnswers;
 import io.hotfleet.report.section.WarningDigest;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.terminal.Messages;
@@ -103,7 +104,9 @@ final class SetupOptions {
             description = "leave out every row that cannot be read, instead of stopping")
     private boolean leaveOutDoubtful;
 
-    @Option(names = "--accept-proposals", description = "give the proposed answer to each question about a column")
+    @Option(
+            names = "--accept-proposals",
+            description = "give the proposed answer to each question, and list what is assumed")
     private boolean acceptProposals;
 
     @Option(
@@ -112,11 +115,24 @@ final class SetupOptions {
             description = "whether hotpatching is enabled in Azure for these servers")
     private @Nullable String hotpatching;
 
-    /// The notes that only confirm or explain the result.
-    private static final List<SetupText> DETAILS =
-            List.of(SetupText.PILOTS_ARE, SetupText.SCHEDULE_KEPT, SetupText.OWN_RINGS_COST);
+    @Option(
+            names = "--witness",
+            paramLabel = "CLUSTER=KIND",
+            description = "a cluster's witness: cloud, disk, none or file-share:SERVER")
+    private List<String> witnesses = List.of();
 
-    private final Set<List<String>> printed = new HashSet<>();
+    @Option(
+            names = "--keep-apart",
+            paramLabel = "ROLE",
+            split = ",",
+            description = "restart the servers with this role one at a time")
+    private List<String> rolesApart = List.of();
+
+    /// The notes that only confirm or explain the result, or that one line summarises.
+    private static final List<SetupText> DETAILS = List.of(
+            SetupText.PILOTS_ARE, SetupText.SCHEDULE_KEPT, SetupText.OWN_RINGS_COST, SetupText.ROLE_RESTARTS_TOGETHER);
+
+    private final Set<String> printed = new HashSet<>();
     private boolean folded;
 
     /// @param folded whether to print only the result, and what can do harm
@@ -136,11 +152,12 @@ final class SetupOptions {
                     .filter(row -> !row.lacksEdition())
                     .forEach(row -> Messages.print(String.valueOf(row.doubt())));
             if (!proposal.withoutEdition().isEmpty()) {
-                Messages.print("%s: %s. If none of these runs Azure Edition, add --keep %s"
-                        .formatted(
-                                SetupText.EDITION_2022_OPEN.of(),
-                                ChangeWords.names(proposal.withoutEdition()),
-                                TableChoices.PLAIN_2022));
+                Messages.print(SetupText.EDITION_2022_OPEN.of() + ": " + ChangeWords.names(proposal.withoutEdition()));
+            }
+            if (proposal.questions().stream()
+                    .anyMatch(question -> !question.proposed().isEmpty())) {
+                Messages.print(
+                        "answering the questions above may settle these rows; --accept-proposals gives the proposed answers");
             }
             throw Failure.badInput(
                     "%d %s cannot be used; correct them, or leave them out with --leave-out machine=NAME or --leave-out-doubtful"
@@ -189,6 +206,16 @@ final class SetupOptions {
                             ? "unless your files say so, add --hotpatching yes or no; otherwise hotpatch months bring no update"
                             : "unless your files say whether hotpatching is enabled in Azure, run init again with --hotpatching yes or no; a server for which that is unknown gets no update in hotpatch months");
         }
+        if (!proposal.withoutWitness().isEmpty()) {
+            Messages.print("the witness of %s is unknown; add --witness %s=cloud, disk, none or file-share:SERVER"
+                    .formatted(
+                            ChangeWords.names(proposal.withoutWitness()),
+                            proposal.withoutWitness().getFirst()));
+        }
+        if (folded && !proposal.rolesTogether().isEmpty()) {
+            Messages.print("each of these roles restarts all at once, unless you add --keep-apart ROLE: "
+                    + ChangeWords.names(proposal.rolesTogether()));
+        }
         ZoneId local = ZoneId.of(ScheduleText.zone(zone));
         proposal.notes().stream()
                 .filter(note -> !folded || DETAILS.stream().noneMatch(note::is))
@@ -222,13 +249,23 @@ final class SetupOptions {
     /// Prints a question before anything that may follow from it, and returns whether its proposed answer is given.
     private boolean ask(ColumnQuestion question) {
         boolean accepted = acceptProposals && !question.proposed().isEmpty();
-        if (printed.add(question.headings())) {
+        if (printed.add(question.key() + question.yes())) {
             String text = accepted && folded
-                    ? String.join(", ", question.proposed())
+                    ? assumed(question)
                     : question.withOptions().toString();
             Messages.print((accepted ? "answered as proposed: " : "question: ") + text);
         }
         return accepted;
+    }
+
+    private static String assumed(ColumnQuestion question) {
+        String choices = String.join(", ", question.proposed());
+        return switch (question.topic()) {
+            case EDITION -> "Server 2022 is not Azure Edition on " + question.example();
+            case SUGGESTED_SYSTEM -> "the export shows the installed system of " + question.example();
+            case WINDOW, OTHER_HOURS, ZONE -> choices + ", for example " + question.example();
+            default -> choices;
+        };
     }
 
     static @Nullable HotpatchAnswer answer(@Nullable String hotpatching) {
@@ -253,7 +290,8 @@ final class SetupOptions {
                             testWindow,
                             approval,
                             answer(hotpatching),
-                            pace)
+                            pace,
+                            new ServiceAnswers(witnesses, rolesApart))
                     .propose(
                             sources,
                             new FleetSetup.Context(vendor, Instant.now(), name -> Optional.empty()),

@@ -3,6 +3,7 @@ package io.hotfleet.console.page;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.HoldText;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.PageText;
 import io.hotfleet.domain.message.Passage;
 import io.hotfleet.report.wording.Language;
 import io.quarkus.qute.HtmlEscaper;
@@ -45,7 +46,7 @@ final class MessageHtml {
 
     static RawString inWords(Message message, @TemplateAttribute("locale") Object locale) {
         Language language = locale.equals(Locale.GERMAN) ? Language.DE : Language.EN;
-        return new RawString(language.passages(message).stream()
+        return new RawString(language.passages(PageText.withoutOptions(message)).stream()
                 .map(passage -> html(passage, (Locale) locale))
                 .collect(Collectors.joining()));
     }

@@ -6,6 +6,8 @@ import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.domain.fleet.LateMachines;
 import io.hotfleet.domain.fleet.UpdatePlan;
+import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.PageText;
 import io.hotfleet.node.view.MemoryForm;
 import io.hotfleet.report.check.CheckReport;
 import io.hotfleet.report.check.CheckSections;
@@ -22,9 +24,11 @@ import io.quarkus.qute.RawString;
 import io.quarkus.qute.TemplateExtension;
 import io.quarkus.qute.TemplateExtension.TemplateAttribute;
 import io.quarkus.runtime.annotations.RegisterResources;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -105,11 +109,42 @@ final class Translations {
     }
 
     static String inWords(Diagnostic diagnostic, @TemplateAttribute("locale") Object locale) {
-        return language(locale).message(diagnostic);
+        return asSentence(diagnostic, locale).text();
     }
 
     static Sentence asSentence(Diagnostic diagnostic, @TemplateAttribute("locale") Object locale) {
-        return language(locale).sentence(diagnostic);
+        if (Texts.known("withoutOptions", diagnostic.code())) {
+            String place = diagnostic.location() == null ? "" : diagnostic.location() + ": ";
+            return Sentence.of(
+                    place + Texts.word("withoutOptions", diagnostic.code(), asValues(diagnostic, locale), locale));
+        }
+        return language(locale).sentence(withoutOptions(diagnostic));
+    }
+
+    private static Diagnostic withoutOptions(Diagnostic diagnostic) {
+        Map<String, String> arguments = new HashMap<>(diagnostic.arguments());
+        Map<String, Message> messages = new HashMap<>(diagnostic.messages());
+        diagnostic.messages().forEach((name, message) -> {
+            Message reworded = PageText.withoutOptions(message);
+            if (!reworded.equals(message)) {
+                messages.put(name, reworded);
+                arguments.put(name, reworded.toString());
+            }
+        });
+        return new Diagnostic(
+                diagnostic.code(),
+                diagnostic.severity(),
+                diagnostic.location(),
+                diagnostic.machines(),
+                arguments,
+                messages);
+    }
+
+    private static String argument(Diagnostic diagnostic, String name, Object locale) {
+        Message message = diagnostic.messages().get(name);
+        return message == null
+                ? diagnostic.arguments().getOrDefault(name, "?")
+                : language(locale).render(() -> Language.text(PageText.withoutOptions(message)));
     }
 
     static List<String> inWords(CheckReport check, @TemplateAttribute("locale") Object locale) {
@@ -123,8 +158,7 @@ final class Translations {
     /// The values of a text `inConsole.CODE`: the diagnostic's arguments in their order, and then its machines.
     static List<String> asValues(Diagnostic diagnostic, @TemplateAttribute("locale") Object locale) {
         return Stream.concat(
-                        diagnostic.code().argumentNames().stream()
-                                .map(name -> diagnostic.arguments().getOrDefault(name, "?")),
+                        diagnostic.code().argumentNames().stream().map(name -> argument(diagnostic, name, locale)),
                         Stream.of(language(locale).render(() -> Words.names(diagnostic.machines(), NAMES_MAX))))
                 .toList();
     }

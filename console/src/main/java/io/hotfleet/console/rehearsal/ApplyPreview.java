@@ -2,6 +2,7 @@ package io.hotfleet.console.rehearsal;
 
 import io.hotfleet.domain.apply.ApplyResult;
 import io.hotfleet.domain.apply.Change;
+import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
@@ -10,6 +11,7 @@ import io.hotfleet.domain.message.ChangeText;
 import io.hotfleet.domain.message.Message;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,14 @@ import org.jspecify.annotations.Nullable;
 /// A dry run of `apply`, arranged for reading.
 @NullMarked
 public record ApplyPreview(ApplyResult result) {
+    private static final Set<DiagnosticCode> LEAVING_OUT = Set.of(
+            DiagnosticCode.ROWS_LEFT_OUT,
+            DiagnosticCode.NOT_WINDOWS,
+            DiagnosticCode.PRODUCT_UNSUPPORTED,
+            DiagnosticCode.PRODUCT_CONTRADICTORY,
+            DiagnosticCode.BUILD_OF_OTHER_PRODUCT,
+            DiagnosticCode.AZURE_LOCAL_HOST);
+
     /// @param key changes with the words, so that a confirmation covers only what was shown
     public record Risk(String key, Message words) {
 
@@ -31,7 +41,13 @@ public record ApplyPreview(ApplyResult result) {
             String code,
             Change change,
             @Nullable Message words,
-            @Nullable Message openings) {}
+            @Nullable Message openings) {
+
+        private boolean isBookkeeping() {
+            return words != null
+                    && (words.is(ChangeText.RING_MEMBERS_DIFFER) || words.is(ChangeText.TABLE_FINDINGS_DIFFER));
+        }
+    }
 
     public List<Risk> risks() {
         return result.review().risks().stream()
@@ -50,13 +66,31 @@ public record ApplyPreview(ApplyResult result) {
                 .toList();
     }
 
+    /// Without what only records the changes of machines, unless nothing else changes.
     public List<Difference> differences() {
-        return result.changes().stream()
+        List<Difference> all = result.changes().stream()
                 .map(change -> new Difference(
                         change.subject() + "_" + change.action(),
                         change,
                         ChangeWords.of(change, result.review()).orElse(null),
                         ChangeWords.openings(change, result.at()).orElse(null)))
+                .toList();
+        List<Difference> own = all.stream().filter(one -> !one.isBookkeeping()).toList();
+        return own.stream().anyMatch(one -> one.change().action().writes()) ? own : all;
+    }
+
+    /// Whether the effect on the plan says enough, so that the rings and the next updates can be folded.
+    public boolean hasEffect() {
+        ChangePreview effect = result.review().effect();
+        return !result.created() && effect != null && effect.planned();
+    }
+
+    /// The rows that the user leaves out, and those whose system Hotfleet cannot update.
+    public List<String> leftOut() {
+        return result.diagnostics().stream()
+                .filter(one -> LEAVING_OUT.contains(one.code()))
+                .flatMap(one -> one.machines().stream())
+                .distinct()
                 .toList();
     }
 

@@ -47,7 +47,7 @@ public final class SetupForm {
     @RestForm
     public List<String> answer = List.of();
 
-    /// The first heading of each question that was shown. Leaving it open does not show it again.
+    /// The key of each question that was shown. Leaving it open does not show it again.
     @RestForm
     public List<String> asked = List.of();
 
@@ -109,6 +109,14 @@ public final class SetupForm {
     @RestForm
     public List<String> keepEdits = List.of();
 
+    /// For each cluster `NAME=KIND`, followed by the server of its file share if one is entered.
+    @RestForm
+    public List<String> witness = List.of();
+
+    /// The roles whose servers restart one at a time.
+    @RestForm
+    public List<String> keepApart = List.of();
+
     ClientMultipartForm survey() {
         return uploads(ClientMultipartForm.create(), sent()).attribute("fleet", Objects.toString(fleet, ""), null);
     }
@@ -123,6 +131,16 @@ public final class SetupForm {
                 .attribute("hotpatching", Objects.toString(Address.orNull(hotpatching), hotpatchingByDefault), null)
                 .attribute("pace", chosenPace(), null);
         Address.names(test).forEach(entry -> parts.attribute("test", entry, null));
+        keepApart.forEach(role -> parts.attribute("keepApart", role, null));
+        for (String cluster : surveyed.withoutWitness()) {
+            String kind = witnessKind(cluster);
+            String host = witnessHost(cluster);
+            if (!host.isEmpty() && (kind.isEmpty() || kind.equals("file-share"))) {
+                parts.attribute("witness", cluster + "=//" + host.replaceFirst("^[\\\\/]+", ""), null);
+            } else if (!kind.isEmpty()) {
+                parts.attribute("witness", cluster + "=" + kind, null);
+            }
+        }
         if (ownRings || isReordered(surveyed)) {
             ordered(surveyed).forEach(group -> parts.attribute("rings", group.name(), null));
         }
@@ -154,7 +172,52 @@ public final class SetupForm {
     }
 
     boolean hasSeen(ColumnQuestion question) {
-        return asked.contains(question.headings().getFirst());
+        return asked.contains(question.key());
+    }
+
+    /// Without the rows that a question may settle which the user has yet to see.
+    public List<SetupProposal.Omission> omissions(SetupProposal proposal) {
+        boolean asksProducts =
+                proposal.questions().stream().anyMatch(question -> question.no().isEmpty() && !hasSeen(question));
+        return proposal.omissions().stream()
+                .filter(row -> !(asksProducts && row.lacksProduct()))
+                .toList();
+    }
+
+    public int unusableRows(SetupProposal proposal) {
+        return (int)
+                omissions(proposal).stream().filter(row -> row.doubt() != null).count();
+    }
+
+    public List<String> witnessKinds() {
+        return List.of("cloud", "file-share", "disk", "none");
+    }
+
+    /// Empty if it is not answered.
+    public String witnessKind(String cluster) {
+        return witness.stream()
+                .filter(one -> label(one).equals(cluster + "="))
+                .map(SetupForm::heading)
+                .findFirst()
+                .orElse("");
+    }
+
+    public String witnessHost(String cluster) {
+        return witness.stream()
+                .dropWhile(one -> !label(one).equals(cluster + "="))
+                .skip(1)
+                .findFirst()
+                .filter(next -> !next.contains("="))
+                .orElse("")
+                .strip();
+    }
+
+    /// The roles that restart together, or would without the user's answer.
+    public List<String> roles(SetupProposal answered) {
+        return Stream.concat(keepApart.stream(), answered.rolesTogether().stream())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     public String chosenPace() {

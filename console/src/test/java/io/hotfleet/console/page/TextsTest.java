@@ -41,6 +41,8 @@ class TextsTest {
         });
 
         assertThat(found(USED)).isEqualTo(single);
+        // Translations chooses these.
+        groups.remove("withoutOptions");
         assertThat(found(CHOSEN)).isEqualTo(groups);
     }
 

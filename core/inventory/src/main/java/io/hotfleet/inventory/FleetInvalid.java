@@ -71,8 +71,8 @@ public final class FleetInvalid extends RuntimeException {
         return questions;
     }
 
-    public String withoutQuestions() {
-        return String.join(" | ", errors().subList(0, errors.size() - questions.size()));
+    public Message withoutQuestions() {
+        return Message.joined(" | ", errors.subList(0, errors.size() - questions.size()));
     }
 
     /// Empty unless leaving out rows would remove the errors.

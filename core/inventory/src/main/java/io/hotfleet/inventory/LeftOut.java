@@ -1,6 +1,7 @@
 package io.hotfleet.inventory;
 
 import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.message.SetupText;
 
 /// What was handed in and is none of the fleet, so that no answer about the fleet is one about it.
 ///
@@ -8,5 +9,10 @@ import io.hotfleet.domain.diagnostic.Diagnostic;
 public record LeftOut(String machine, Diagnostic cause) {
     public String why() {
         return cause.message();
+    }
+
+    /// Whether a cell of its row has left it out, such as its state.
+    public boolean isByCell() {
+        return cause.messages().values().stream().anyMatch(reason -> reason.is(SetupText.CELL_LEFT_OUT));
     }
 }

@@ -14,17 +14,20 @@ import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.LeftOut;
 import io.hotfleet.inventory.Machine;
+import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.report.rehearsal.Caveats;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
+import io.hotfleet.windows.HostName;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -72,7 +75,40 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
                     ProblemType.FLEET_INVALID,
                     files.scenario().refusal().reason().toString());
         }
-        return of(files, request, caller, data, now);
+        FleetApplier applier = of(files, request, caller, data, now);
+        List<String> kept = applier.keptDespitePowerState(registry);
+        if (kept.isEmpty()) {
+            return applier;
+        }
+        List<Source> sources =
+                request.files().stream().map(file -> file.with(kept)).toList();
+        return of(
+                FleetFiles.reading(() -> FleetReader.forLiveFleet(sources, data, live, true)),
+                request,
+                caller,
+                data,
+                now);
+    }
+
+    /// The choices with which a machine of the fleet is not pruned for being switched off. They do not affect rows
+    /// that another cell leaves out.
+    private List<String> keptDespitePowerState(Registry registry) {
+        List<String> byCells = files.leftOut().stream()
+                .filter(LeftOut::isByCell)
+                .map(LeftOut::machine)
+                .toList();
+        if (!request.prune()
+                || byCells.isEmpty()
+                || registry.find(id).filter(Registered::live).isEmpty()) {
+            return List.of();
+        }
+        Map<String, List<String>> registered =
+                registry.machines(id).stream().collect(Collectors.groupingBy(HostName::stem));
+        return byCells.stream()
+                .filter(name -> registered.getOrDefault(HostName.stem(name), List.of()).stream()
+                        .anyMatch(other -> HostName.mayBeOne(name, other)))
+                .map(name -> TableChoices.KEEP + TableChoices.MACHINE + name)
+                .toList();
     }
 
     /// The same for files that have been read, which may be a scenario's.

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 public interface Registry {
     Optional<Registered> find(FleetId fleet);
 
+    /// The names of the machines of a fleet that exists.
+    List<String> machines(FleetId fleet);
+
     DeclarationResult preview(FleetId fleet, Declaration declaration, boolean prune);
 
     DeclarationResult apply(FleetId fleet, Declaration declaration, boolean prune);

@@ -22,6 +22,7 @@ import io.hotfleet.simulator.fleet.node.FactInputs;
 import io.hotfleet.simulator.vendor.ServedVendorData;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.Nullable;
@@ -148,6 +149,13 @@ public class SimulatorApplier {
                 }
                 throw refused;
             }
+        }
+
+        @Override
+        public List<String> machines(FleetId fleet) {
+            return attached.find(fleet).stream()
+                    .flatMap(present -> present.fleet().names())
+                    .toList();
         }
 
         @Override

@@ -9,6 +9,7 @@ import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.SettingType;
+import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.ChangeText;
 import io.hotfleet.domain.message.CommonText;
@@ -61,6 +62,13 @@ public final class ChangeWords {
         if (setting == PolicySetting.RINGS && haveSameNames(before.rings(), after.rings())) {
             return ofRings(before.rings(), after.rings());
         }
+        if (setting == PolicySetting.TABLES) {
+            return ofTables(
+                    Objects.requireNonNullElse(before.tables(), TableChoices.NONE)
+                            .lines(),
+                    Objects.requireNonNullElse(after.tables(), TableChoices.NONE)
+                            .lines());
+        }
         return ChangeText.SETTING_BECOMES.of(setting.label(), value(setting, before), value(setting, after));
     }
 
@@ -71,10 +79,22 @@ public final class ChangeWords {
                 .equals(after.stream().map(Policy.Ring::name).toList());
     }
 
-    /// Omits the rings that read the same.
+    /// Omits the choices that stay.
+    private static Message ofTables(List<String> before, List<String> after) {
+        List<String> removed =
+                before.stream().filter(choice -> !after.contains(choice)).toList();
+        List<String> added =
+                after.stream().filter(choice -> !before.contains(choice)).toList();
+        return removed.isEmpty() && added.isEmpty()
+                ? ChangeText.TABLE_FINDINGS_DIFFER.of()
+                : ChangeText.SETTING_BECOMES.of(PolicySetting.TABLES.label(), value(removed), value(added));
+    }
+
+    /// Omits the rings that differ only in their assigned machines, which have their own changes.
     private static Message ofRings(List<Policy.Ring> before, List<Policy.Ring> after) {
         List<Integer> changed = IntStream.range(0, before.size())
-                .filter(index -> !ring(before.get(index)).equals(ring(after.get(index))))
+                .filter(index -> !ring(before.get(index).assigning(List.of()))
+                        .equals(ring(after.get(index).assigning(List.of()))))
                 .boxed()
                 .toList();
         return changed.isEmpty()

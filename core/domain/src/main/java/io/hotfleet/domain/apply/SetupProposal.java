@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What uploaded tables contain, and the fleet file to apply beside them.
 ///
-/// @param columns those of the tables that a person keeps
+/// @param columns those of the tables of machines, without the facts that a known export supplies
 /// @param meanings what a column can be read as
 /// @param mappings what to pass to `apply` as `columns`
 /// @param problem why the files cannot be read with these columns; absent if they can
@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /// @param questions about the columns that may change when, whether or with what a server restarts
 /// @param nights of the next month, if every server has to restart; empty without a fleet file, and in a large fleet
 /// @param hotpatchingUnknown the servers of the tables that need an answer about hotpatching
+/// @param withoutWitness the clusters whose witness is unknown
+/// @param problemMessage the code of `problem`, unless that lists doubtful rows
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SetupProposal(
         List<TableColumn> columns,
@@ -48,8 +50,11 @@ public record SetupProposal(
         List<PaceOption> paces,
         List<ColumnQuestion> questions,
         List<PatchNight> nights,
-        long hotpatchingUnknown) {
+        long hotpatchingUnknown,
+        List<String> withoutWitness,
+        @Nullable Message problemMessage) {
     public SetupProposal {
+        withoutWitness = Objects.requireNonNullElse(withoutWitness, List.of());
         nights = Objects.requireNonNullElse(nights, List.of());
         questions = Objects.requireNonNullElse(questions, List.of());
         omissions = Objects.requireNonNullElse(omissions, List.of());
@@ -68,6 +73,10 @@ public record SetupProposal(
             String choice, boolean leftOut, @Nullable Message doubt, List<String> machines) {
         public boolean lacksEdition() {
             return doubt != null && doubt.is(SetupText.EDITION_2022_OPEN);
+        }
+
+        public boolean lacksProduct() {
+            return lacksEdition() || (doubt != null && doubt.is(SetupText.PRODUCT_OPEN));
         }
 
         public String kind() {
@@ -109,13 +118,20 @@ public record SetupProposal(
                 .toList();
     }
 
-    /// Those of the [#doubts] that no question settles.
-    public int unusableRows() {
-        return doubts().size() - withoutEdition().size();
+    public @Nullable Message problemWords() {
+        return Message.besideOptional(problem, problemMessage);
     }
 
     /// The rows that must be corrected or left out.
     public List<Omission> doubts() {
         return omissions.stream().filter(one -> one.doubt() != null).toList();
+    }
+
+    /// The roles whose servers all restart at the same time.
+    public List<String> rolesTogether() {
+        return notes.stream()
+                .filter(note -> note.is(SetupText.ROLE_RESTARTS_TOGETHER))
+                .map(note -> note.arguments().getFirst().toString())
+                .toList();
     }
 }

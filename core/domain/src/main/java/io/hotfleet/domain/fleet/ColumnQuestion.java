@@ -17,6 +17,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param example what the cells say
 /// @param yes the choices, as in a request's `columns`, that give this answer; empty if the table must be corrected
 
+/// @param no the same for the other answer
 @NullMarked
 public record ColumnQuestion(
         @Schema(required = true) Topic topic,
@@ -37,7 +38,13 @@ public record ColumnQuestion(
         INSTANCE,
         SYSTEM,
         ZONE,
-        OTHER_HOURS
+        OTHER_HOURS,
+        EDITION,
+        SUGGESTED_SYSTEM,
+        PATCH_GROUPS,
+        ROLES,
+        CORES,
+        WITNESS
     }
 
     @Schema(name = "ProposedAnswer")
@@ -65,14 +72,20 @@ public record ColumnQuestion(
                 switch (topic) {
                     case WINDOW -> yes.isEmpty() ? ColumnText.ASK_UNREADABLE_WINDOW : ColumnText.ASK_WINDOW;
                     case ORDER -> ColumnText.ASK_ORDER;
-                    case STATE -> ColumnText.ASK_STATE;
+                    case STATE -> readsStates() ? ColumnText.ASK_STATE : ColumnText.ASK_EXEMPT;
                     case CLUSTER -> ColumnText.ASK_CLUSTER;
                     case PARTNERS -> ColumnText.ASK_PARTNERS;
                     case HYPERVISOR -> ColumnText.ASK_HYPERVISOR;
                     case INSTANCE -> ColumnText.ASK_INSTANCE;
                     case SYSTEM -> ColumnText.ASK_SYSTEM;
                     case OTHER_HOURS -> ColumnText.ASK_OTHER_HOURS;
+                    case WITNESS -> ColumnText.ASK_WITNESS;
                     case ZONE -> ColumnText.ASK_ZONE;
+                    case EDITION -> ColumnText.ASK_EDITION;
+                    case SUGGESTED_SYSTEM -> ColumnText.ASK_SUGGESTED_SYSTEM;
+                    case PATCH_GROUPS -> ColumnText.ASK_PATCH_GROUPS;
+                    case ROLES -> ColumnText.ASK_ROLES;
+                    case CORES -> ColumnText.ASK_CORES;
                 };
         return text.of(
                 Message.joined(
@@ -89,12 +102,27 @@ public record ColumnQuestion(
                     case NO -> ColumnText.PROPOSING_NO;
                     case NONE -> ColumnText.PROPOSING_NEITHER;
                 };
-        Message both =
-                answers.of(words(), yes.isEmpty() ? ColumnText.WRITE_THE_WINDOW.of() : options(yes), options(no));
-        return yes.contains(ColumnUse.STATE.of(headings.getFirst()))
+        Message both = answers.of(
+                words(),
+                yes.isEmpty() ? ColumnText.WRITE_THE_WINDOW.of() : options(yes),
+                no.isEmpty() ? ColumnText.STATE_THE_SYSTEM.of() : options(no));
+        return readsStates()
                 ? ColumnText.KEEPING_A_STATE.of(
                         both, option(TableChoices.KEEP + TableChoices.CELL + headings.getFirst() + ": STATE"))
                 : both;
+    }
+
+    private boolean readsStates() {
+        return yes.contains(ColumnUse.STATE.of(headings.getFirst()));
+    }
+
+    public ColumnQuestion proposing(Proposal other, List<String> otherYes) {
+        return new ColumnQuestion(topic, headings, example, otherYes, no, other);
+    }
+
+    /// Identifies the question among those of one upload.
+    public String key() {
+        return topic + " " + headings.getFirst();
     }
 
     public Diagnostic warning() {

@@ -21,6 +21,8 @@ public enum ColumnUse {
     PARTNER_NOTES("partnerNotes"),
     /// The cluster on which a virtual machine runs, which does not affect its restarts.
     HYPERVISOR("hypervisor"),
+    /// The witness of the row's cluster.
+    WITNESS("witness"),
     /// The names have the form `HOST\INSTANCE`.
     INSTANCE("instance"),
     /// The column is read as before, without a question.

@@ -5,10 +5,12 @@ import io.hotfleet.domain.fleet.UpdatePlan.Entry;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -44,15 +46,21 @@ public record PatchNight(
     private static List<PatchNight> of(UpdatePlan plan, Stream<Entry> timed) {
         Map<LocalDate, List<Entry>> nights = timed.collect(Collectors.groupingBy(
                 entry -> Objects.requireNonNull(entry.night()), TreeMap::new, Collectors.toList()));
+        // A ring is named after its group, with hyphens. Only machines in another ring have the group's own spelling.
+        Map<String, String> spellings = new HashMap<>();
+        new TreeSet<>(plan.patchGroups().values())
+                .stream()
+                        .filter(group -> !plan.rings().contains(group))
+                        .forEach(group -> spellings.put(group.replaceAll("[ -]+", "-"), group));
         return nights.entrySet().stream()
-                .map(night -> of(plan, night.getKey(), night.getValue()))
+                .map(night -> of(plan, spellings, night.getKey(), night.getValue()))
                 .toList();
     }
 
-    private static PatchNight of(UpdatePlan plan, LocalDate date, List<Entry> entries) {
+    private static PatchNight of(UpdatePlan plan, Map<String, String> spellings, LocalDate date, List<Entry> entries) {
         List<String> names = distinctNames(entries.stream().sorted(Comparator.comparing(entry -> !entry.restart())));
-        Stream<String> groups =
-                entries.stream().map(entry -> plan.patchGroups().getOrDefault(entry.name(), entry.ring()));
+        Stream<String> groups = entries.stream().map(entry -> plan.patchGroups()
+                .getOrDefault(entry.name(), spellings.getOrDefault(entry.ring(), entry.ring())));
         return new PatchNight(
                 date,
                 names.size(),

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param columns mappings such as `ring=Patch group`
 /// @param leaveOut `group=NAME`, `sheet=NAME`, `cell=TEXT`, `machine=NAME`, or [#AUTO]
-/// @param keep what [#AUTO] must not leave out, or [#PLAIN_2022]
+/// @param keep what [#AUTO] must not leave out, [#PLAIN_2022] or [#SUGGESTED_PRODUCTS]
 /// @param rings the first entry that matches a row decides its ring
 /// @param found absent if there is nothing to remember
 @NullMarked
@@ -38,9 +38,13 @@ public record TableChoices(
     /// To keep it says that a row of Server 2022 without an edition is not of the Azure Edition.
     public static final String PLAIN_2022 = "product=windows-server-2022";
 
+    /// To keep it accepts the products that an export only suggests, such as the configured system of a virtual
+    // machine.
+    public static final String SUGGESTED_PRODUCTS = "product=suggested";
+
     public static final String MACHINE = "machine=";
-    public static final Pattern ENTRY =
-            Pattern.compile("auto|" + PLAIN_2022 + "|(group|sheet|cell|machine)=\\P{Cc}{0,255}");
+    public static final Pattern ENTRY = Pattern.compile(
+            "auto|" + PLAIN_2022 + "|" + SUGGESTED_PRODUCTS + "|(group|sheet|cell|machine)=\\P{Cc}{0,255}");
     public static final String ENTRY_ACCEPTED = "group=NAME, sheet=NAME, cell=TEXT, machine=NAME or auto";
     public static final Pattern MAPPING = Pattern.compile("(?s)[^=]{1,100}=.{0,1000}");
     public static final TableChoices NONE = new TableChoices(List.of(), List.of(), List.of(), List.of());
@@ -139,18 +143,21 @@ public record TableChoices(
 
     @Override
     public String toString() {
-        return String.join(
-                ", ",
-                Stream.of(
-                                columns.stream(),
-                                leaveOut.stream().map(entry -> "leaveOut " + entry),
-                                keep.stream().map(entry -> "keep " + entry),
-                                rings.stream()
-                                        .map(other -> (Objects.toString(other.group(), "") + " "
-                                                                + Objects.toString(other.window(), ""))
-                                                        .strip()
-                                                + " → " + other.ring()))
-                        .flatMap(entries -> entries)
-                        .toList());
+        return String.join(", ", lines());
+    }
+
+    /// Each choice as a preview shows it.
+    public List<String> lines() {
+        return Stream.of(
+                        columns.stream(),
+                        leaveOut.stream().map(entry -> "leaveOut " + entry),
+                        keep.stream().map(entry -> "keep " + entry),
+                        rings.stream()
+                                .map(other -> (Objects.toString(other.group(), "") + " "
+                                                        + Objects.toString(other.window(), ""))
+                                                .strip()
+                                        + " → " + other.ring()))
+                .flatMap(entries -> entries)
+                .toList();
     }
 }

@@ -48,6 +48,10 @@ public enum ChangeText implements MessageCode {
     RING_NO_PILOTS("no pilots", "keine Piloten"),
     RING_BATCH("{0}% at a time, {1} apart", "jeweils {0} %, Abstand {1}"),
     VALUE_AS_SAVED("the saved choices", "den gespeicherten Angaben"),
+    TABLE_FINDINGS_DIFFER(
+            "What is remembered of the tables' rows is updated",
+            "Die gespeicherten Angaben zu den Zeilen der Tabellen werden aktualisiert"),
+
     RING_MEMBERS_DIFFER("Rings: other machines are assigned", "Ringe: andere Server sind zugewiesen"),
     OPEN_NOW("The window is open now, until {0}. {1}", "Das Fenster ist gerade geöffnet, bis {0}. {1}"),
     NEXT_THREE_OPENINGS("Next openings: {0}", "Nächste Termine: {0}"),

@@ -38,6 +38,45 @@ public enum ColumnText implements MessageCode {
     ASK_OTHER_HOURS(
             "Is the column {0} the maintenance window? It may instead have hours of use, forbidden hours or a second window, which Hotfleet does not follow: {1}.",
             "Ist die Spalte {0} das Wartungsfenster? Sie kann stattdessen Nutzungszeiten, Sperrzeiten oder ein zweites Fenster enthalten, die Hotfleet nicht befolgt: {1}."),
+    ASK_EXEMPT(
+            "Does the column {0} exempt these servers from updates or restarts, so that they are left out? It has {1}.",
+            "Nimmt die Spalte {0} diese Server von Updates oder Neustarts aus, sodass sie ausgelassen werden? Sie enthält {1}."),
+    ASK_EDITION(
+            "Do these servers run Windows Server 2022 Standard or Datacenter? {0} does not rule out Azure Edition, which has hotpatches: {1}.",
+            "Läuft auf diesen Servern Windows Server 2022 Standard oder Datacenter? {0} schließt die Azure Edition nicht aus, die Hotpatches hat: {1}."),
+    ASK_SUGGESTED_SYSTEM(
+            "Do these servers run what the export shows under {0}? It may show an older version than the installed one: {1}.",
+            "Läuft auf diesen Servern, was der Export unter {0} zeigt? Er kann eine ältere als die installierte Version zeigen: {1}."),
+    ASK_PATCH_GROUPS(
+            "Does the column {0} name the patch groups, which get an update one after another? It has {1}.",
+            "Nennt die Spalte {0} die Patchgruppen, die ein Update nacheinander erhalten? Sie enthält {1}."),
+    ASK_ROLES(
+            "Does the column {0} name the roles of the servers? It has {1}.",
+            "Nennt die Spalte {0} die Rollen der Server? Sie enthält {1}."),
+    ASK_CORES(
+            "Is the column {0} the number of cores for which hotpatching is priced? It has {1}.",
+            "Ist die Spalte {0} die Zahl der Kerne, nach der Hotpatching berechnet wird? Sie enthält {1}."),
+    ASK_WITNESS(
+            "Does the column {0} describe the witnesses of the clusters? It has {1}.",
+            "Beschreibt die Spalte {0} die Zeugen der Cluster? Sie enthält {1}."),
+    WITNESS_UNCLEAR(
+            "The witness of {1} stays unknown, because the column \"{0}\" does not name one cloud, disk or file share outside its nodes",
+            "Der Zeuge von {1} bleibt unbekannt, weil die Spalte „{0}“ nicht eindeutig Cloud, Datenträger oder eine Dateifreigabe außerhalb seiner Knoten nennt"),
+    NAMES_MAY_BE_HOSTS(
+            "{0} has several virtual machines, so the column {1} may list hosts",
+            "{0} hat mehrere virtuelle Computer, daher enthält die Spalte {1} möglicherweise Hosts"),
+    NAMES_ARE_NO_MACHINES(
+            "does not seem to list machines in its column Name",
+            "scheint in der Spalte Name keine Computer aufzuführen"),
+    NAMES_NOT_FOUND(
+            "has no column with machine names, only {0}: rename one of them to name",
+            "hat keine Spalte mit Computernamen, nur {0}: Benennen Sie eine davon in name um"),
+    CLUSTER_EXPECTED("the name of a failover cluster, or nothing", "den Namen eines Failoverclusters oder nichts"),
+    /// The second argument is advice for the command line, which the console omits.
+    WITH_OPTION("{0}{1}{2}", "{0}{1}{2}"),
+    STATE_THE_SYSTEM(
+            "state their product and edition in a table, or leave them out.",
+            "Geben Sie Produkt und Edition in einer Tabelle an, oder lassen Sie die Server aus."),
     KEEPING_A_STATE(
             "{0} If one of these states is in service, answer yes and add: {1}",
             "{0} Wenn einer dieser Zustände in Betrieb bedeutet, antworten Sie mit Ja und ergänzen Sie: {1}"),

@@ -21,6 +21,7 @@ final class MessageCodes {
             MonthText.values(),
             OutageText.values(),
             PaceText.values(),
+            PageText.values(),
             ProblemText.values(),
             RolloutReason.values(),
             ScenarioText.values(),

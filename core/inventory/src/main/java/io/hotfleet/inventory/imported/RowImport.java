@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -73,16 +72,6 @@ public final class RowImport {
     public void row(Row row) {
         inventory.tally().read();
         attempt(row, this::dispatch);
-    }
-
-    /// A row of a table whose header identifies the tool.
-    public void toolRow(ToolExport tool, UnaryOperator<String> cells, Location place) {
-        inventory.tally().read();
-        try {
-            tools.row(tool, cells, place);
-        } catch (FleetInvalid e) {
-            refuse("", e);
-        }
     }
 
     private void attempt(Row row, Consumer<Row> reader) {
@@ -143,17 +132,15 @@ public final class RowImport {
             if (chosen >= 0) {
                 fields.put(ToolRows.CHOSEN_NAME, headings.get(chosen));
             }
-            long before = inventory.machineNames().count();
-            tools.row(
-                    tool.get(),
-                    key -> fields.containsKey(key) ? Objects.toString(row.text(fields.get(key)), "") : "",
-                    row.place());
-            // One line can hold all objects, so it does not show whether this one was skipped.
-            inventory
-                    .machineInLine(row.place().line())
-                    .filter(unused -> inventory.machineNames().count() > before)
-                    .ifPresent(machine ->
-                            table.add(machine, row, field -> tool.get().reads(Headings.key(field))));
+            ToolRows.Reading reading = tools.of(
+                    tool.get(), key -> fields.containsKey(key) ? Objects.toString(row.text(fields.get(key)), "") : "");
+            try {
+                if (reading.register(row.place())) {
+                    table.add(reading.name(), row, field -> tool.get().reads(Headings.key(field)));
+                }
+            } catch (FleetInvalid e) {
+                refuse(reading.name(), e);
+            }
         }
         return tool.isPresent();
     }

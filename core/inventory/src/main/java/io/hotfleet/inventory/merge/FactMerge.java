@@ -229,7 +229,7 @@ final class FactMerge {
                 ? ProductEvidence.settled(Passing.product(known))
                 : ProductEvidence.of(known, inFleetFile, catalogue);
         String product = evidence.product();
-        if (plain2022 && product.equals(WindowsBuild.SERVER_2022) && product.equals(known.get(Fact.PRODUCT))) {
+        if (plain2022 && product.equals(WindowsBuild.SERVER_2022)) {
             evidence = ProductEvidence.settled(product);
         }
         if (!product.equals(known.get(Fact.PRODUCT))) {
@@ -286,6 +286,11 @@ final class FactMerge {
         if (FactSheet.UNKNOWN.equals(told.get(Fact.PRODUCT))
                 && WindowsBuild.SERVER_2022.equals(defaults.get(Fact.PRODUCT))) {
             outranked.put(Fact.PRODUCT, WindowsBuild.SERVER_2022);
+        }
+        if (told.evidence(Fact.PRODUCT) instanceof Hint hint
+                && told.get(Fact.BUILD) instanceof String build
+                && !WindowsBuild.fits((String) hint.value(), WindowsBuild.number(build))) {
+            outranked.put(Fact.PRODUCT, hint.value());
         }
         if (mayBe(told, defaults.get(Fact.PRODUCT))) {
             outranked.put(Fact.PRODUCT, defaults.get(Fact.PRODUCT));

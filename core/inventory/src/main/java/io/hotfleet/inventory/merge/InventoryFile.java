@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -145,11 +146,13 @@ public final class InventoryFile {
                 .toList();
     }
 
-    private Map<String, Set<String>> nodesByCluster() {
+    public Map<String, Set<String>> nodesByCluster() {
         return machines.stream()
                 .filter(machine -> machine.cluster() != null)
                 .collect(Collectors.groupingBy(
-                        MachineRecord::cluster, Collectors.mapping(MachineRecord::name, Collectors.toSet())));
+                        MachineRecord::cluster,
+                        () -> new TreeMap<>(String.CASE_INSENSITIVE_ORDER),
+                        Collectors.mapping(MachineRecord::name, Collectors.toSet())));
     }
 
     public String name() {
@@ -167,8 +170,17 @@ public final class InventoryFile {
     }
 
     public void machine(String name, FactSheet facts, String cluster, Window window, int line) {
-        Window shared = window == null ? null : windows.computeIfAbsent(window, same -> same);
-        machine(new MachineRecord(name, facts, cluster, shared, line, false, null, false));
+        machine(new MachineRecord(name, facts, cluster, shared(window), line, false, null, false));
+    }
+
+    /// A row of a list of machines. A tool that knows the domain has not cut the name off.
+    public void listed(String name, FactSheet facts, String cluster, Window window, int line) {
+        machine(new MachineRecord(
+                name, facts, cluster, shared(window), line, false, null, !isTable() && name.contains(".")));
+    }
+
+    private Window shared(Window window) {
+        return window == null ? null : windows.computeIfAbsent(window, same -> same);
     }
 
     /// What a command on a machine tells of it.

@@ -168,6 +168,7 @@ final class Mentions {
     boolean measuresProduct() {
         return mentions.stream()
                 .anyMatch(m -> m.measured()
+                        && !(m.machine().facts().evidence(Fact.PRODUCT) instanceof Hint)
                         && !Passing.known(m.machine().facts(), Fact.PRODUCT).isEmpty());
     }
 

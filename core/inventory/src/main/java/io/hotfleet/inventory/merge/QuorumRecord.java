@@ -1,5 +1,9 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.inventory.document.Headings;
+import io.hotfleet.windows.HostName;
+import java.util.Collection;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -21,10 +25,41 @@ public record QuorumRecord(
 
     private static final Pattern SHARE = Pattern.compile("(?i)[\\\\/]{2}(?:[?]\\\\UNC\\\\)?([^\\\\/]+)(?:[\\\\/].*)?");
 
+    private static final Pattern PATH_IN_TEXT = Pattern.compile("(?:\\\\\\\\|(?<!:)//)([^\\\\/\\s]+)");
+    private static final Pattern HOST_IN_TEXT = Pattern.compile("(?i)(?:\\b(?:on|auf) |[:(] ?)([\\w.-]+)\\)?$");
+
+    /// The witness that a person describes, as in `Cloud witness` or `FSW \\fs-01\witness`; empty if it is unclear.
+    public static Optional<QuorumRecord> described(String text) {
+        Matcher path = PATH_IN_TEXT.matcher(text);
+        if (path.find()) {
+            return Optional.of(new QuorumRecord(FILE_SHARE, path.group(1), null, null))
+                    .filter(unused -> HostName.isValid(path.group(1)));
+        }
+        Matcher host = HOST_IN_TEXT.matcher(text);
+        boolean hasHost = host.find() && HostName.isValid(host.group(1));
+        String kind =
+                switch (Headings.key(hasHost ? text.substring(0, host.start()) : text)
+                        .replaceAll("witness|zeuge|quorum|nodeand|majority", "")) {
+                    case "cloud", "azure", "azurecloud" -> "cloud";
+                    case "disk", "datentraeger" -> "disk";
+                    case "fileshare", "share", "fsw", "dateifreigabe", "dateifreigaben" -> FILE_SHARE;
+                    case "none", "no", "node", "kein", "keiner" -> NO_WITNESS;
+                    default -> null;
+                };
+        return Optional.ofNullable(kind)
+                .map(found -> new QuorumRecord(
+                        found, hasHost && found.equals(FILE_SHARE) ? host.group(1) : null, null, null));
+    }
+
     /// The server in a path such as `\\fs-01\witness`. Any other text is taken to be the server's name.
     public static String hostOf(String pathOrName) {
         Matcher share = SHARE.matcher(pathOrName);
         String host = share.matches() ? share.group(1) : pathOrName;
         return host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
+    }
+
+    public boolean isOnOneOf(Collection<String> machines) {
+        String host = witnessHost;
+        return host != null && machines.stream().anyMatch(machine -> HostName.mayBeOne(machine, host));
     }
 }

@@ -74,6 +74,9 @@ record Header(Line line, Layout layout, Kind kind) {
             }
             namesSeen |= looksLikeData(line);
         }
+        if (best != null && best.kind instanceof OfTool(ToolExport tool)) {
+            best.layout.readAs(tool);
+        }
         return Optional.ofNullable(best);
     }
 
@@ -84,6 +87,10 @@ record Header(Line line, Layout layout, Kind kind) {
         }
         return line.filledCells() > earlierCells
                 && (earlierCells == 1 || weight() > earlier.weight() || earlier.isLabel());
+    }
+
+    boolean listsMachines() {
+        return kind instanceof Machines || kind instanceof OfTool;
     }
 
     private boolean isLabel() {
@@ -117,6 +124,12 @@ record Header(Line line, Layout layout, Kind kind) {
         if (listsStates(line, below, layout)) {
             return Optional.of(new Objects(true));
         }
+        Optional<ToolExport> tool =
+                ToolExport.of(line.cells().stream().map(Headings::key).toList());
+        if (tool.filter(export -> layout.onlySchedules(export) && !layout.hasFactsBeyond(export))
+                .isPresent()) {
+            return Optional.of(new OfTool(tool.get()));
+        }
         if (layout.isWrittenForHotfleet()) {
             return Optional.of(new Machines());
         }
@@ -130,8 +143,7 @@ record Header(Line line, Layout layout, Kind kind) {
                 || fields.contains("machineproperties")) {
             return Optional.of(new Objects(false));
         }
-        Optional<ToolExport> tool =
-                ToolExport.of(line.cells().stream().map(Headings::key).toList());
+
         if (tool.isPresent() && !layout.hasFactsBeyond(tool.get())) {
             return Optional.of(new OfTool(tool.get()));
         }

@@ -3,7 +3,9 @@ package io.hotfleet.inventory.reader;
 import io.hotfleet.domain.ShellCommand;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.message.ColumnText;
 import io.hotfleet.domain.message.InputText;
+import io.hotfleet.domain.message.Message;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.document.AlignedText;
 import io.hotfleet.inventory.document.Cells;
@@ -20,13 +22,10 @@ import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.merge.ReadOptions;
 import io.hotfleet.inventory.table.Column;
 import io.hotfleet.inventory.table.ColumnChoices;
-import io.hotfleet.inventory.table.ColumnReview;
 import io.hotfleet.inventory.table.Layout;
 import io.hotfleet.inventory.table.MachineRows;
 import io.hotfleet.inventory.table.NameCell;
 import io.hotfleet.inventory.table.OtherRows;
-import io.hotfleet.inventory.table.ToolExport;
-import io.hotfleet.inventory.table.ToolRows;
 import io.hotfleet.inventory.table.UpdateResults;
 import io.hotfleet.inventory.windows.FileName;
 import java.util.ArrayList;
@@ -126,11 +125,10 @@ final class Table implements AutoCloseable {
         InventoryFile inventory = new InventoryFile(name, kind, options);
         head.subList(0, head.indexOf(found.line()))
                 .forEach(title -> inventory.tally().skippedLine(InputText.TITLE_LINE, title.number()));
-        switch (found.kind()) {
-            case Header.Machines unused -> machines(found.line(), found.layout(), inventory);
-            case Header.OfTool(ToolExport tool) -> ofTool(found.line(), found.layout(), tool, inventory);
-            case Header.Objects unused -> imported(found.line(), inventory);
-            case Header.Results unused -> imported(found.line(), inventory);
+        if (found.listsMachines()) {
+            machines(found.line(), found.layout(), inventory);
+        } else {
+            imported(found.line(), inventory);
         }
         return inventory;
     }
@@ -148,7 +146,7 @@ final class Table implements AutoCloseable {
 
     /// Without a recognised header the first row is taken for one, so that the user can choose the column of names.
     void survey(TableSurvey survey) {
-        if (header.map(found -> found.kind() instanceof Header.Machines).orElseGet(() -> !isList())) {
+        if (header.map(Header::listsMachines).orElseGet(() -> !isList())) {
             Line headings = header.map(Header::line).orElseGet(this::firstLine);
             Layout layout = header.map(Header::layout).orElseGet(() -> new Layout(headings.cells(), choices));
             layout.findSystems();
@@ -165,9 +163,14 @@ final class Table implements AutoCloseable {
     }
 
     private void machines(Line headings, Layout layout, InventoryFile inventory) {
-        Column.all().forEach(column -> choices.take(headings.cells(), column));
-        requireGuestNames(headings, layout);
-        MachineRows rows = new MachineRows(layout, headings.number(), cells.canShift(), choices, inventory);
+        Column.all().stream()
+                .filter(column -> inventory.isTable() || !(column instanceof Column.OfFact))
+                .forEach(column -> choices.take(headings.cells(), column));
+        if (inventory.isTable()) {
+            requireGuestNames(headings, layout);
+        }
+        MachineRows rows =
+                new MachineRows(layout, headings.number(), cells.canShift() && inventory.isTable(), choices, inventory);
         eachBelow(headings, layout.index(Column.Other.NAME), line -> rows.row(layout.unwrapped(line)));
         rows.finish();
     }
@@ -188,12 +191,11 @@ final class Table implements AutoCloseable {
                             .computeIfAbsent(line.cell(names), unused -> guest)
                             .equals(guest)) {
                 throw new Location(name, line.number(), "")
-                        .invalid(("%s has several virtual machines, so the column %s may list hosts:"
-                                        + " choose the machines with --column %s")
-                                .formatted(
-                                        line.cell(names),
-                                        headings.cell(names),
-                                        ShellCommand.local().assignment("name", headings.cell(guests))));
+                        .invalid(withOption(
+                                ColumnText.NAMES_MAY_BE_HOSTS.of(line.cell(names), headings.cell(names)),
+                                ": choose the machines with --column "
+                                        + ShellCommand.local().assignment("name", headings.cell(guests)),
+                                ""));
             }
         }
     }
@@ -246,60 +248,22 @@ final class Table implements AutoCloseable {
             return place.invalid(FileKind.NOT_RECOGNISED + searched);
         }
         if (widest.cells().stream().anyMatch(cell -> Headings.key(cell).equals("name"))) {
-            return place.invalid(
-                    "does not seem to list machines in its column Name; if it does, pass --column name=Name"
-                            + searched);
+            return place.invalid(withOption(
+                    ColumnText.NAMES_ARE_NO_MACHINES.of(), "; if it does, pass --column name=Name", searched));
         }
         List<String> headings = widest.cells().stream()
                 .filter(cell -> !cell.isEmpty())
                 .limit(HEADINGS_SHOWN_MAX)
                 .map(cell -> new Value.Scalar(place, cell).shown())
                 .toList();
+        String found = String.join(", ", headings) + (widest.filledCells() > headings.size() ? " and more" : "");
         return place.invalid(
-                "has no column with machine names, only %s%s: rename one of them to name, or pass --column name=HEADING%s"
-                        .formatted(
-                                String.join(", ", headings),
-                                widest.filledCells() > headings.size() ? " and more" : "",
-                                searched));
+                withOption(ColumnText.NAMES_NOT_FOUND.of(found), ", or pass --column name=HEADING", searched));
     }
 
-    private void ofTool(Line headings, Layout layout, ToolExport tool, InventoryFile inventory) {
-        Map<String, Integer> indexes = new HashMap<>();
-        int chosen = choices.take(headings.cells(), Column.Other.NAME);
-        indexes.put(ToolRows.CHOSEN_NAME, chosen);
-        for (int i = 0; i < headings.cells().size(); i++) {
-            String key = Headings.key(headings.cell(i));
-            if (tool.reads(key)) {
-                indexes.putIfAbsent(key, i);
-            } else if (i != chosen && !key.isEmpty()) {
-                inventory.tally().unread(headings.cell(i));
-            }
-        }
-        int names = chosen >= 0
-                ? chosen
-                : tool.names().stream()
-                        .filter(indexes::containsKey)
-                        .map(indexes::get)
-                        .findFirst()
-                        .orElseThrow();
-        OtherRows otherRows = new OtherRows(names, indexes.values());
-        RowImport rows = new RowImport(inventory, choices);
-        ColumnReview review = new ColumnReview(layout, headings.number(), indexes.values(), choices, inventory);
-        eachBelow(headings, names, line -> {
-            Optional<InputText> other = otherRows.kind(line);
-            if (other.isPresent()) {
-                inventory.tally().skippedLine(other.get(), line.number());
-                return;
-            }
-            rows.toolRow(tool, key -> line.cell(indexes.getOrDefault(key, -1)), new Location(name, line.number(), ""));
-            inventory
-                    .machineInLine(line.number())
-                    .filter(machine -> !review.leavesOut(machine, line))
-                    .ifPresent(machine -> review.row(machine, line, null));
-        });
-        review.checkWindowsOfExport();
-        review.finish();
-        rows.finish();
+    private static Message withOption(Message error, String option, String remark) {
+        return ColumnText.WITH_OPTION.of(
+                error, Message.english(option), remark.isEmpty() ? "" : Message.english(remark));
     }
 
     @FunctionalInterface

@@ -1,12 +1,19 @@
 package io.hotfleet.inventory.reader;
 
+import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.fleet.ColumnUse;
+import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.document.Cells;
+import io.hotfleet.inventory.document.Headings;
+import io.hotfleet.inventory.document.Location;
+import io.hotfleet.inventory.document.Value;
+import io.hotfleet.inventory.fact.FactValues;
 import io.hotfleet.inventory.merge.TableSelection;
 import io.hotfleet.inventory.table.Column;
 import io.hotfleet.inventory.table.ColumnChoices;
 import io.hotfleet.inventory.table.Layout;
+import io.hotfleet.inventory.table.StateCells;
 import io.hotfleet.inventory.windows.SecureBootFile;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -16,7 +23,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
-/// The columns of the tables that a person keeps, with what each is read as and its distinct values.
+/// The columns of the tables of machines, with what each is read as and its distinct values.
 @NullMarked
 public final class TableSurvey {
     private static final int COLUMNS_MAX = 200;
@@ -25,7 +32,22 @@ public final class TableSurvey {
     /// @param meaning one of [ColumnChoices#labels]; empty if the column is not read
     /// @param values the first distinct ones, with the number of their rows
     /// @param mayRestrictWindow whether it is not read although it may be part of a window
-    public record Found(String heading, String meaning, Map<String, Integer> values, boolean mayRestrictWindow) {}
+    public record Found(
+            String heading, String meaning, Map<String, Integer> values, boolean mayRestrictWindow, boolean ofExport) {
+
+        /// Whether every cell is known to be a value of the fact, and none exempts its row, which only an unread cell
+        // does.
+        public boolean canBeReadAs(Fact fact) {
+            try {
+                values.keySet()
+                        .forEach(cell -> FactValues.read(fact, new Value.Scalar(new Location("", 1, heading), cell)));
+                return values.size() < VALUES_MAX
+                        && values.keySet().stream().noneMatch(StateCells.exempts(Headings.key(heading)));
+            } catch (FleetInvalid unreadable) {
+                return false;
+            }
+        }
+    }
 
     private final Map<String, Found> columns = new LinkedHashMap<>();
 
@@ -62,13 +84,17 @@ public final class TableSurvey {
         for (int i = 0; i < headings.size() && columns.size() < COLUMNS_MAX; i++) {
             String meaning = meanings.getOrDefault(
                     i, choices.use(headings.get(i)).map(ColumnUse::label).orElse(""));
-            if (!headings.get(i).isEmpty()) {
+            if (!headings.get(i).isEmpty() && !(meaning.isEmpty() && layout.isReadByTool(i))) {
                 own.put(
                         i,
                         columns.computeIfAbsent(
                                 headings.get(i),
                                 heading -> new Found(
-                                        heading, meaning, new LinkedHashMap<>(), suspects.contains(heading))));
+                                        heading,
+                                        meaning,
+                                        new LinkedHashMap<>(),
+                                        suspects.contains(heading),
+                                        layout.tool().isPresent())));
             }
         }
         return line -> own.forEach((index, found) -> {

@@ -3,16 +3,13 @@ package io.hotfleet.inventory.table;
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
-import io.hotfleet.domain.diagnostic.DiagnosticGroups;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
 import io.hotfleet.domain.fleet.ColumnUse;
-import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.fleet.ZoneNames;
 import io.hotfleet.domain.message.ColumnText;
-import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.merge.InventoryFile;
@@ -45,12 +42,11 @@ import org.jspecify.annotations.Nullable;
 ///   is read as before until that is answered. Only an unread schedule makes a strict reading fail;
 /// - or harmless. Its remarks are quoted if they restrict a server.
 ///
-/// A tool's export has many columns about the tool's own work, so only those that people fill in are asked about.
-public final class ColumnReview {
+/// In an export, the [ToolColumns] are harmless, and so is a column that is only unlikely to matter.
+final class ColumnReview {
     static final Pattern FILLED_BY_PEOPLE =
             HeadingWords.beginning("annotation descr beschr note comment remark bemerk kommentar tags");
-    private static final Pattern OF_RESTARTS =
-            HeadingWords.beginning("wait depends reboot neustart patch.?(order|seq) restart.?(order|seq|gr)");
+
     private static final Pattern OF_ZONES = HeadingWords.beginning("tz$ .*time.?zone .*zeitzone");
     private static final int REMARKS_MAX = 30;
     private static final int HEADING_CHARS_MAX = 1_000;
@@ -60,42 +56,46 @@ public final class ColumnReview {
     private final InventoryFile inventory;
     private final int headerLine;
     private final Set<Integer> read;
-    private final boolean ofTool;
+    private final boolean ofExport;
+
+    /// JSON objects, whose fields cannot be mapped to windows or clusters.
+    private final boolean ofObjects;
+
     private final List<ColumnCells> columns = new ArrayList<>();
     private final Map<ColumnCells, ColumnUse> uses = new LinkedHashMap<>();
-    private final Map<ColumnCells, Map<String, Optional<Diagnostic>>> omissions = new LinkedHashMap<>();
-    private final Map<Integer, Predicate<String>> exemptions = new LinkedHashMap<>();
-    private final DiagnosticGroups exemptButUpdated = new DiagnosticGroups();
+    private final RowOmissions omissions;
     private final Map<List<?>, GroupWindow> slots = new HashMap<>();
     private final PartnerCells partners;
     private final ScheduleQuestion schedule;
     private final RestartOrder order;
 
     /// @param read the columns that have a meaning
-    public ColumnReview(
+    ColumnReview(
             Layout layout, int headerLine, Collection<Integer> read, ColumnChoices choices, InventoryFile inventory) {
         this.layout = layout;
         this.choices = choices;
         this.inventory = inventory;
         this.headerLine = headerLine;
         this.read = new HashSet<>(read);
-        this.ofTool = !inventory.isTable();
+        this.ofExport = !inventory.isTable();
+        this.ofObjects = ofExport && layout.tool().isEmpty();
+        this.omissions = new RowOmissions(layout, choices, inventory);
+        Set<Integer> ofTool = ToolColumns.in(layout.header());
         this.partners = new PartnerCells(inventory::machineNames);
-        this.schedule = new ScheduleQuestion(layout, read, choices, inventory);
+        this.schedule = new ScheduleQuestion(
+                layout, Stream.concat(read.stream(), ofTool.stream()).toList(), choices, inventory);
         this.order = new RestartOrder(inventory, partners);
-        int groups = layout.groupIndex(choices);
-        layout.unread()
-                .filter(index -> !ofTool && index != groups)
-                .forEach(index -> exemptions.put(
-                        index, StateCells.exempts(Headings.key(layout.header().get(index)))));
+
         for (int index = 0; index < layout.header().size(); index++) {
             String heading = layout.header().get(index);
             Optional<ColumnUse> use = choices.takeUse(heading);
-            boolean needsAll = use.filter(EnumSet.of(ColumnUse.ORDER, ColumnUse.NEVER_TOGETHER)::contains)
-                            .isPresent()
-                    || (!ofTool && PartnerCells.isHeaded(heading));
+            boolean needsAll =
+                    use.filter(EnumSet.of(ColumnUse.ORDER, ColumnUse.NEVER_TOGETHER, ColumnUse.WITNESS)::contains)
+                                    .isPresent()
+                            || PartnerCells.isHeaded(heading);
             ColumnCells column = new ColumnCells(index, heading, read.contains(index), needsAll);
-            boolean mayBeDoubtful = !column.isRead()
+            boolean mayBeDoubtful = (!column.isRead() && !ofTool.contains(index))
+                    || isStatusOfTool(column)
                     || column.isHeaded(FILLED_BY_PEOPLE)
                     || Stream.of(Other.CLUSTER, Other.RING, new Column.OfFact(Fact.ROLES))
                             .anyMatch(meaning -> is(column, meaning));
@@ -105,60 +105,17 @@ public final class ColumnReview {
                 columns.add(column);
                 use.ifPresent(found -> uses.put(column, found));
             }
-            if (uses.get(column) == ColumnUse.STATE || inventory.selection().leavesOutCellsUnder(heading)) {
-                omissions.put(column, new HashMap<>());
-            }
+
             inventory.columns().seen(heading);
         }
     }
 
     /// Leaves the row out if the user's answer about one of its cells says so.
-    public boolean leavesOut(String machine, Line line) {
-        for (Map.Entry<ColumnCells, Map<String, Optional<Diagnostic>>> known : omissions.entrySet()) {
-            ColumnCells column = known.getKey();
-            Optional<Diagnostic> reason = known.getValue().computeIfAbsent(line.cell(column.index()), cell -> inventory
-                    .selection()
-                    .otherCell(
-                            StateCells.shown(column.heading(), cell),
-                            uses.get(column) == ColumnUse.STATE && !StateCells.passes(cell)));
-            if (reason.isPresent()) {
-                inventory.leaveOutRow(machine, reason.get());
-                read.add(column.index());
-                return true;
-            }
-        }
-        if (line.struck() && !ofTool) {
-            return exempt(machine, "strikethrough");
-        }
-        for (Map.Entry<Integer, Predicate<String>> rule : exemptions.entrySet()) {
-            String cell = line.cell(rule.getKey());
-            if (!cell.isEmpty() && rule.getValue().test(cell)) {
-                String heading = layout.header().get(rule.getKey());
-                if (read.add(rule.getKey()) && choices.ignores(heading)) {
-                    inventory
-                            .tally()
-                            .remark(ColumnText.IGNORED_BUT_EXEMPTING.of(
-                                    ColumnCells.shortened(heading), ColumnCells.shortened(cell)));
-                }
-                return exempt(machine, StateCells.shown(heading, cell));
-            }
-        }
-        return false;
+    boolean leavesOut(String machine, Line line) {
+        return omissions.leavesOut(machine, line);
     }
 
-    /// Returns whether the row is left out, which needs `--leave-out`.
-    private boolean exempt(String machine, String cell) {
-        Optional<Diagnostic> reason = inventory.selection().cell(cell);
-        reason.ifPresent(why -> inventory.leaveOutRow(machine, why));
-        if (reason.isEmpty() && inventory.isStrict() && !inventory.selection().keeps(TableChoices.CELL + cell)) {
-            exemptButUpdated.add(
-                    Diagnostic.of(DiagnosticCode.EXEMPT_MACHINES_UPDATED, SetupText.EXEMPT_CELL_UPDATED.of(cell)),
-                    machine);
-        }
-        return reason.isPresent();
-    }
-
-    public void row(String machine, Line line, @Nullable Window window) {
+    void row(String machine, Line line, @Nullable Window window) {
         String group = line.cell(layout.index(Other.RING));
         GroupWindow slot =
                 slots.computeIfAbsent(Arrays.asList(group, window), unused -> new GroupWindow(group, window));
@@ -174,17 +131,19 @@ public final class ColumnReview {
         schedule.check(line, reading);
     }
 
-    /// For the first rows of an export, from which no window is read.
-    public void checkWindowsOfExport() {
+    /// For the first objects of a file, from which no window is read.
+    void checkWindowsOfExport() {
         layout.sample().lines().forEach(line -> schedule.check(line, WindowColumns.NONE));
     }
 
     /// Follows the answers, and asks the remaining questions.
-    public void finish() {
-        if (!ofTool) {
+    void finish() {
+        omissions.finish();
+        read.addAll(omissions.usedColumns());
+        if (!ofObjects) {
             layout.ignoredHeadings(read, choices).forEach(inventory.tally()::unread);
         }
-        exemptButUpdated.toList().forEach(inventory::note);
+
         List<ColumnCells> ofPartners = uses.keySet().stream()
                 .filter(column -> isNotes(column) || uses.get(column) == ColumnUse.NEVER_TOGETHER)
                 .toList();
@@ -193,18 +152,24 @@ public final class ColumnReview {
                 .toList();
         ofPartners.forEach(this::keepApart);
         order.follow(ofOrder);
+        uses.keySet().stream()
+                .filter(column -> uses.get(column) == ColumnUse.WITNESS)
+                .findFirst()
+                .ifPresent(column -> WitnessCells.read(column, inventory));
         List<ColumnCells> open = new ArrayList<>(columns);
         open.removeAll(uses.keySet());
         open.removeAll(schedule.ask(columns, windows().toList(), headerLine, this::notesToKeep));
         for (ColumnCells column : List.copyOf(open)) {
-            question(column).ifPresent(question -> {
-                inventory.ask(question);
-                open.remove(column);
-            });
+            question(column)
+                    .filter(question -> !ofExport || question.proposal() == ColumnQuestion.Proposal.YES)
+                    .ifPresent(question -> {
+                        inventory.ask(question);
+                        open.remove(column);
+                    });
         }
-        open.removeIf(column ->
-                is(column, Other.CLUSTER) || is(column, Other.RING) || (ofTool && !column.isHeaded(FILLED_BY_PEOPLE)));
+        open.removeIf(column -> is(column, Other.CLUSTER) || is(column, Other.RING));
         askAboutPartners(open);
+        open.removeIf(column -> ofExport && !column.isHeaded(FILLED_BY_PEOPLE));
         open.addAll(ofPartners);
         open.addAll(ofOrder);
         quoteRemarks(open);
@@ -234,22 +199,38 @@ public final class ColumnReview {
 
     /// Whether the cell has its own warning.
     private boolean isReported(ColumnCells column, String cell) {
-        return exemptions.getOrDefault(column.index(), unused -> false).test(cell)
-                || (!ofTool && UpdateResults.isResult(cell) && layout.index(UpdateResults.KB_COLUMN) >= 0);
+        return omissions.exempts(column, cell)
+                || (!ofExport && UpdateResults.isResult(cell) && layout.index(UpdateResults.KB_COLUMN) >= 0);
+    }
+
+    private boolean isStatusOfTool(ColumnCells column) {
+        return layout.isReadByTool(column.index())
+                && Headings.key(column.heading()).matches("(vm)?status");
+    }
+
+    private Optional<ColumnQuestion> aboutStates(ColumnCells column) {
+        Predicate<String> settled =
+                cell -> isReported(column, cell) || inventory.selection().keeps(StateCells.entry(column, cell));
+        Optional<ColumnQuestion> state = column.isRead() ? Optional.empty() : StateCells.question(column, settled);
+        if (state.isPresent() || !ofExport || is(column, Other.RING)) {
+            return state;
+        }
+        Predicate<String> exempting = isStatusOfTool(column)
+                ? StateCells::isWithoutPower
+                : StateCells.exempts(Headings.key(column.heading()));
+        return StateCells.aboutCells(column, exempting.and(settled.negate()));
     }
 
     private Optional<ColumnQuestion> question(ColumnCells column) {
+        Optional<ColumnQuestion> state = aboutStates(column);
         if (column.isRead()) {
             return is(column, Other.CLUSTER) && !layout.isChosen(Other.CLUSTER)
                     ? GuestClusters.question(column, layout.header())
-                    : Optional.empty();
+                    : state;
         }
-        Optional<ColumnQuestion> state = StateCells.question(
-                column,
-                cell -> isReported(column, cell) || inventory.selection().keeps(StateCells.entry(column, cell)));
-        if (ofTool) {
-            return state.filter(unused -> StateCells.showsLifeCycle(column))
-                    .or(() -> order.question(column).filter(unused -> column.isHeaded(OF_RESTARTS)));
+        Optional<ColumnQuestion> witness = WitnessCells.question(column, inventory);
+        if (witness.isPresent()) {
+            return witness;
         }
         boolean namesZones = column.most(WindowCells.ZONE.asPredicate().or(cell -> column.isHeaded(OF_ZONES)));
         if ((namesZones || spansZones(column)) && mayBeZoneOfWindows(column)) {
@@ -263,13 +244,14 @@ public final class ColumnReview {
                     column.examples(cell -> true),
                     List.of(Other.ZONE.label() + "=" + column.heading()),
                     List.of(column.declined()),
-                    namesZones || isLocal ? ColumnQuestion.Proposal.YES : ColumnQuestion.Proposal.NONE));
+                    ColumnQuestion.Proposal.of(namesZones || isLocal)));
         }
         if (hasLabels(column) && !StateCells.showsLifeCycle(column)) {
             return Optional.empty();
         }
         boolean noOrder = choices.isOff(Other.RING) && ColumnChoices.namesPatchGroups(column.heading());
         return SystemCells.question(column, layout)
+                .filter(unused -> !ofExport)
                 .or(() -> state)
                 .or(() -> noOrder ? Optional.empty() : order.question(column));
     }
@@ -296,8 +278,13 @@ public final class ColumnReview {
     private void askAboutPartners(List<ColumnCells> open) {
         Map<ColumnCells, List<Partners>> candidates = new LinkedHashMap<>();
         for (ColumnCells column : open) {
-            boolean declined = PartnerCells.isHeaded(column.heading())
-                    && (choices.isOff(Other.CLUSTER) || Column.BY_HEADING.containsKey(Headings.key(column.heading())));
+            String key = Headings.key(column.heading());
+            // A plain table has such a column unread only if it is the hypervisor's, or the second of its kind.
+            boolean skipped = ofExport
+                    ? key.equals("cluster")
+                            && GuestClusters.isOfHosts(layout.sample().writtenKeys(), choices)
+                    : Column.BY_HEADING.containsKey(key);
+            boolean declined = PartnerCells.isHeaded(column.heading()) && (choices.isOff(Other.CLUSTER) || skipped);
             if (!declined && !column.isHeaded(HeadingWords.OF_PLACES)) {
                 candidates.put(column, hasLabels(column) ? partners.ofLabels(column) : partners.ofText(column));
             }
@@ -328,6 +315,7 @@ public final class ColumnReview {
         String example = ColumnCells.listed(found.stream().map(Partners::toString), "; ");
         if (hasLabels(column)) {
             boolean clusters = wholeColumn
+                    && !ofObjects
                     && layout.index(Other.CLUSTER) < 0
                     && found.stream()
                             .allMatch(one ->
@@ -338,7 +326,7 @@ public final class ColumnReview {
                     clusters ? Other.CLUSTER.label() : ColumnUse.NEVER_TOGETHER.label(),
                     true);
         }
-        boolean clusters = !ofTool && found.stream().anyMatch(Partners::failover);
+        boolean clusters = !ofObjects && found.stream().anyMatch(Partners::failover);
         return column.question(
                 clusters ? Topic.CLUSTER : Topic.PARTNERS,
                 example,

@@ -21,6 +21,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Which column of a table contains what.
 public final class Layout {
@@ -58,6 +59,7 @@ public final class Layout {
     private final Sample sample;
     private final WindowHeadings windowHeadings;
     private boolean listsOtherThings;
+    private @Nullable ToolExport tool;
 
     public Layout(List<String> header, ColumnChoices choices) {
         this(header, List.of(), choices);
@@ -78,14 +80,12 @@ public final class Layout {
         chosen = Column.all().stream()
                 .filter(column -> indexes.containsKey(column) || choices.isOff(column))
                 .collect(Collectors.toSet());
-        sample = new Sample(keys, rows);
+        sample = new Sample(keys, header.stream().map(Headings::key).toList(), rows);
         factsChosen = indexes.keySet().stream().anyMatch(column -> column != Column.Other.NAME);
-        // In a list of VMware machines, the cluster is that of the hosts.
-        boolean vSphere = hasAny("powerstate", "vmhost", "esxhost", "esxihost")
-                || (hasAny("host") && hasAny("vm", "vmname", "guestos", "gastbetriebssystem"));
+        boolean ofHosts = GuestClusters.isOfHosts(sample.writtenKeys(), choices);
         Column.BY_HEADING.forEach((key, column) -> {
             int index = keys.indexOf(key);
-            boolean off = choices.isOff(column) || (vSphere && key.equals("cluster"));
+            boolean off = choices.isOff(column) || (ofHosts && key.equals("cluster"));
             if (index >= 0 && !off && !indexes.containsValue(index)) {
                 indexes.putIfAbsent(column, index);
             }
@@ -95,6 +95,40 @@ public final class Layout {
         if (!rows.isEmpty()) {
             decideByValues();
         }
+    }
+
+    /// Leaves the facts to the tool. Other columns are read only once the user has mapped them.
+    public void readAs(ToolExport export) {
+        tool = export;
+        indexes.keySet().retainAll(chosen);
+        indexes.computeIfAbsent(Column.Other.NAME, unused -> export.names().stream()
+                .map(sample.writtenKeys()::indexOf)
+                .filter(index -> index >= 0)
+                .findFirst()
+                .orElseThrow());
+        listsOtherThings = false;
+        if (indexes.keySet().stream()
+                .anyMatch(column -> column == Column.Other.WINDOW || WindowHeadings.isPart(column))) {
+            windowHeadings.addParts(chosen, indexes);
+        } else {
+            windowHeadings.readNoWindow();
+        }
+    }
+
+    /// The same table with other choices, to try them out.
+    Layout with(ColumnChoices choices) {
+        Layout other = new Layout(header, sample.lines(), choices);
+        tool().ifPresent(other::readAs);
+        return other;
+    }
+
+    public Optional<ToolExport> tool() {
+        return Optional.ofNullable(tool);
+    }
+
+    /// Whether the column is one from which the tool supplies names or facts.
+    public boolean isReadByTool(int index) {
+        return tool != null && tool.reads(sample.writtenKeys().get(index));
     }
 
     private void decideByValues() {
@@ -173,7 +207,8 @@ public final class Layout {
         int[] found = IntStream.range(0, keys.size())
                 .filter(i -> !keys.get(i).isEmpty() && sample.isFullOfSystems(i))
                 .toArray();
-        if (indexes.containsKey(PRODUCT)
+        if (tool != null
+                || indexes.containsKey(PRODUCT)
                 || chosen.contains(PRODUCT)
                 || found.length != 1
                 || SystemCells.mayBeOfOtherSystem(header.get(found[0]))) {
@@ -223,7 +258,7 @@ public final class Layout {
 
     /// The column of patch groups, even if it names no rings.
     int groupIndex(ColumnChoices choices) {
-        return indexes.getOrDefault(Column.Other.RING, choices.patchGroupsIn(header));
+        return indexes.getOrDefault(Column.Other.RING, tool == null ? choices.patchGroupsIn(header) : -1);
     }
 
     Sample sample() {
@@ -295,13 +330,40 @@ public final class Layout {
 
     /// Whether the table is one of ours, even if it also has columns of an export.
     public boolean isWrittenForHotfleet() {
+        return hasNames() && (factsChosen || hasOurFacts());
+    }
+
+    private boolean hasOurFacts() {
         long ownHeadings = Fact.WRITTEN.stream()
                 .filter(fact -> keys.contains(Headings.key(fact.json())))
                 .count();
-        return hasNames()
-                && (factsChosen
-                        || ownHeadings >= OWN_HEADINGS_MIN
-                        || ONLY_OURS.stream().anyMatch(fact -> indexes.containsKey(new Column.OfFact(fact))));
+        return ownHeadings >= OWN_HEADINGS_MIN
+                || ONLY_OURS.stream().anyMatch(fact -> indexes.containsKey(new Column.OfFact(fact)));
+    }
+
+    /// Whether an export remains the tool's although the user has mapped columns, because these only schedule its
+    /// machines. If reading it as a plain table gives more facts or other names, fleets may depend on that reading.
+    public boolean onlySchedules(ToolExport export) {
+        List<Column> mapped = indexes.keySet().stream().filter(chosen::contains).toList();
+        if (mapped.isEmpty()
+                || export == ToolExport.WSUS
+                || !mapped.stream().allMatch(Layout::schedules)
+                || hasOurFacts()) {
+            return false;
+        }
+        boolean hasMore = indexes.entrySet().stream()
+                .anyMatch(read -> !mapped.contains(read.getKey())
+                        && !WindowHeadings.isPart(read.getKey())
+                        && !export.reads(keys.get(read.getValue())));
+        boolean hasDomains = sample.values(index(Column.Other.NAME)).anyMatch(name -> name.contains("."));
+        return export == ToolExport.RVTOOLS || !(hasMore || hasDomains);
+    }
+
+    private static boolean schedules(Column column) {
+        return WindowHeadings.isPart(column)
+                || column == Column.Other.WINDOW
+                || column == Column.Other.RING
+                || column == Column.Other.CLUSTER;
     }
 
     /// Whether the table has facts that the tool does not export, so that it only shares a heading with the tool.
@@ -342,7 +404,8 @@ public final class Layout {
                     .isPresent();
             if (!read.contains(i) && !header.get(i).isEmpty() && !used) {
                 String key = keys.get(i);
-                Optional<String> meant = key.length() < SUGGESTED_CHARS_MIN
+                Optional<String> meant = tool != null
+                                || key.length() < SUGGESTED_CHARS_MIN
                                 || Column.BY_HEADING.containsKey(key)
                                 || key.matches("hotpatch(?!t).*")
                         ? Optional.empty()

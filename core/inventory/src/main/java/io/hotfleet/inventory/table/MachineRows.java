@@ -8,6 +8,7 @@ import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.ColumnText;
 import io.hotfleet.domain.message.InputText;
 import io.hotfleet.domain.message.SetupText;
+import io.hotfleet.domain.message.WindowText;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.document.Headings;
@@ -25,10 +26,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Reads a table that a person keeps, one machine per row.
+/// Reads a table with one machine per row. In a tool's export, [ToolRows] supplies the names and the facts.
 ///
 /// A cell that cannot be read makes its fact unknown. The row is rejected if that cell is the name or the
 /// cluster, because the machine might otherwise be restarted at the wrong time.
@@ -42,6 +45,8 @@ public final class MachineRows {
     private final Layout layout;
     private final InventoryFile inventory;
     private final FactCells facts;
+    private final ToolRows tools;
+    private final Optional<Function<Line, ToolRows.Reading>> export;
     private final OtherRows otherRows;
     private final ColumnReview review;
     private final NameColumn names;
@@ -65,12 +70,16 @@ public final class MachineRows {
     /// @param canShift whether a row with more cells than the header has its values in the wrong columns
     public MachineRows(
             Layout layout, int headerLine, boolean canShift, ColumnChoices choices, InventoryFile inventory) {
-        layout.requireUniqueHeadings(new Location(inventory.name(), headerLine, ""));
+        if (inventory.isTable()) {
+            layout.requireUniqueHeadings(new Location(inventory.name(), headerLine, ""));
+        }
         layout.findSystems()
                 .ifPresent(heading ->
                         inventory.tally().remark(ColumnText.SYSTEM_FOUND_BY_CELLS.of(ColumnCells.shortened(heading))));
-        Optional<UpdateResults> results = UpdateResults.ofMachines(layout);
+        Optional<UpdateResults> results = inventory.isTable() ? UpdateResults.ofMachines(layout) : Optional.empty();
         Set<Integer> read = new HashSet<>(layout.indexes().values());
+        IntStream.range(0, layout.header().size()).filter(layout::isReadByTool).forEach(read::add);
+        this.otherRows = new OtherRows(layout.index(Column.Other.NAME), read);
         results.ifPresent(columns -> columns.indexes().forEach(read::add));
         this.layout = layout;
         this.windows = new WindowColumns(layout, inventory);
@@ -85,7 +94,8 @@ public final class MachineRows {
         this.groupIndex = layout.groupIndex(choices);
         this.coresIndex = layout.index(new Column.OfFact(Fact.CORES));
         this.widthMax = canShift ? layout.header().size() : Integer.MAX_VALUE;
-        this.otherRows = new OtherRows(nameIndex, layout.indexes().values());
+        this.tools = new ToolRows(inventory);
+        this.export = layout.tool().map(tool -> tools.of(tool, layout));
     }
 
     public void row(Line line) {
@@ -95,7 +105,11 @@ public final class MachineRows {
             return;
         }
         inventory.tally().read();
-        String name = names.machine(line);
+        ToolRows.Reading exported = export.map(tool -> tool.apply(line)).orElse(null);
+        if (exported != null && exported.skip(line.number())) {
+            return;
+        }
+        String name = exported == null ? names.machine(line) : exported.name();
         if (isLeftOut(name, line.cell(groupIndex)) || review.leavesOut(name, line)) {
             lose(line);
             return;
@@ -104,9 +118,9 @@ public final class MachineRows {
         String cluster;
         WindowColumns.Reading reading;
         try {
-            requireWidth(line);
-            requireName(name, line);
-            result = facts.read(line);
+            result = exported == null
+                    ? facts(name, line)
+                    : exported.read(new Location(inventory.name(), line.number(), ""));
             cluster = result.exclusion() == null ? cluster(line) : null;
             reading = result.exclusion() == null ? windows.read(name, line) : WindowColumns.NONE;
         } catch (FleetInvalid e) {
@@ -130,7 +144,7 @@ public final class MachineRows {
                         Optional.ofNullable(window)))) {
             return;
         }
-        inventory.machine(name, result.facts(), cluster, window, line.number());
+        inventory.listed(name, result.facts(), cluster, window, line.number());
         noteIfLabel(name, line);
 
         if (!line.cell(ringIndex).isEmpty() && !isDash(line.cell(ringIndex)) && result.exclusion() == null) {
@@ -159,6 +173,12 @@ public final class MachineRows {
         }
     }
 
+    private FactCells.Result facts(String name, Line line) {
+        requireWidth(line);
+        requireName(name, line);
+        return facts.read(line);
+    }
+
     private boolean isLeftOut(String name, String group) {
         Optional<Diagnostic> ofGroup =
                 group.isEmpty() ? Optional.empty() : inventory.selection().group(group);
@@ -185,6 +205,7 @@ public final class MachineRows {
         names.question().ifPresent(inventory::ask);
         windows.finish();
         review.finish();
+        tools.finish();
         if (inventory.tally().refusedAll() && !inventory.isStrict()) {
             throw new FleetInvalid(inventory.tally().firstRefused().orElseThrow(), "")
                     .asking(inventory.columns().questions());
@@ -255,7 +276,8 @@ public final class MachineRows {
         if (!HostName.isValid(text)
                 || (isWord(text) && (ValueSpellings.flag(text) != null || ValueSpellings.isUnknown(text)))) {
             throw cell(line, clusterIndex)
-                    .notAccepted("the name of a failover cluster, or nothing (--column cluster= ignores the column)");
+                    .notAccepted(
+                            WindowText.IGNORABLE.of(ColumnText.CLUSTER_EXPECTED.of(), Column.Other.CLUSTER.label()));
         }
         return text;
     }

@@ -17,9 +17,10 @@ import org.jspecify.annotations.NullMarked;
 
 /// The first rows of a table. They show what a column contains if its heading is as vague as "Name" or "Version".
 ///
-/// @param keys the [Headings#key] of each heading
+/// @param keys the [Headings#key] of each heading; empty if an answer has replaced its meaning
+/// @param writtenKeys the same whatever the answers are, so that an answer about one column changes no other
 @NullMarked
-record Sample(List<String> keys, List<Line> lines) {
+record Sample(List<String> keys, List<String> writtenKeys, List<Line> lines) {
     /// Headings of lists of findings, services, processes, features, programs, files and users.
     private static final Set<String> OF_OTHER_THINGS =
             Set.of(("pluginid cve cveid cvss synopsis severity servicetype starttype servicename pathname processname"
@@ -54,7 +55,7 @@ record Sample(List<String> keys, List<Line> lines) {
         if (other < 0) {
             return !hasFacts && (otherThings || (prose && keys.size() > 1)) ? -1 : name;
         }
-        if (!otherThings && !Collections.disjoint(keys, OF_VIRTUAL_MACHINES)) {
+        if (!otherThings && !Collections.disjoint(writtenKeys, OF_VIRTUAL_MACHINES)) {
             return name;
         }
         boolean same = lines.stream().anyMatch(line -> HostName.mayBeOne(line.cell(name), line.cell(other)));
@@ -108,7 +109,7 @@ record Sample(List<String> keys, List<Line> lines) {
 
     /// Whether the column has the names of Azure subscriptions, as in the portal's lists, and not their state.
     boolean namesSubscriptions(int index) {
-        return (keys.contains("resourcegroup") || keys.contains("ressourcengruppe"))
+        return (writtenKeys.contains("resourcegroup") || writtenKeys.contains("ressourcengruppe"))
                 && most(
                         index,
                         text -> ValueSpellings.word(Fact.SUBSCRIPTION, text) == null && !ValueSpellings.isUnknown(text))

@@ -61,8 +61,8 @@ final class ScheduleCells {
             "((jan|feb|m[aä]r|apr|ma[iy]|ju[nl]|aug|sep|o[ck]t|nov|de[cz])(uary?|ruary?|ch|z|il|[eiy]|ust|t|t?ember|ober)?\\b[,/; ]*){2,12}");
     private static final Pattern OF_SERVICE = HeadingWords.beginning("service betrieb operating working utc.offset");
 
-    private static final Pattern OF_USE =
-            HeadingWords.beginning("gesch(ä|ae)fts nutzung arbeitszeit produktionszeit usage");
+    static final Pattern OF_USE =
+            HeadingWords.beginning("gesch(ä|ae)fts nutzung arbeitszeit produktionszeit usage staffed peak busy");
     static final Pattern FORBIDDING = Pattern.compile(
             "^(no|not|do not|don t|never|kein\\w*|nicht|nie) (?!before|after|later|earlier|vor|nach)|black ?out|freeze|sperr|avoid|forbid|verbot|exclu");
     private static final int WORKING_DAYS = 5;
@@ -283,7 +283,7 @@ final class ScheduleCells {
                         .anyMatch(read -> read.getValue() == index && WindowHeadings.isPart(read.getKey()));
     }
 
-    private static boolean isDays(String cell) {
+    static boolean isDays(String cell) {
         try {
             return (WindowCells.DAY.matcher(cell).find() || cell.matches("\\p{L}{2,5}|(?i)weekdays|wochen.*|patch.*"))
                     && !ScheduleDays.parse(cell).isEmpty();

@@ -15,6 +15,7 @@ import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.table.Column.Other;
 import io.hotfleet.inventory.table.ScheduleCells.Evidence;
 import io.hotfleet.inventory.table.ScheduleCells.Part;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -40,11 +41,17 @@ import org.jspecify.annotations.Nullable;
 /// them. Hours of use, forbidden hours and a second window each have their own, and are never proposed as the window.
 final class ScheduleQuestion {
 
+    private static final LocalTime MORNING = LocalTime.of(8, 0);
+    private static final LocalTime EVENING = LocalTime.of(18, 0);
+
     private final Layout layout;
     private final ColumnChoices choices;
     private final InventoryFile inventory;
     private final WindowHeadings headings;
     private final int[] suspects;
+
+    /// False for JSON objects, from which no window is read.
+    private final boolean canMap;
     /// The columns of which only the heading suggests a window.
     private final Set<Integer> named = new TreeSet<>();
     /// By column, the first line whose cell restricts that row's window.
@@ -54,10 +61,9 @@ final class ScheduleQuestion {
         this.layout = layout;
         this.choices = choices;
         this.inventory = inventory;
-        // The reader of a tool's export takes no window at all.
-        this.headings = inventory.isTable()
-                ? layout.windowHeadings()
-                : new WindowHeadings(layout.header(), layout.sample(), choices);
+        this.canMap = inventory.isTable() || layout.tool().isPresent();
+        this.headings =
+                canMap ? layout.windowHeadings() : new WindowHeadings(layout.header(), layout.sample(), choices);
         this.suspects = headings.suspects(IntStream.range(0, layout.header().size())
                         .filter(index -> !read.contains(index) || isOnlyGroup(index)))
                 .toArray();
@@ -70,9 +76,14 @@ final class ScheduleQuestion {
     }
 
     void check(Line line, WindowColumns.Reading reading) {
+        // Only the first rows can make an export fail. Later ones still raise a question.
+        if (!inventory.isTable()
+                && line.number() > layout.sample().lines().getLast().number()) {
+            return;
+        }
         for (int index : suspects) {
             String cell = line.cell(index);
-            boolean ofGroup = inventory.isTable() && index == layout.index(Other.RING);
+            boolean ofGroup = canMap && index == layout.index(Other.RING);
             if (restricting.containsKey(index) || saysNothing(index, cell) || (ofGroup && reading.window() == null)) {
                 continue;
             }
@@ -126,21 +137,55 @@ final class ScheduleQuestion {
                         windows);
         List<ColumnCells> joined = parts.stream().map(Part::column).toList();
         if (!parts.isEmpty()) {
-            of(parts, refused, declined(joined, kept)).ifPresent(inventory::ask);
+            of(parts, refused, declined(joined, kept))
+                    .map(question -> question.yes().isEmpty()
+                            ? withoutLabels(question, joined, windows, kept).orElse(question)
+                            : question)
+                    .ifPresent(inventory::ask);
         }
         for (ColumnCells column : apart) {
             boolean harmless = ScheduleCells.isOfUse(column)
                     && !column.isHeaded(ScheduleCells.FORBIDDING)
-                    && (!windows.isEmpty() || isSchedule(parts));
+                    && (!windows.isEmpty() || isSchedule(parts) || column.isHeaded(ScheduleCells.OF_USE));
             inventory.ask(new ColumnQuestion(
                     Topic.OTHER_HOURS,
                     List.of(column.heading()),
                     example(column),
-                    List.of(Other.WINDOW.label() + "=" + column.heading()),
+                    canMap ? List.of(Other.WINDOW.label() + "=" + column.heading()) : List.of(),
                     declined(List.of(column), kept),
                     harmless ? Proposal.NO : Proposal.NONE));
         }
         return Stream.concat(joined.stream(), apart.stream()).toList();
+    }
+
+    /// A label such as `web-sun-3am` cannot be read. It is proposed to be ignored if the other columns give the
+    /// windows that it names.
+    private Optional<ColumnQuestion> withoutLabels(
+            ColumnQuestion unreadable,
+            List<ColumnCells> columns,
+            List<Window> windows,
+            Function<ColumnCells, Stream<String>> kept) {
+        List<ColumnCells> labels = columns.stream().filter(ScheduleLabels::fill).toList();
+        if (labels.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Part> rest = parts(
+                columns.stream().filter(column -> !labels.contains(column)).toList(), windows);
+        Map<String, Window> read = windowsWith(rest);
+        boolean repeated = layout.sample().lines().stream()
+                .allMatch(
+                        line -> ScheduleLabels.onlyRepeat(labels, line, read.get(line.cell(layout.index(Other.NAME)))));
+        if (read.isEmpty() || !repeated) {
+            return Optional.empty();
+        }
+        if (rest.isEmpty()) {
+            return Optional.of(unreadable.proposing(Proposal.NO, List.of()));
+        }
+        return of(rest, true, unreadable.no())
+                .map(question -> question.proposing(
+                        question.proposal(),
+                        Stream.concat(question.yes().stream(), declined(labels, kept).stream())
+                                .toList()));
     }
 
     private List<Part> parts(List<ColumnCells> columns, List<Window> windows) {
@@ -151,7 +196,13 @@ final class ScheduleQuestion {
                 columns.stream().filter(open.or(this::restricts)).toList(),
                 layout,
                 windows.stream().filter(window -> window.name() == null).toList()));
-        parts.removeIf(part -> !inventory.isTable() && part.evidence() != Evidence.SCHEDULE);
+        // Among the many numbers and times of an export, hints count only beside a schedule.
+        boolean hasSchedule = !restricting.isEmpty()
+                || !windows.isEmpty()
+                || parts.stream().anyMatch(part -> part.evidence() == Evidence.SCHEDULE);
+        parts.removeIf(part -> !inventory.isTable()
+                && part.evidence() != Evidence.SCHEDULE
+                && (!canMap || !hasSchedule || part.evidence() == Evidence.GUESS));
         for (ColumnCells column : columns) {
             if (restricts(column)
                     && parts.stream().noneMatch(part -> part.column().equals(column))) {
@@ -164,7 +215,7 @@ final class ScheduleQuestion {
     private List<ColumnCells> otherHours(List<Part> parts, boolean hasWindows) {
         List<ColumnCells> columns = parts.stream()
                 .map(Part::column)
-                .filter(column -> inventory.isTable() && !column.isRead())
+                .filter(column -> !column.isRead())
                 .toList();
         Predicate<ColumnCells> closed =
                 column -> column.isHeaded(ScheduleCells.FORBIDDING) || ScheduleCells.isOfUse(column);
@@ -199,16 +250,8 @@ final class ScheduleQuestion {
     /// @param refused whether the table cannot be planned without an answer
     /// @param no the choices that leave the windows as they are
     private Optional<ColumnQuestion> of(List<Part> parts, boolean refused, List<String> no) {
-        List<String> yes = parts.stream()
-                .flatMap(part -> Stream.ofNullable(part.meaning())
-                        .map(meaning -> meaning.label() + "=" + part.column().heading()))
-                .toList();
         Map<String, Window> before = windows(layout);
-        Map<String, Window> after = inventory.isTable()
-                        && yes.size() == parts.size()
-                        && choices.mappings().size() + yes.size() <= ColumnChoices.CHOICES_MAX
-                ? windows(new Layout(layout.header(), layout.sample().lines(), choices.with(yes)))
-                : Map.of();
+        Map<String, Window> after = windowsWith(parts);
         boolean readable = !after.isEmpty() && after.size() * 2 >= before.size();
         boolean weak = parts.stream().allMatch(part -> part.evidence().compareTo(Evidence.COMPLEMENT) <= 0);
         boolean guessed = parts.stream().anyMatch(part -> part.evidence() == Evidence.GUESS);
@@ -221,18 +264,44 @@ final class ScheduleQuestion {
                 .map(row -> "%s (%s)".formatted(row.getValue().text(), ColumnCells.shortened(row.getKey())))
                 .orElseGet(() -> ColumnCells.listed(parts.stream().map(part -> example(part.column())), "; "));
         Proposal proposal = Proposal.NONE;
-        if (readable && !guessed && !example.startsWith("daily")) {
+        if (readable
+                && !guessed
+                && !(example.startsWith("daily")
+                        && after.values().stream().anyMatch(ScheduleQuestion::mayBeHoursOfUse))) {
             proposal = Proposal.YES;
-        } else if (weak && !readable && !refused) {
+        } else if (weak && !refused) {
             proposal = Proposal.NO;
         }
         return Optional.of(new ColumnQuestion(
                 Topic.WINDOW,
                 parts.stream().map(part -> part.column().heading()).toList(),
                 example,
-                readable ? yes : List.of(),
+                readable ? mappings(parts) : List.of(),
                 no,
                 proposal));
+    }
+
+    private static boolean mayBeHoursOfUse(Window window) {
+        return window.text().startsWith("daily")
+                && window.resolve().rules().stream()
+                        .anyMatch(rule -> rule.start().isBefore(EVENING)
+                                && rule.start().toSecondOfDay() + rule.minutes() * 60 > MORNING.toSecondOfDay());
+    }
+
+    private static List<String> mappings(List<Part> parts) {
+        return parts.stream()
+                .flatMap(part -> Stream.ofNullable(part.meaning())
+                        .map(meaning -> meaning.label() + "=" + part.column().heading()))
+                .toList();
+    }
+
+    /// Those of the first rows; empty if a part has no meaning.
+    private Map<String, Window> windowsWith(List<Part> parts) {
+        List<String> mappings = mappings(parts);
+        boolean possible = canMap
+                && mappings.size() == parts.size()
+                && choices.mappings().size() + mappings.size() <= ColumnChoices.CHOICES_MAX;
+        return possible ? windows(layout.with(choices.with(mappings))) : Map.of();
     }
 
     private static String example(ColumnCells column) {

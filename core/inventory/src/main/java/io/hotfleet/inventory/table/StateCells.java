@@ -21,7 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 /// A column that says whether its servers are in service. Only the states that are known to mean so pass.
 
-final class StateCells {
+public final class StateCells {
     private static final Pattern HEADING = HeadingWords.beginning(
             ".*status statut .*state$ .*zustand estado stato$ [ée]tat$ lifecycle life$ lebenszyklus disposition");
     private static final Pattern FLAG_HEADING = Pattern.compile(
@@ -45,8 +45,15 @@ final class StateCells {
     private static final Pattern SWITCHED_OFF = Pattern.compile(
             "ina[ck]ti(ve?|f|vo)|offline|down|shutdown|poweredoff|suspended|(vm)?(stopped|(stopped)?deallocated)|abgeschaltet");
 
+    private static final Pattern WITHOUT_POWER = Pattern.compile(
+            "off(line|critical)?|aus|down|shutdown|poweredoff|notrunning|suspended|saved|paused|(vm)?(stopped|(stopped)?deallocated)|a(b|us)geschaltet");
+    private static final Pattern NEVER = Pattern.compile("never|nie(mals)?|suppress(ed)?");
+    private static final Pattern RESTARTS_IF_NEEDED =
+            Pattern.compile("(reboot|restart)?(if|when|as)(required|needed)|beibedarf");
+    private static final Pattern OF_RESTARTS = HeadingWords.beginning("reboots?$ restarts?$ .*neustart patching$");
+    private static final Pattern OF_SETTINGS = HeadingWords.beginning("allow permit auto setting option policy erlaub");
     private static final Pattern EXEMPT =
-            Pattern.compile("manu[ae]ll?|excluded?|exempt|skip|frozen|onhold|no(auto)?(reboot|restart|patch)");
+            Pattern.compile("manu[ae]ll?|excluded?|exempt|skip|frozen|onhold|(no|never)(auto)?(reboot|restart|patch)");
     private static final Pattern OF_PATCHERS = Pattern.compile("(patch|updat)\\w* (by|durch|von|owner)");
     private static final Pattern OUTSIDER =
             Pattern.compile("vendor|supplier|(third|3rd)party|extern(al)?|hersteller|lieferant");
@@ -73,7 +80,7 @@ final class StateCells {
     ///
     /// @param heading a [Headings#key]
     @SuppressWarnings("JdkObsolete") // Only hitEnd says whether a longer text could match.
-    static Predicate<String> exempts(String heading) {
+    public static Predicate<String> exempts(String heading) {
         Matcher verdict = VERDICT.matcher("");
         // The beginning of most cells rules a verdict out, which then need not be tried again.
         Map<String, Boolean> possible = new HashMap<>();
@@ -104,7 +111,39 @@ final class StateCells {
                 || Boolean.TRUE.equals(ValueSpellings.flag(cell));
     }
 
-    /// Unlike the state of its power or its agent, which management tools export too.
+    /// Such a server may be running again tomorrow.
+    static boolean isWithoutPower(String cell) {
+        return is(cell, WITHOUT_POWER);
+    }
+
+    /// The cells that forbid restarts, if the column is a setting for them: by its heading, or by a cell such as
+    // `IfRequired`.
+    private static Predicate<String> forbidsRestarts(ColumnCells column) {
+        boolean headed = column.isHeaded(OF_RESTARTS) && !column.any(OtherRows::isDate);
+        boolean isSetting =
+                (headed && column.isHeaded(OF_SETTINGS)) || column.any(cell -> is(cell, RESTARTS_IF_NEEDED));
+        return cell -> ((headed || isSetting) && is(cell, NEVER))
+                || (isSetting && Boolean.FALSE.equals(ValueSpellings.flag(cell)));
+    }
+
+    /// Asks whether to leave out the rows with these cells, and no others.
+    static Optional<ColumnQuestion> aboutCells(ColumnCells column, Predicate<String> exempting) {
+        List<String> yes = column.values().stream()
+                .filter(exempting)
+                .map(cell -> TableChoices.LEAVE_OUT + entry(column, cell))
+                .toList();
+        return yes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ColumnQuestion(
+                        Topic.STATE,
+                        List.of(column.heading()),
+                        column.examples(exempting),
+                        yes,
+                        List.of(column.declined()),
+                        Proposal.YES));
+    }
+
+    /// Unlike the state of its power.
     static boolean showsLifeCycle(ColumnCells column) {
         return column.any(cell -> is(cell, NOT_IN_SERVICE));
     }
@@ -118,8 +157,8 @@ final class StateCells {
             return Optional.empty();
         }
         Predicate<String> stopped = cell -> ofServer && (is(cell, NOT_IN_SERVICE) || is(cell, SWITCHED_OFF));
-        Predicate<String> out =
-                stopped.or(cell -> is(cell, EXEMPT) || (column.isHeaded(OF_PATCHERS) && is(cell, OUTSIDER)));
+        Predicate<String> out = stopped.or(forbidsRestarts(column))
+                .or(cell -> is(cell, EXEMPT) || (column.isHeaded(OF_PATCHERS) && is(cell, OUTSIDER)));
         Predicate<String> open = cell -> !passes(cell) && !settled.test(cell);
         // "State" is also part of an address.
         boolean headed = column.isHeaded(FLAG_HEADING)
@@ -131,14 +170,7 @@ final class StateCells {
         List<String> yes = new ArrayList<>(List.of(ColumnUse.STATE.of(column.heading())));
         if (!headed && !(byCells && column.any(cell -> is(cell, IN_SERVICE)))) {
             // Among other remarks, a state concerns only its own rows.
-            yes.clear();
-            open = open.and(out);
-            column.values().stream()
-                    .filter(open)
-                    .forEach(cell -> yes.add(TableChoices.LEAVE_OUT + entry(column, cell)));
-        }
-        if (yes.isEmpty()) {
-            return Optional.empty();
+            return aboutCells(column, open.and(out));
         }
         // Where no state is understood, yes would leave out every server.
         boolean understood = column.any(out.or(StateCells::passes));
@@ -152,7 +184,7 @@ final class StateCells {
                 column.examples(open),
                 yes,
                 List.of(column.declined()),
-                understood ? Proposal.YES : Proposal.NONE));
+                Proposal.of(understood)));
     }
 
     static String entry(ColumnCells column, String cell) {

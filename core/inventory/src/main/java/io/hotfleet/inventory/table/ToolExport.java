@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 
 /// The management tools whose machine lists are recognised, each with its headings as [Headings#key] returns them.
 /// docs/export-fields.md says what each column proves.
+@SuppressWarnings("ImmutableEnumChecker") // The lists are unmodifiable.
 public enum ToolExport {
     RVTOOLS(
             "RVTools",
@@ -54,28 +55,28 @@ public enum ToolExport {
             "dnshostname enabled objectclass description serviceprincipalname givenname surname groupscope");
 
     private final String title;
-    private final String marks;
-    private final String names;
-    private final String systems;
-    private final String versions;
-    private final String others;
+    private final List<String> marks;
+    private final List<String> names;
+    private final List<String> systems;
+    private final List<String> versions;
+    private final List<String> others;
 
     /// Each argument but the title is a list of headings, in order of preference.
     ///
     /// @param marks headings that only this tool writes
     ToolExport(String title, String marks, String names, String systems, String versions, String others) {
         this.title = title;
-        this.marks = marks;
-        this.names = names;
-        this.systems = systems;
-        this.versions = versions;
-        this.others = others;
+        this.marks = split(marks);
+        this.names = split(names);
+        this.systems = split(systems);
+        this.versions = split(versions);
+        this.others = split(others);
     }
 
     /// @param keys the [Headings#key] of each heading
     public static Optional<ToolExport> of(Collection<String> keys) {
         return Stream.of(values())
-                .filter(tool -> !Collections.disjoint(split(tool.marks), keys))
+                .filter(tool -> !Collections.disjoint(tool.marks, keys))
                 .filter(tool -> !Collections.disjoint(tool.names(), keys))
                 .findFirst();
     }
@@ -85,20 +86,19 @@ public enum ToolExport {
     }
 
     public List<String> names() {
-        return split(names);
+        return names;
     }
 
     List<String> systems() {
-        return split(systems);
+        return systems;
     }
 
     List<String> versions() {
-        return split(versions);
+        return versions;
     }
 
     public boolean reads(String key) {
-        return Stream.of(names, systems, versions, others)
-                .anyMatch(keys -> split(keys).contains(key));
+        return Stream.of(names, systems, versions, others).anyMatch(keys -> keys.contains(key));
     }
 
     private static List<String> split(String keys) {

@@ -5,12 +5,15 @@ import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.diagnostic.DiagnosticGroups;
 import io.hotfleet.domain.eligibility.Fact;
+import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.message.InputText;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.inventory.document.Cells;
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.document.Location;
 import io.hotfleet.inventory.document.Value;
 import io.hotfleet.inventory.fact.FactSheet;
+import io.hotfleet.inventory.fact.Hint;
 import io.hotfleet.inventory.fact.Passing;
 import io.hotfleet.inventory.fact.SourceField;
 import io.hotfleet.inventory.fact.SystemName;
@@ -19,14 +22,17 @@ import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.windows.WindowsVersion;
 import io.hotfleet.windows.WindowsBuild;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the machine lists of management tools, and takes from each column only what it proves.
+/// Supplies the name and the facts in a row of a management tool, and takes from each column only what it proves.
 ///
 /// A value that merely suggests a product never sets one that would block the machine: it is reported instead.
 public final class ToolRows {
@@ -47,61 +53,85 @@ public final class ToolRows {
     }
 
     /// @param cells the text under a [Headings#key]; empty if the row has none
-    /// @throws io.hotfleet.inventory.FleetInvalid if the row has no valid name
-    public void row(ToolExport tool, UnaryOperator<String> cells, Location place) {
+    public Reading of(ToolExport tool, UnaryOperator<String> cells) {
         inventory.tally().remark(InputText.READ_AS_EXPORT.of(tool.title()));
-        new Reading(tool, cells, place).read();
+        return new Reading(tool, cells);
+    }
+
+    /// The same for the lines of a table.
+    Function<Cells.Line, Reading> of(ToolExport tool, Layout layout) {
+        Map<String, Integer> indexes = new HashMap<>();
+        List<String> keys = layout.sample().writtenKeys();
+        keys.stream().filter(tool::reads).forEach(key -> indexes.put(key, keys.indexOf(key)));
+        indexes.put(CHOSEN_NAME, layout.isNameChosen() ? layout.index(Column.Other.NAME) : -1);
+        return line -> of(tool, key -> line.cell(indexes.getOrDefault(key, -1)));
     }
 
     public void finish() {
         remarks.toList().forEach(inventory::note);
     }
 
-    private final class Reading {
+    public final class Reading {
         private final ToolExport tool;
         private final UnaryOperator<String> cells;
-        private final Location place;
+
         private final String name;
         private final String system;
         private final Map<Fact, Object> facts = new EnumMap<>(Fact.class);
         private @Nullable Diagnostic exclusion;
 
-        Reading(ToolExport tool, UnaryOperator<String> cells, Location place) {
+        private Reading(ToolExport tool, UnaryOperator<String> cells) {
             this.tool = tool;
             this.cells = cells;
-            this.place = place;
-            this.name = name();
+
+            this.name = identity();
             this.system = text(tool.systems());
         }
 
-        void read() {
+        /// It may be a label that is no valid name.
+        public String name() {
+            return name;
+        }
+
+        /// Whether the row is no Windows machine in use, which is then recorded.
+        boolean skip(int line) {
             Message skipped = skipped();
-            if (skipped != null) {
-                inventory.tally().passedOver(skipped);
-                return;
-            }
             boolean otherSystem = SystemName.of(system.isEmpty() ? text("osaccordingtotheconfigurationfile") : system)
                     instanceof SystemName.NotWindows;
-            if (!NameCell.isValid(name)) {
-                if (!otherSystem) {
-                    throw new Value.Scalar(place, name).notAccepted(NameCell.accepted(name));
-                }
+            if (skipped != null) {
+                inventory.tally().passedOver(skipped);
+            } else if (otherSystem && NameCell.isValid(name)) {
+                inventory.listed(name, FactSheet.EMPTY, null, null, line);
+                inventory.leaveOut(name, Diagnostic.of(DiagnosticCode.NOT_WINDOWS));
+            } else if (otherSystem) {
                 inventory.tally().passedOver(InputText.NOT_WINDOWS.of());
-                return;
             }
-            if (otherSystem) {
-                exclusion = Diagnostic.of(DiagnosticCode.NOT_WINDOWS);
-            } else {
-                facts();
+            return skipped != null || otherSystem;
+        }
+
+        /// @throws io.hotfleet.inventory.FleetInvalid if the row has no valid name
+        FactCells.Result read(Location place) {
+            if (!NameCell.isValid(name)) {
+                throw new Value.Scalar(place, name).notAccepted(NameCell.accepted(name));
             }
-            inventory.imported(name, name.contains("."), FactSheet.of(facts), place);
+            facts();
+            return new FactCells.Result(FactSheet.of(facts), exclusion, List.of(), List.of());
+        }
+
+        /// Records the machine of a JSON object, and returns whether it is part of the fleet.
+        public boolean register(Location place) {
+            if (skip(place.line()) || inventory.isLeftOut(name)) {
+                return false;
+            }
+            inventory.listed(name, read(place).facts(), null, null, place.line());
             if (exclusion != null) {
                 inventory.leaveOut(name, exclusion);
             }
+            return exclusion == null;
         }
 
         /// The name of a virtual machine is only a label; the guest's own DNS name identifies it.
-        private String name() {
+        private String identity() {
             if (!text(CHOSEN_NAME).isEmpty()) {
                 return NameCell.of(text(CHOSEN_NAME));
             }
@@ -236,6 +266,9 @@ public final class ToolRows {
             } else if (parsed instanceof SystemName.Supported supported
                     && !Product.SERVER_2022.id().equals(supported.facts().get(Fact.PRODUCT))) {
                 facts.putAll(supported.facts());
+            } else if (parsed instanceof SystemName.Supported
+                    && inventory.selection().keeps(TableChoices.PLAIN_2022)) {
+                confirmed(Product.SERVER_2022.id());
             } else {
                 suggested(system);
             }
@@ -248,7 +281,24 @@ public final class ToolRows {
                             && !Passing.PRODUCT.equals(supported.facts().get(Fact.PRODUCT)));
         }
 
+        /// The user's answer covers all rows, so it gives way to what another file says about one machine.
+        private void confirmed(Object product) {
+            facts.put(
+                    Fact.PRODUCT,
+                    new Hint(product, tool == ToolExport.WSUS ? SourceField.WSUS_SYSTEM : SourceField.RVTOOLS_GUEST));
+        }
+
         private void suggested(String suggestion) {
+            SystemName accepted =
+                    SystemName.of(inventory.selection().keeps(TableChoices.SUGGESTED_PRODUCTS) ? suggestion : "");
+            if (accepted instanceof SystemName.Supported supported) {
+                confirmed(Objects.requireNonNull(supported.facts().get(Fact.PRODUCT)));
+                return;
+            }
+            if (accepted instanceof SystemName.Unsupported old) {
+                exclusion = Diagnostic.of(DiagnosticCode.PRODUCT_UNSUPPORTED, old.version());
+                return;
+            }
             if (namesOtherSystem(suggestion)) {
                 facts.put(Fact.PRODUCT, FactSheet.UNKNOWN);
             }

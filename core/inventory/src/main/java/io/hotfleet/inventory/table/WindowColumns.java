@@ -41,7 +41,7 @@ final class WindowColumns {
 
     static final Reading NONE = new Reading(null, null, false);
     private static final Pattern LABEL = Pattern.compile(".+?(?: [-–|] |: | [(\\[])");
-    private static final Pattern TIMING = Pattern.compile(
+    static final Pattern TIMING = Pattern.compile(
             "(?i)week|wk|woche|w[1-5]|odd|even|gerade|month|monat|quart|[1-5](st|nd|rd|th)|first|second|third|fourth|last|\\+");
     private static final int REMEMBERED_MAX = 10_000;
 

@@ -125,6 +125,11 @@ final class WindowHeadings {
                 && PARTS.keySet().stream().noneMatch(part -> choices.isOff(part) && fits(part, index));
     }
 
+    /// For an export, whose windows are read only on request.
+    void readNoWindow() {
+        hasWindow = false;
+    }
+
     boolean hasWindow() {
         return hasWindow;
     }

@@ -35,7 +35,7 @@ class ToolExportsTest {
         Source export = Sources.text("vInfo.csv", """
         VM,Powerstate,Cluster,HA Restart Priority,OS according to the VMware Tools,Annotation,Lifecycle
         a1,poweredOn,Cluster 01,1,Microsoft Windows Server 2019 (64-bit),Partner of a2,Live
-        a2,poweredOff,Cluster 01,2,Microsoft Windows Server 2019 (64-bit),,Live
+        a2,poweredOn,Cluster 01,2,Microsoft Windows Server 2019 (64-bit),,Live
         a3,poweredOn,Cluster 01,2,Microsoft Windows Server 2019 (64-bit),,Retired
         """);
         List<String> proposed =

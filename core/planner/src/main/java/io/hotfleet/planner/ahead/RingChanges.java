@@ -61,8 +61,11 @@ record RingChanges(FleetSettings before, FleetSettings after) {
     }
 
     private boolean changesWindow(Unit unit) {
-        return !Objects.equals(
-                unit.regularWindow(), before.topology().unit(unit.number()).regularWindow());
+        // A machine may get a window of its own in the same change.
+        return Objects.equals(unit.regularWindow(), after.policy().windowOfRing(unit.ring()))
+                && !Objects.equals(
+                        unit.regularWindow(),
+                        before.topology().unit(unit.number()).regularWindow());
     }
 
     private String ringName(Unit unit) {

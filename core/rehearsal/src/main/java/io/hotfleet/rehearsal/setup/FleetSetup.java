@@ -79,7 +79,8 @@ public record FleetSetup(
         @Nullable String testWindow,
         boolean approval,
         @Nullable HotpatchAnswer hotpatching,
-        @Nullable Pace pace) {
+        @Nullable Pace pace,
+        ServiceAnswers services) {
     /// The protections of the file that `hotfleet init` writes, apart from its rings.
     private static final Policy PROTECTED = Policy.DEFAULT
             .with(PolicySetting.FAILURE_GATE, FailureGate.AUTO)
@@ -99,7 +100,17 @@ public record FleetSetup(
             @Nullable String window,
             @Nullable String testWindow,
             boolean approval) {
-        this(fleet, zone, test, GroupOrder.of(rings, List.of()), window, testWindow, approval, null, null);
+        this(
+                fleet,
+                zone,
+                test,
+                GroupOrder.of(rings, List.of()),
+                window,
+                testWindow,
+                approval,
+                null,
+                null,
+                ServiceAnswers.NONE);
     }
 
     /// What the set-up needs besides the files.
@@ -146,16 +157,21 @@ public record FleetSetup(
         List<TableSurvey.Found> columns = List.of();
         Fleet tables = null;
         String problem;
+        Message problemMessage = null;
         try {
             columns = reading.survey(
                     column -> live.map(policy -> TableReading.namesRingOf(policy, column))
                             .orElse(test.isEmpty()),
-                    order.groups());
-            tables = reading.withoutDoubts(isNew ? TableReading.withRingsFor(reading.groups(columns), zone) : null);
+                    order.groups(),
+                    isNew);
+            tables = reading.withoutDoubts(isNew ? reading.withRingsFor(reading.groups(columns), zone) : null);
             problem = reading.problem();
         } catch (FleetInvalid e) {
+            problemMessage = e.withoutQuestions();
             // The user has never seen the fleet file with which the tables of a new fleet are read.
-            problem = isNew ? e.withoutQuestions().replaceAll("fleet\\.yaml:[0-9]+: ", "") : e.withoutQuestions();
+            problem = isNew
+                    ? problemMessage.toString().replaceAll("fleet\\.yaml:[0-9]+: ", "")
+                    : problemMessage.toString();
         }
         // One at a time, because an answer can settle or change the other questions.
         for (ColumnQuestion question : reading.questions()) {
@@ -219,7 +235,9 @@ public record FleetSetup(
                 options,
                 reading.questions(),
                 written == null ? List.of() : written.nights(),
-                tables == null ? 0 : hotpatchingUnknown(tables));
+                tables == null ? 0 : hotpatchingUnknown(tables),
+                result == null ? List.of() : ServiceAnswers.withoutWitness(result),
+                problemMessage);
     }
 
     private static long hotpatchingUnknown(Fleet tables) {
@@ -259,6 +277,7 @@ public record FleetSetup(
     private Policy base(Fleet tables) {
         return PROTECTED
                 .with(PolicySetting.ZONE, zone)
+                .with(PolicySetting.SCHEDULES, tables.statedPolicy().schedules())
                 .with(PolicySetting.APPROVAL_REQUIRED, approval)
                 .with(
                         PolicySetting.TABLES,
@@ -292,7 +311,7 @@ public record FleetSetup(
 
     private Written written(
             ScheduledRings.Draft draft, ScheduledRings scheduled, Fleet tables, TableReading reading, Context context) {
-        String text = text(draft.policy(), controllers(tables), scheduled.hasGroups());
+        String text = text(draft.policy(), tables, scheduled.hasGroups());
         Fleet result = reading.read(text);
         List<Message> notes = new ArrayList<>(ringNotes(result));
         notes.addAll(draft.notes());
@@ -419,11 +438,15 @@ public record FleetSetup(
                         fleet.machines().stream()
                                 .filter(machine -> machine.window() != null)
                                 .map(machine -> zoneless.contains(machine.name())
-                                        ? machine.window().text().replace(" UTC", "")
-                                        : machine.window().text()))
+                                        ? spelled(machine.window()).replace(" UTC", "")
+                                        : spelled(machine.window())))
                 .distinct()
                 .limit(WINDOWS_MAX)
                 .toList();
+    }
+
+    private static String spelled(Window window) {
+        return window.name() == null ? window.text() : window.resolve().spelled();
     }
 
     private void requireAnswers(ScheduledRings scheduled, Fleet tables) {
@@ -447,7 +470,7 @@ public record FleetSetup(
     }
 
     /// With patch groups there is no default window, because a later row would get it in place of its group's.
-    private String text(Policy policy, List<String> controllers, boolean hasGroups) {
+    private String text(Policy policy, Fleet tables, boolean hasGroups) {
         FleetText text = new FleetText();
         text.comment(
                 "Apply this file beside the tables that list the machines. docs/fleet-file.md explains every field.");
@@ -461,7 +484,13 @@ public record FleetSetup(
                         "hotpatching",
                         hotpatching == null ? null : hotpatching.word()));
         MachineGroup.Kind kind = MachineGroup.Kind.DOMAIN_CONTROLLERS;
-        text.groups(controllers.isEmpty() ? List.of() : List.of(new MachineGroup(kind.word(), kind, controllers)));
+        List<String> controllers = controllers(tables);
+        List<MachineGroup> groups = new ArrayList<>(services.groups(tables));
+        if (!controllers.isEmpty()) {
+            groups.addFirst(new MachineGroup(kind.word(), kind, controllers));
+        }
+        text.section("clusters", services.clusters(tables));
+        text.groups(groups);
         return text.toString();
     }
 

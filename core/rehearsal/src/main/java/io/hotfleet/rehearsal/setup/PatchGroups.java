@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 
 /// The patch groups that the cells of a column name, and what their names say about them.
 final class PatchGroups {
-    private static final int GROUPS_MAX = 20;
+    static final int GROUPS_MAX = 20;
     private static final int RING_NAME_CHARS_MAX = 40;
     private static final Pattern TEST = Pattern.compile("(?<![a-z])(test|tst|dev(?!ice)|entw|lab(?![a-z])|sandbox)");
     private static final Pattern TRIAL =

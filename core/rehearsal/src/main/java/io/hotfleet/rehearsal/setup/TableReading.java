@@ -18,11 +18,13 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.fleet.TableFindings;
+import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.FleetInvalid;
+import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.merge.RingCells;
 import io.hotfleet.inventory.merge.TableSelection;
@@ -40,7 +42,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +52,7 @@ import org.jspecify.annotations.Nullable;
 /// Reads the files of a set-up as `apply` will, and finds all the rows that `apply` would refuse.
 final class TableReading {
     private static final String RING = Column.Other.RING.label();
+    private static final Pattern ANY_TIME = Pattern.compile("(?i)any([ -]?time)?|always|jederzeit|immer");
     private static final int DOUBTS_MAX = 1_000;
 
     private final List<Source> files;
@@ -56,6 +61,9 @@ final class TableReading {
     private final List<String> choices;
     private final Map<String, Message> doubts = new LinkedHashMap<>();
     private List<ColumnQuestion> questions = List.of();
+    private final List<ColumnQuestion> aboutProducts = new ArrayList<>();
+    private List<ColumnQuestion> aboutColumns = List.of();
+    private List<TableSurvey.Found> columns = List.of();
 
     /// @param live returns [Policy#DEFAULT] for a fleet that does not exist
     TableReading(List<Source> files, VendorData vendor, Function<String, Policy> live) {
@@ -69,9 +77,10 @@ final class TableReading {
     ///
     /// @param readsGroups given a column that looks like patch groups, whether its cells are to name rings
     /// @param rings the groups that the user wants as rings, even if they seem exempt
-    List<TableSurvey.Found> survey(Function<TableSurvey.Found, Boolean> readsGroups, List<String> rings) {
-        List<TableSurvey.Found> columns = TableSurvey.of(files, selection());
-        if (columns.isEmpty()) {
+    List<TableSurvey.Found> survey(
+            Function<TableSurvey.Found, Boolean> readsGroups, List<String> rings, boolean isNew) {
+        columns = TableSurvey.of(files, selection());
+        if (columns.isEmpty() && !isNew) {
             return columns;
         }
         if (!choices.contains(KEEP + AUTO)) {
@@ -83,11 +92,20 @@ final class TableReading {
         if (!ColumnChoices.of(selection()).isChosen(Column.Other.RING)) {
             columns.stream()
                     .filter(column -> List.of("", ColumnUse.CONFIRM.label()).contains(column.meaning())
+                            && !column.ofExport()
                             && ColumnChoices.namesPatchGroups(column.heading()))
                     .findFirst()
                     .ifPresent(column -> choices.add(RING + "=" + (readsGroups.apply(column) ? column.heading() : "")));
         }
-        return TableSurvey.of(files, selection());
+        // These defaults change no column of an export.
+        if (!columns.stream().allMatch(TableSurvey.Found::ofExport)) {
+            columns = TableSurvey.of(files, selection());
+        }
+        if (isNew && !columns.isEmpty()) {
+            aboutColumns = SetupQuestions.aboutColumns(
+                    columns, ColumnChoices.of(selection()), readsGroups.apply(columns.getFirst()));
+        }
+        return columns;
     }
 
     /// The patch groups that are not left out, each with the number of its rows.
@@ -100,11 +118,23 @@ final class TableReading {
         return PatchGroups.of(cells);
     }
 
+    /// A word such as "anytime" in place of a window is the name of a schedule, which a new fleet then gets.
+    private Map<String, String> schedules() {
+        Map<String, String> schedules = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        columns.stream()
+                .filter(column -> column.meaning().equals(Column.Other.WINDOW.label()))
+                .flatMap(column -> column.values().keySet().stream())
+                .filter(ANY_TIME.asMatchPredicate().and(Window.NAME.asMatchPredicate()))
+                .forEach(word -> schedules.put(word, "daily 00:00-23:59"));
+        return schedules;
+    }
+
     /// A fleet file with a ring for each group, whose members are then the machines of that group.
-    static String withRingsFor(List<PatchGroup> groups, @Nullable String zone) {
+    String withRingsFor(List<PatchGroup> groups, @Nullable String zone) {
         FleetText text = new FleetText();
         text.section("fleet", "tables");
         text.section("zone", zone);
+        text.section("schedules", schedules());
         if (!groups.isEmpty()) {
             text.policy(Policy.DEFAULT.with(
                     PolicySetting.RINGS,
@@ -129,6 +159,11 @@ final class TableReading {
             try {
                 fleet = read(fleetFile);
                 ask(TableFindings.of(fleet.statedPolicy().tables()).questions());
+                if (aboutProducts.isEmpty()) {
+                    List<String> open = withOpenProduct(fleet);
+                    aboutProducts.addAll(SetupQuestions.aboutProducts(
+                            columns, open, answers -> stillOpen(fleetFile, answers, open)));
+                }
                 fleet.machines().stream()
                         .filter(machine -> machine.facts().isProductOpen())
                         .forEach(machine -> doubts.put(
@@ -149,17 +184,44 @@ final class TableReading {
         return fleet;
     }
 
+    private List<String> stillOpen(@Nullable String fleetFile, List<String> answers, List<String> open) {
+        try {
+            return withOpenProduct(read(fleetFile, answers));
+        } catch (FleetInvalid noRemedy) {
+            return open;
+        }
+    }
+
+    private static List<String> withOpenProduct(Fleet fleet) {
+        return fleet.machines().stream()
+                .filter(machine -> machine.facts().isProductOpen())
+                .map(Machine::name)
+                .toList();
+    }
+
     /// Only the first reading has all rows.
     private void ask(List<ColumnQuestion> found) {
         questions = doubts.isEmpty() ? found : questions;
     }
 
+    /// A column has one question at a time. Patch groups come first, because their numbers also look like an order.
     List<ColumnQuestion> questions() {
-        return questions;
+        Map<List<String>, ColumnQuestion> byColumn = new LinkedHashMap<>();
+        aboutColumns.stream()
+                .filter(question -> question.topic() == ColumnQuestion.Topic.PATCH_GROUPS)
+                .forEach(question -> byColumn.put(question.headings(), question));
+        Stream.concat(questions.stream(), aboutColumns.stream())
+                .forEach(question -> byColumn.putIfAbsent(question.headings(), question));
+        return Stream.concat(byColumn.values().stream(), aboutProducts.stream()).toList();
     }
 
     Fleet read(@Nullable String fleetFile) {
+        return read(fleetFile, List.of());
+    }
+
+    private Fleet read(@Nullable String fleetFile, List<String> answers) {
         List<String> all = new ArrayList<>(choices);
+        all.addAll(answers);
         doubts.keySet().forEach(choice -> all.add(LEAVE_OUT + choice));
         Stream<Source> beside = Optional.ofNullable(fleetFile).stream()
                 .map(text -> new Source(
@@ -196,7 +258,8 @@ final class TableReading {
         }
         (fleet == null ? List.<String>of() : selection().with(List.of()).keep())
                 .stream()
-                        .filter(kept -> !kept.equals(TableChoices.PLAIN_2022))
+                        .filter(kept ->
+                                !kept.equals(TableChoices.PLAIN_2022) && !kept.equals(TableChoices.SUGGESTED_PRODUCTS))
                         .forEach(kept -> all.putIfAbsent(kept, new Omission(kept, false, null, List.of())));
         return List.copyOf(all.values());
     }

@@ -187,7 +187,7 @@ class ColumnQuestionsTest {
                 .isEqualTo("16T10:00 16T15:00");
         assertThat(questions(table("Window,Site", rows.formatted("London", "New York"))))
                 .singleElement()
-                .satisfies(question -> assertThat(question.proposed()).isEmpty());
+                .satisfies(question -> assertThat(question.proposed()).containsExactly("ignore=Site"));
         assertThat(questions(table("Window,Site", rows.formatted("Berlin", "Paris"))))
                 .isEmpty();
     }
@@ -284,7 +284,7 @@ class ColumnQuestionsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "Peak | Mon-Fri 08:00-18:00",
+                "Agreed | Mon-Fri 08:00-18:00",
                 "No reboots during | Sat 20:00-23:00",
                 "Old window,New window | Sat 20:00-23:00,Sun 20:00-23:00"
             })

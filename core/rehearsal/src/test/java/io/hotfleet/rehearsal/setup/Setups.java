@@ -29,17 +29,27 @@ final class Setups {
         return answers.propose(List.of(source("servers.csv", table, choices)), context(Optional.empty()));
     }
 
+    /// As `init --accept-proposals` does.
+    static SetupProposal accepting(FleetSetup answers, Source... files) {
+        return answers.propose(List.of(files), context(Optional.empty()), question -> !question.proposed()
+                .isEmpty());
+    }
+
+    static Fleet fleet(SetupProposal proposal, Source table) {
+        assertThat(proposal.problem()).isNull();
+        return FleetReader.read(
+                List.of(table, source("fleet.yaml", proposal.fleetFile())),
+                true,
+                VendorFiles.shipped().images());
+    }
+
     static FleetSetup in(String zone, String... rings) {
         return new FleetSetup("f", zone, List.of(), List.of(rings), null, null, false);
     }
 
     /// The table is read first and without any option, because the fleet file must be enough.
     static Fleet fleet(SetupProposal proposal, String table) {
-        assertThat(proposal.problem()).isNull();
-        return FleetReader.read(
-                List.of(source("servers.csv", table), source("fleet.yaml", proposal.fleetFile())),
-                true,
-                VendorFiles.shipped().images());
+        return fleet(proposal, source("servers.csv", table));
     }
 
     static UpdatePlan plan(Fleet fleet, YearMonth month) {

@@ -296,7 +296,17 @@ class SheetScheduleTest {
     private static Fleet answered(HotpatchAnswer answer, String table) {
         return Setups.fleet(
                 Setups.propose(
-                        new FleetSetup("f", "UTC", List.of(), GroupOrder.SUGGESTED, null, null, false, answer, null),
+                        new FleetSetup(
+                                "f",
+                                "UTC",
+                                List.of(),
+                                GroupOrder.SUGGESTED,
+                                null,
+                                null,
+                                false,
+                                answer,
+                                null,
+                                ServiceAnswers.NONE),
                         table),
                 table);
     }
@@ -334,8 +344,9 @@ class SheetScheduleTest {
                 b1,Windows Server 2019,B,Sat 22:00-23:00
                 """;
         GroupOrder order = new GroupOrder(List.of("Test", "A", "B"), ownRings);
-        SetupProposal proposal =
-                Setups.propose(new FleetSetup("f", "UTC", List.of(), order, null, null, false, null, null), table);
+        SetupProposal proposal = Setups.propose(
+                new FleetSetup("f", "UTC", List.of(), order, null, null, false, null, null, ServiceAnswers.NONE),
+                table);
 
         assertThat(proposal.nights().getLast().date()).hasToString(night);
         assertThat(proposal.notes().toString().matches(".*--group-order .?Test,A,B.*"))

@@ -38,6 +38,7 @@ import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
 import java.io.ByteArrayInputStream;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -132,6 +133,11 @@ class ApplyResource {
         @Override
         public Optional<Registered> find(FleetId fleet) {
             return service.find(fleet);
+        }
+
+        @Override
+        public List<String> machines(FleetId fleet) {
+            return service.machines(fleet);
         }
 
         @Override

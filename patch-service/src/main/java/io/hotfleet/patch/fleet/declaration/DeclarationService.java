@@ -112,6 +112,11 @@ class DeclarationService implements FleetDifference.Spelling {
         });
     }
 
+    List<String> machines(FleetId id) {
+        return live.read(
+                id, in -> in.model().topology().machines().map(Member::name).toList());
+    }
+
     /// Only a preview has the next updates, because planning must not hold the fleet's lock.
     /// Without a plan it has the earliest possible times, so that no plan can keep a change from being applied.
     DeclarationResult preview(FleetId id, DeclarationBody body, boolean prune, String caller) {

@@ -13,6 +13,7 @@ import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.patch.fleet.Fleets;
 import io.hotfleet.rehearsal.setup.FleetSetup;
 import io.hotfleet.rehearsal.setup.GroupOrder;
+import io.hotfleet.rehearsal.setup.ServiceAnswers;
 import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.StrictForm;
@@ -91,6 +92,12 @@ class SetupResource {
 
         @RestForm
         public List<String> groupOrder = List.of();
+
+        @RestForm
+        public List<String> witness = List.of();
+
+        @RestForm
+        public List<String> keepApart = List.of();
     }
 
     @POST
@@ -116,7 +123,8 @@ class SetupResource {
                         .orElse(null),
                 Optional.ofNullable(ApplyRequest.given(form.pace))
                         .map(Pace::parse)
-                        .orElse(null));
+                        .orElse(null),
+                new ServiceAnswers(form.witness, form.keepApart));
         VendorData shipped = VendorFiles.shipped();
         VendorData data = new VendorData(fleets.catalogue(), shipped.pricePlans(), shipped.images());
         List<Source> files = FleetFiles.sources(form.files, form.columns);

@@ -19,6 +19,7 @@ import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.vendor.VendorFiles;
+import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.registry.AppliedValues;
@@ -67,6 +68,17 @@ class ExportAndReviewTest {
 
     private final Live live = new Live();
     private SplittableRandom random;
+
+    @Test
+    void aPowerStateNeitherPrunesNorAddsAMachine() {
+        String table = "name,product,State\na,Win2019,Running\nb,Win2019,%s\nc,Win2019,%s\nd,Win2019,Off\n";
+        live.apply(false, "tables: {columns: [state=State]}", table.formatted("Running", "Running"));
+
+        assertThat(live.apply(true, table.formatted("Off", "Planned")).changes())
+                .filteredOn(change -> change.subject() == Change.Subject.MACHINE)
+                .map(change -> change.action() + " " + change.names())
+                .containsExactly("REMOVE [c]");
+    }
 
     @Test
     void windowOfAPatchGroupStaysWithItsRingThroughLaterTables() {
@@ -459,6 +471,11 @@ class ExportAndReviewTest {
                                     null,
                                     List.of(),
                                     fleet.model().plan().definition().policy())));
+        }
+
+        @Override
+        public List<String> machines(FleetId id) {
+            return fleet.model().topology().machines().map(Member::name).toList();
         }
 
         @Override

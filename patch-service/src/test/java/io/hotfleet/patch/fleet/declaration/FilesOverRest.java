@@ -15,6 +15,7 @@ import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.vendor.VendorFiles;
 import io.hotfleet.patch.testing.Api;
 import io.hotfleet.rest.FleetId;
+import io.quarkus.arc.Arc;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -54,6 +55,11 @@ record FilesOverRest(FleetId id, ObjectMapper json) implements Registry {
                                 null,
                                 List.of(),
                                 json.convertValue(Api.get(path()).at("/definition/policy"), Policy.class))));
+    }
+
+    @Override
+    public List<String> machines(FleetId fleet) {
+        return Arc.container().instance(DeclarationService.class).get().machines(fleet);
     }
 
     @Override

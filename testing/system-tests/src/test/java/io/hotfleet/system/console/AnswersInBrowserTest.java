@@ -78,7 +78,7 @@ class AnswersInBrowserTest {
     void untidyWorkbookInABadMonth(Visitor visitor) {
         SetupSteps.upload(page, "untidy", WORKBOOK);
         checkFirstScreen("[name=answer]", "#next-question");
-        reach(page, "#plain-2022").check();
+
         String map = practise(visitor, "untidy");
         checkPages(map, 39, name -> assertThat(visitor.barriersInBothLanguages(page, name))
                 .isEmpty());
@@ -120,7 +120,7 @@ class AnswersInBrowserTest {
     @Test
     void fleetWithoutAgentsIsUnknownAndItsSimulatedCopyDoesNotCount() {
         SetupSteps.upload(page, "real", WORKBOOK);
-        reach(page, "#plain-2022").check();
+
         preview();
         step(page, "apply");
         page.waitForURL("**/fleets/real/setup");

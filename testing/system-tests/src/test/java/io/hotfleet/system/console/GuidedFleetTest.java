@@ -4,7 +4,6 @@ import static io.hotfleet.system.console.SetupSteps.reach;
 import static io.hotfleet.system.console.SetupSteps.step;
 import static io.hotfleet.system.console.Visitor.follow;
 import static io.hotfleet.system.console.Visitor.press;
-import static io.hotfleet.system.console.Visitor.pressAndConfirm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -117,15 +116,18 @@ class GuidedFleetTest {
         page.navigate("/start");
         page.setInputFiles("[name=files]", table);
         page.fill("[name=fleet]", "checklist");
-        assertThat(page.innerText("#omissions label:has(:checked)")).contains("Status: Retired", "gone");
-        reach(page, "#plain-2022").check();
+        assertThat(page.innerText("#column-questions")).contains("Azure Edition", "n1, n2");
+        assertThat(reach(page, "#omissions label").innerText()).contains("Status: Retired", "gone");
+
         Stream.of("questions", "preview", "apply").forEach(next -> step(page, next));
         page.waitForURL("**/fleets/checklist/setup");
         assertThat(missing(page)).containsExactly("agents", "witnesses", "recipient", "imports", "resume");
 
         page.click("#witnesses a");
         page.selectOption("[name=witness]", "cloud");
-        pressAndConfirm(page, "Save: files");
+        press(page, "Save: files");
+        assertThat(page.innerText("#changes")).contains("files", "Witness: cloud");
+        press(page, "Save");
         assertThat(checklist(page)).containsExactly("agents", "recipient", "imports", "resume");
 
         for (String node : List.of("n1", "n2")) {
@@ -141,6 +143,42 @@ class GuidedFleetTest {
             assertThat(checklist(page)).containsExactly("imports", "resume");
             SharedStack.CLI.run("notify", "remove", "checklist", "channel");
         }
+    }
+
+    @Test
+    void previewsAreShortAndNameNoOption(Visitor visitor) {
+        Page page = visitor.signedIn("operator", new NewContextOptions().setTimezoneId("Europe/Berlin"));
+        SetupSteps.upload(page, "corp", FILES.resolve("estate.xlsx"));
+        reach(page, "[name=answer]:has([value='witness=Quorum'])").selectOption("");
+        step(page, "questions");
+        reach(page, "[name=window]").fill("Sat 22:00-04:00");
+        reach(page, "#witnesses input").fill("FS01");
+        reach(page, "[name=hotpatching][value=yes]").check();
+        step(page, "preview");
+        assertThat(page.innerText("#confirm")).contains("MES01", "OLDFAX", "MON01", "Quorum");
+        assertThat(page.textContent("#step")).doesNotContainPattern("--[a-z]");
+        assertThat(page.innerText(".nights")).doesNotContain("Wave-2");
+        page.check("[name=keepApart][value=api]");
+        SetupSteps.awaitStep(page);
+        assertThat(visitor.barriers(page, "corp-preview")).isEmpty();
+        step(page, "apply");
+        page.waitForURL("**/fleets/corp/setup");
+        assertThat(page.innerText("#witnesses")).contains("HVCL01");
+        assertThat(api.get("fleets/corp/groups").toString()).contains("AZ-API01");
+
+        page.navigate("/start?fleet=corp");
+        page.setInputFiles("[name=files]", FILES.resolve("estate.xlsx"));
+        Stream.of("questions", "apply").forEach(next -> step(page, next));
+        page.waitForURL("**/fleets/corp");
+
+        page.navigate("/start?fleet=corp");
+        page.setInputFiles("[name=files]", FILES.resolve("estate-newer.xlsx"));
+        step(page, "questions");
+        String preview = page.innerText("#step");
+        System.out.println("PREVIEW " + preview);
+        assertThat(visitor.barriers(page, "corp-newer")).isEmpty();
+        assertThat(preview).contains("APP09", "PRINT01", "RDS01").doesNotContain("and to its maintenance window");
+        assertThat(preview.split("\\s+", -1)).hasSizeLessThanOrEqualTo(200);
     }
 
     private static List<String> checklist(Page page) {

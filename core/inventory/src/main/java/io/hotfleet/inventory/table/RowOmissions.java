@@ -1,0 +1,157 @@
+package io.hotfleet.inventory.table;
+
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.diagnostic.DiagnosticGroups;
+import io.hotfleet.domain.fleet.ColumnUse;
+import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.domain.message.ColumnText;
+import io.hotfleet.domain.message.SetupText;
+import io.hotfleet.inventory.document.Cells.Line;
+/// Leaves out the rows whose cells say, by themselves or by the user's answer, that their servers get no updates.
+///
+/// In an export, a cell such as "Do not patch" counts only once its question is answered.
+import io.hotfleet.inventory.document.Headings;
+import io.hotfleet.inventory.document.PlainText;
+import io.hotfleet.inventory.merge.InventoryFile;
+import io.hotfleet.windows.HostName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+final class RowOmissions {
+
+    private final Layout layout;
+    private final ColumnChoices choices;
+    private final InventoryFile inventory;
+
+    /// By column, what the answers make of each distinct cell.
+    private final Map<Integer, Map<String, Optional<Diagnostic>>> answered = new LinkedHashMap<>();
+
+    private final Map<Integer, Predicate<String>> exemptions = new LinkedHashMap<>();
+    private final DiagnosticGroups exemptButUpdated = new DiagnosticGroups();
+    private final Set<Integer> used = new HashSet<>();
+    private final Map<String, Diagnostic> withoutPower = new LinkedHashMap<>();
+    private final List<String> kept = new ArrayList<>();
+
+    RowOmissions(Layout layout, ColumnChoices choices, InventoryFile inventory) {
+        this.layout = layout;
+        this.choices = choices;
+        this.inventory = inventory;
+        int groups = layout.groupIndex(choices);
+        layout.unread()
+                .filter(index -> inventory.isTable() && index != groups)
+                .forEach(index -> exemptions.put(
+                        index, StateCells.exempts(Headings.key(layout.header().get(index)))));
+        for (int index = 0; index < layout.header().size(); index++) {
+            if (hasStates(index)
+                    || inventory.selection().leavesOutCellsUnder(layout.header().get(index))) {
+                answered.put(index, new HashMap<>());
+            }
+        }
+    }
+
+    boolean leavesOut(String machine, Line line) {
+        boolean leftOut = byAnswer(machine, line) || byExemption(machine, line);
+        if (!leftOut && !answered.isEmpty()) {
+            kept.add(machine);
+        }
+        return leftOut;
+    }
+
+    /// Looks at every column, because an answer counts as misspelt unless it has matched a cell.
+    private boolean byAnswer(String machine, Line line) {
+        boolean leftOut = false;
+        for (Map.Entry<Integer, Map<String, Optional<Diagnostic>>> column : answered.entrySet()) {
+            int index = column.getKey();
+            Optional<Diagnostic> reason =
+                    column.getValue().computeIfAbsent(line.cell(index), cell -> reason(index, cell));
+            if (reason.isEmpty() || leftOut) {
+                continue;
+            }
+            used.add(index);
+            if (!StateCells.isWithoutPower(line.cell(index))) {
+                inventory.leaveOutRow(machine, reason.get());
+                leftOut = true;
+            } else if (!inventory.selection().keeps(TableChoices.MACHINE + machine)) {
+                withoutPower.put(machine, reason.get());
+                leftOut = true;
+            }
+        }
+        return leftOut;
+    }
+
+    private Optional<Diagnostic> reason(int index, String cell) {
+        String heading = PlainText.unwrapped(layout.header().get(index));
+        return inventory
+                .selection()
+                .otherCell(StateCells.shown(heading, cell), hasStates(index) && !StateCells.passes(cell));
+    }
+
+    private boolean hasStates(int index) {
+        return choices.use(layout.header().get(index)).equals(Optional.of(ColumnUse.STATE));
+    }
+
+    private boolean byExemption(String machine, Line line) {
+        if (line.struck() && inventory.isTable()) {
+            return exempt(machine, "strikethrough");
+        }
+        for (Map.Entry<Integer, Predicate<String>> rule : exemptions.entrySet()) {
+            String cell = line.cell(rule.getKey());
+            if (!cell.isEmpty() && rule.getValue().test(cell)) {
+                String heading = layout.header().get(rule.getKey());
+                if (used.add(rule.getKey()) && choices.ignores(heading)) {
+                    inventory
+                            .tally()
+                            .remark(ColumnText.IGNORED_BUT_EXEMPTING.of(
+                                    ColumnCells.shortened(heading), ColumnCells.shortened(cell)));
+                }
+                return exempt(machine, StateCells.shown(heading, cell));
+            }
+        }
+        return false;
+    }
+
+    /// Returns whether the row is left out, which needs `--leave-out`.
+    private boolean exempt(String machine, String cell) {
+        Optional<Diagnostic> reason = inventory.selection().cell(cell);
+        reason.ifPresent(why -> inventory.leaveOutRow(machine, why));
+        if (reason.isEmpty() && inventory.isStrict() && !inventory.selection().keeps(TableChoices.CELL + cell)) {
+            exemptButUpdated.add(
+                    Diagnostic.of(DiagnosticCode.EXEMPT_MACHINES_UPDATED, SetupText.EXEMPT_CELL_UPDATED.of(cell)),
+                    machine);
+        }
+        return reason.isPresent();
+    }
+
+    /// Whether the cell exempts its row without a question.
+    boolean exempts(ColumnCells column, String cell) {
+        return exemptions.getOrDefault(column.index(), unused -> false).test(cell);
+    }
+
+    /// The columns that have left out or exempted a row.
+    Set<Integer> usedColumns() {
+        return used;
+    }
+
+    /// A clone or replica that is switched off has the name of its original, which must stay in the fleet.
+    void finish() {
+        if (!withoutPower.isEmpty()) {
+            Map<String, List<String>> running = kept.stream().collect(Collectors.groupingBy(HostName::stem));
+            withoutPower.forEach((machine, reason) -> {
+                if (running.getOrDefault(HostName.stem(machine), List.of()).stream()
+                        .noneMatch(other -> HostName.mayBeOne(machine, other))) {
+                    inventory.leaveOutRow(machine, reason);
+                }
+            });
+        }
+        exemptButUpdated.toList().forEach(inventory::note);
+    }
+}

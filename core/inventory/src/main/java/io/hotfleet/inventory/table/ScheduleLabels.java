@@ -1,0 +1,52 @@
+package io.hotfleet.inventory.table;
+
+import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.domain.fleet.ScheduleDays;
+import io.hotfleet.domain.fleet.Window;
+import io.hotfleet.inventory.document.Cells;
+import java.time.DayOfWeek;
+import java.util.EnumSet;
+import java.util.List;
+/// The names of schedules, such as `web-sun-3am`, which mention a day but are no windows.
+import java.util.Set;
+import java.util.regex.Matcher;
+import org.jspecify.annotations.Nullable;
+
+final class ScheduleLabels {
+
+    private ScheduleLabels() {}
+
+    /// Whether the column has such names. A sentence is none, because it may forbid the day.
+    static boolean fill(ColumnCells column) {
+        return !column.isRead()
+                && column.any(WindowCells.DAY.asPredicate())
+                && !column.most(ScheduleCells::isDays)
+                && column.all(cell -> WindowCells.parsed(cell).isEmpty()
+                        && !Remarks.mayMatter(
+                                WindowCells.DAY.matcher(HeadingWords.of(cell)).replaceAll("") + " ."));
+    }
+
+    /// Whether the row's labels name only the day of its window, and no particular weeks that it lacks.
+    static boolean onlyRepeat(List<ColumnCells> labels, Cells.Line line, @Nullable Window window) {
+        return labels.stream()
+                .map(column -> line.cell(column.index()))
+                .allMatch(label -> label.isEmpty() || (window != null && fits(label, window.resolve())));
+    }
+
+    private static boolean fits(String label, MaintenanceWindow window) {
+        Matcher day = WindowCells.DAY.matcher(label);
+        Set<DayOfWeek> named = EnumSet.noneOf(DayOfWeek.class);
+        while (day.find()) {
+            if (!ScheduleCells.isDays(day.group())) {
+                return false;
+            }
+            ScheduleDays.parse(day.group()).forEach(recurrence -> named.add(recurrence.day()));
+        }
+        boolean sameDays = named.isEmpty()
+                || window.rules().stream()
+                        .allMatch(rule -> named.contains(rule.recurrence().day()));
+        String rest = day.replaceAll("").replaceAll("(?i)(?<!bi-?)weekly", "");
+        return sameDays
+                && (window.isMonthly() || !WindowColumns.TIMING.matcher(rest).find());
+    }
+}
