@@ -5,10 +5,10 @@ import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.message.ChangeText;
 import io.hotfleet.domain.message.Message;
 import io.quarkus.qute.TemplateExtension;
-/// Separates what follows from a change from what every preview says, which the page folds.
 import java.util.List;
 import java.util.stream.Stream;
 
+/// Separates what follows from a change from what every preview says, which the page folds.
 @TemplateExtension
 final class EffectLines {
 

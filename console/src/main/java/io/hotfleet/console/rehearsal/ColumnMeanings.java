@@ -3,10 +3,10 @@ package io.hotfleet.console.rehearsal;
 import io.hotfleet.domain.apply.SetupProposal;
 import io.hotfleet.domain.fleet.ColumnUse;
 import io.quarkus.qute.TemplateExtension;
-/// The choices that the set-up offers for a column.
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
+/// The choices that the set-up offers for a column.
 @NullMarked
 @TemplateExtension
 final class ColumnMeanings {

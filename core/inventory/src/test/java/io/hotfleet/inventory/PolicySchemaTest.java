@@ -51,7 +51,7 @@ class PolicySchemaTest {
     private static String lines(boolean ownSections, int indent) {
         return PolicySetting.ALL.stream()
                 .filter(setting -> setting.isOwnSection() == ownSections)
-                .filter(setting -> !(setting.type() instanceof SettingType.WindowsByRing))
+                .filter(setting -> setting.hasKeyInFiles())
                 .map(setting -> " ".repeat(indent) + "\"" + setting.key() + "\": " + schema(setting))
                 .collect(Collectors.joining(",\n"));
     }

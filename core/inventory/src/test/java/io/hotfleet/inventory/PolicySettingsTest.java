@@ -72,8 +72,7 @@ class PolicySettingsTest {
                     .as("%s has a label", setting)
                     .isTrue();
             assertThat(setting.description()).as("%s", setting).endsWith(".");
-            if (setting.scope() != PolicySetting.Scope.REST_ONLY
-                    && !(setting.type() instanceof SettingType.WindowsByRing)) {
+            if (setting.scope() != PolicySetting.Scope.REST_ONLY && setting.hasKeyInFiles()) {
                 assertThat(manual).contains("`" + setting.key() + "`");
             }
             if (setting.formPart() != PolicySetting.FormPart.NONE

@@ -103,8 +103,6 @@ class ScenarioFileTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             failsTogether: [{name: rack, machines: [sql-9]}]                                    | sql-9
-            failsTogether: [{name: rack, machines: [sql-1], host: hv}]                          | hv
-            failsTogether: [{name: rack, machines: [sql-1], host: sql-1}]                       | sql-1
             failsTogether: [{name: rack, machines: [sql-1], witnesses: [sqll]}]                 | sqll
             events: [{from: 2026-10-14, for: 2h, failsTogether: rack, offline: true}]           | rack
             events: [{from: 2026-10-14, for: soon, machine: sql-1, offline: true}]              | soon

@@ -136,7 +136,7 @@ public record DeclaredFleet(
     List<String> policyWarnings(Policy policy) {
         List<String> warnings = new ArrayList<>();
         installerWarning(policy).ifPresent(warnings::add);
-        warnings.addAll(HostWarnings.of(fleet));
+
         for (HealthCheck check : Objects.requireNonNullElse(policy.healthChecks(), List.<HealthCheck>of())) {
             if (check.role() != null
                     && names(machine -> check.appliesTo(machine.facts().roles()))

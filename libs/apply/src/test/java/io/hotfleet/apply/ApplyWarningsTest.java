@@ -11,7 +11,6 @@ import io.hotfleet.domain.apply.Review;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
-import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.inventory.Fleet;
@@ -42,22 +41,6 @@ class ApplyWarningsTest {
         assertThat(fleet.faultyWarning("KB5068966").orElseThrow())
                 .startsWith("The faulty update KB5068966 has no effect on b, c:");
         assertThat(fleet.faultyWarning("KB5131077")).isEmpty();
-    }
-
-    @Test
-    void aHostIsNamedOnlyIfItsRestartStopsACluster() {
-        String file = """
-                servers: [hv]
-                clusters: [{name: sql, nodes: 3, witness: cloud}]
-                failsTogether: [{name: guests, machines: [%s], host: hv}]
-                """;
-
-        assertThat(simulated(yaml(file.formatted("sql-1, sql-2"))).policyWarnings(Policy.DEFAULT))
-                .anyMatch(text -> text.startsWith("A restart of the host hv would stop sql."));
-        assertThat(simulated(yaml(file.formatted("sql-1"))).policyWarnings(Policy.DEFAULT))
-                .singleElement()
-                .asString()
-                .contains("only to simulations");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.hotfleet.domain.apply;
 
 import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.cluster.PlacementChange;
 import io.hotfleet.domain.fleet.FailureGate;
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.fleet.Freeze;
@@ -19,6 +20,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// Settings and their changes as a person reads them.
 public final class ChangeWords {
     private static final int NAMES_MAX = 10;
+    private static final int PLACEMENTS_MAX = 5;
 
     private ChangeWords() {}
 
@@ -62,6 +65,9 @@ public final class ChangeWords {
         if (setting == PolicySetting.RINGS && haveSameNames(before.rings(), after.rings())) {
             return ofRings(before.rings(), after.rings());
         }
+        if (setting == PolicySetting.PLACEMENTS) {
+            return ofPlacements(PlacementChange.between(before.allPlacements(), after.allPlacements()));
+        }
         if (setting == PolicySetting.TABLES) {
             return ofTables(
                     Objects.requireNonNullElse(before.tables(), TableChoices.NONE)
@@ -77,6 +83,25 @@ public final class ChangeWords {
                 .map(Policy.Ring::name)
                 .toList()
                 .equals(after.stream().map(Policy.Ring::name).toList());
+    }
+
+    /// Names only the members that lose a place, if there are any, because that is what a person confirms.
+    private static Message ofPlacements(List<PlacementChange> changes) {
+        List<PlacementChange> removals =
+                changes.stream().filter(PlacementChange::removes).toList();
+        List<PlacementChange> all = removals.isEmpty() ? changes : removals;
+        List<Message> shown = new ArrayList<>();
+        for (PlacementChange change : all.subList(0, Math.min(all.size(), PLACEMENTS_MAX))) {
+            String field = change.field();
+            shown.add(CommonText.BRACKETED.of(
+                    change.member(),
+                    ChangeText.SETTING_BECOMES.of(
+                            label(field), stored(field, change.from()), stored(field, change.to()))));
+        }
+        if (all.size() > shown.size()) {
+            shown.add(CommonText.AND_MORE.of(all.size() - shown.size()));
+        }
+        return Message.joined(", ", shown);
     }
 
     /// Omits the choices that stay.
@@ -139,7 +164,16 @@ public final class ChangeWords {
         return switch (field) {
             case "tables" -> ChangeText.VALUE_AS_SAVED.of();
             case "window" -> Window.of(MaintenanceWindow.parse(text)).words();
-            case "ring", "roles", "machines", "witnessHost", "withoutVote" -> names(List.of(text.split(",", -1)));
+            case "ring",
+                    "roles",
+                    "machines",
+                    "witnessHost",
+                    "withoutVote",
+                    "runsOn",
+                    "site",
+                    "rack",
+                    "failsTogether",
+                    "witnessPlace" -> names(List.of(text.split(",", -1)));
             default -> ChangeText.value(text);
         };
     }

@@ -31,6 +31,11 @@ public final class Changes {
         names(new Key(subject, action, null, null, null)).add(name);
     }
 
+    /// Records that a field differs, without its values.
+    public void differs(Subject subject, String name, String field) {
+        names(new Key(subject, Action.CHANGE, field, null, null)).add(name);
+    }
+
     /// Records a field unless both values are equal, and returns whether they differ.
     ///
     /// @param name null for the fleet and its policy

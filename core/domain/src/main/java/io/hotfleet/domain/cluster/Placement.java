@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Placement(
-        Kind kind,
-        String name,
+        @Schema(required = true) Kind kind,
+        @Schema(required = true) String name,
         @Nullable String host,
         List<String> machines,
         List<String> witnesses,
@@ -27,13 +28,24 @@ public record Placement(
     @Schema(name = "PlacementKind")
     public enum Kind {
         @JsonProperty("fails-together")
-        FAILS_TOGETHER,
+        FAILS_TOGETHER("failsTogether"),
         @JsonProperty("runs-on")
-        RUNS_ON,
+        RUNS_ON("runsOn"),
         @JsonProperty("site")
-        SITE,
+        SITE("site"),
         @JsonProperty("rack")
-        RACK
+        RACK("rack");
+
+        private final String field;
+
+        Kind(String field) {
+            this.field = field;
+        }
+
+        /// Its name in a fleet file, and as the column of a table.
+        public String field() {
+            return field;
+        }
     }
 
     public Placement {
@@ -44,5 +56,20 @@ public record Placement(
 
     public static Placement on(String host, List<String> guests, List<String> staying) {
         return new Placement(Kind.RUNS_ON, host, host, guests, List.of(), staying);
+    }
+
+    /// The same with only some of its machines.
+    public Placement retaining(Predicate<String> kept) {
+        return new Placement(
+                kind,
+                name,
+                host,
+                machines.stream().filter(kept).toList(),
+                witnesses,
+                staying.stream().filter(kept).toList());
+    }
+
+    public boolean hasMembers() {
+        return !machines.isEmpty() || !witnesses.isEmpty();
     }
 }

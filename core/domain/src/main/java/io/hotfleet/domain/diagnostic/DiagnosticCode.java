@@ -474,6 +474,14 @@ public enum DiagnosticCode {
             WARNING,
             "A maintenance window or freeze has no time zone, so its times are in UTC. State the fleet's zone at the top of a fleet file, such as `zone: {zone}`, or give each window its own: {machines}"),
     COLUMN_QUESTION(WARNING, "{question}"),
+    HOST_MISSPELT(
+            WARNING,
+            "The host {host} is not part of the fleet, so its restarts are not coordinated with its guests; did you mean {nearest}?"),
+    HOST_CYCLE(WARNING, "The host {host} is ignored for the machines on which it runs itself: {machines}"),
+    HOST_NODE_UNKNOWN(
+            WARNING,
+            "A guest that does not migrate is protected only if its host is a node, and not the cluster {cluster}: {machines}"),
+    OUTAGE_SERVICE_UNKNOWN(WARNING, "allowOutages names {name}, which is no service of these files, such as {nearest}"),
     COLUMN_NOT_FOLLOWED(WARNING, "{reason}: {machines}"),
     REMARKS_NOT_FOLLOWED(
             WARNING, "These remarks may restrict their servers, but Hotfleet does not follow them: {remarks}"),

@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
+
 /// A question about columns that may change when, whether or together with what a server restarts.
 ///
 /// @param headings several only for the parts of one schedule
 /// @param example what the cells say
 /// @param yes the choices, as in a request's `columns`, that give this answer; empty if the table must be corrected
-
 /// @param no the same for the other answer
 @NullMarked
 public record ColumnQuestion(
@@ -44,7 +44,11 @@ public record ColumnQuestion(
         PATCH_GROUPS,
         ROLES,
         CORES,
-        WITNESS
+        WITNESS,
+        HOST,
+        SITE,
+        RACK,
+        NAME
     }
 
     @Schema(name = "ProposedAnswer")
@@ -80,6 +84,10 @@ public record ColumnQuestion(
                     case SYSTEM -> ColumnText.ASK_SYSTEM;
                     case OTHER_HOURS -> ColumnText.ASK_OTHER_HOURS;
                     case WITNESS -> ColumnText.ASK_WITNESS;
+                    case HOST -> ColumnText.ASK_HOST;
+                    case SITE -> ColumnText.ASK_SITE;
+                    case RACK -> ColumnText.ASK_RACK;
+                    case NAME -> ColumnText.ASK_NAME;
                     case ZONE -> ColumnText.ASK_ZONE;
                     case EDITION -> ColumnText.ASK_EDITION;
                     case SUGGESTED_SYSTEM -> ColumnText.ASK_SUGGESTED_SYSTEM;
@@ -114,10 +122,6 @@ public record ColumnQuestion(
 
     private boolean readsStates() {
         return yes.contains(ColumnUse.STATE.of(headings.getFirst()));
-    }
-
-    public ColumnQuestion proposing(Proposal other, List<String> otherYes) {
-        return new ColumnQuestion(topic, headings, example, otherYes, no, other);
     }
 
     /// Identifies the question among those of one upload.

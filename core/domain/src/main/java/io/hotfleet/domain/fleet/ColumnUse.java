@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+
 /// The answers about a table's column that are no fact and no part of a window, as in `--column state=Status`. Each
 /// can be given for several headings.
-
 @NullMarked
 public enum ColumnUse {
     /// The servers that are not in service are left out.
@@ -23,6 +23,10 @@ public enum ColumnUse {
     HYPERVISOR("hypervisor"),
     /// The witness of the row's cluster.
     WITNESS("witness"),
+    /// The host of a virtual machine.
+    RUNS_ON("runsOn"),
+    SITE("site"),
+    RACK("rack"),
     /// The names have the form `HOST\INSTANCE`.
     INSTANCE("instance"),
     /// The column is read as before, without a question.
@@ -46,7 +50,8 @@ public enum ColumnUse {
         List<ColumnUse> uses =
                 Stream.of(one, other).flatMap(mapping -> in(mapping).stream()).toList();
         return uses.size() == 1
-                && EnumSet.of(CLUSTER_NOTES, PARTNER_NOTES, INSTANCE, CONFIRM).containsAll(uses);
+                && EnumSet.of(CLUSTER_NOTES, PARTNER_NOTES, INSTANCE, CONFIRM, SITE)
+                        .containsAll(uses);
     }
 
     public String label() {

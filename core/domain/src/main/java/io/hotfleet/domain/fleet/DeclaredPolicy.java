@@ -3,6 +3,7 @@ package io.hotfleet.domain.fleet;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.catalog.MissedBaseline;
 import io.hotfleet.domain.cluster.Placement;
+import io.hotfleet.domain.cluster.PlacementLists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @Schema(
         description =
-                "An absent setting keeps its live value, but returns to its default if the previous declaration set it. zone, installer, approvalRequired, slotsMax, pilotRoles and tables always keep their live values. schedules, ringWindows, extraWindows and freezes are merged by name.")
+                "An absent setting keeps its live value, but returns to its default if the previous declaration set it. zone, installer, approvalRequired, slotsMax, pilotRoles and tables always keep their live values. schedules, ringWindows, extraWindows and freezes are merged by name. placements are merged by machine and kind, and only prune removes one.")
 public record DeclaredPolicy(
         Policy.@Nullable OutOfBand outOfBand,
         Policy.@Nullable IfRestartNeeded ifRestartNeeded,
@@ -61,7 +62,9 @@ public record DeclaredPolicy(
         Policy.@Nullable PilotRoles pilotRoles,
         @Nullable String hotpatchSchedule,
         @Nullable Map<String, String> extraWindows,
-        @Nullable List<Placement> placements,
+
+        @Schema(maxItems = PlacementLists.ENTRIES_MAX) @Nullable
+        List<Placement> placements,
 
         @Schema(maxItems = Policy.ALLOWED_OUTAGES_MAX) @Nullable
         List<String> allowOutages) {
@@ -128,7 +131,7 @@ public record DeclaredPolicy(
         });
     }
 
-    public <T> DeclaredPolicy with(PolicySetting<T> changed, T value) {
+    public <T> DeclaredPolicy with(PolicySetting<T> changed, @Nullable T value) {
         return of(setting -> setting == changed ? value : setting.statedIn(this));
     }
 
@@ -155,6 +158,8 @@ public record DeclaredPolicy(
                 merged(extraWindowsOfSameMachines(live, owned), owned.extraWindows, extraWindows);
             case SettingType.WindowsByRing windows ->
                 merged(byRing(setting.setIn(live)), byRing(setting.statedIn(owned)), byRing(setting.statedIn(this)));
+            case SettingType.Placements() ->
+                placements == null ? live.placements() : PlacementLists.merged(live.allPlacements(), placements);
             case SettingType.Freezes() -> mergedFreezes(live.freezes(), owned.freezes, freezes);
             default ->
                 decides(setting)

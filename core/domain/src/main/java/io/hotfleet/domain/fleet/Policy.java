@@ -6,6 +6,7 @@ import io.hotfleet.domain.Names;
 import io.hotfleet.domain.Product;
 import io.hotfleet.domain.catalog.MissedBaseline;
 import io.hotfleet.domain.cluster.Placement;
+import io.hotfleet.domain.cluster.PlacementLists;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import java.time.Duration;
@@ -86,7 +87,7 @@ public record Policy(
         PilotRoles pilotRoles,
         String hotpatchSchedule,
         Map<String, String> extraWindows,
-        List<Placement> placements,
+        @Schema(maxItems = PlacementLists.ENTRIES_MAX) List<Placement> placements,
         @Schema(maxItems = ALLOWED_OUTAGES_MAX) List<String> allowOutages) {
 
     public static final int SLOTS_MAX = 10_000;

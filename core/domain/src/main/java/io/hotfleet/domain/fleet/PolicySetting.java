@@ -2,6 +2,7 @@ package io.hotfleet.domain.fleet;
 
 import io.hotfleet.domain.catalog.MissedBaseline;
 import io.hotfleet.domain.cluster.Placement;
+import io.hotfleet.domain.cluster.PlacementChange;
 import io.hotfleet.domain.fleet.SettingType.Checks;
 import io.hotfleet.domain.fleet.SettingType.Choice;
 import io.hotfleet.domain.fleet.SettingType.Count;
@@ -301,8 +302,11 @@ public final class PolicySetting<T> {
             .labelled("Hosts, racks and sites", "Hosts, Racks und Standorte")
             .described("What each machine and witness goes down with.")
             .byDefault(List.of())
-            .asOwnSection()
-            .weakenedBy(Weakening.removingEntries());
+            .weakenedBy(edit ->
+                    PlacementChange.between(
+                                    edit.before().allPlacements(), edit.after().allPlacements())
+                            .stream()
+                            .anyMatch(PlacementChange::removes));
 
     public static final PolicySetting<List<String>> ALLOW_OUTAGES = new PolicySetting<>(
                     "allowOutages", Texts.SERVICES, Policy::allowOutages, DeclaredPolicy::allowOutages)
@@ -422,6 +426,11 @@ public final class PolicySetting<T> {
     /// Whether a fleet file states it beside the section `policy` instead of in it.
     public boolean isOwnSection() {
         return ownSection;
+    }
+
+    /// Whether a fleet file states it under its [#key], and not on each ring or server.
+    public boolean hasKeyInFiles() {
+        return !(type instanceof WindowsByRing || type instanceof SettingType.Placements);
     }
 
     /// Null if the policy leaves it at its default.

@@ -3,6 +3,7 @@ package io.hotfleet.domain.fleet;
 import io.hotfleet.domain.Kb;
 import io.hotfleet.domain.Spelling;
 import io.hotfleet.domain.cluster.Placement;
+import io.hotfleet.domain.cluster.PlacementLists;
 import io.hotfleet.windows.HostName;
 import java.util.List;
 import java.util.Locale;
@@ -143,7 +144,13 @@ public sealed interface SettingType<T> {
         }
     }
 
-    record Placements() implements SettingType<List<Placement>> {}
+    /// A fleet file states them on its servers and under `failsTogether`.
+    record Placements() implements SettingType<List<Placement>> {
+        @Override
+        public void check(List<Placement> placements, BiConsumer<String, String> faults) {
+            PlacementLists.fault(placements).ifPresent(detail -> faults.accept("", detail));
+        }
+    }
 
     record Gate() implements SettingType<FailureGate> {
         @Override

@@ -39,7 +39,7 @@ public record TableChoices(
     public static final String PLAIN_2022 = "product=windows-server-2022";
 
     /// To keep it accepts the products that an export only suggests, such as the configured system of a virtual
-    // machine.
+    /// machine.
     public static final String SUGGESTED_PRODUCTS = "product=suggested";
 
     public static final String MACHINE = "machine=";

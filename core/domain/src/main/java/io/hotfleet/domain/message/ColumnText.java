@@ -1,8 +1,8 @@
 package io.hotfleet.domain.message;
 
 import org.jspecify.annotations.NullMarked;
-/// The questions about the columns of a table. Each takes the headings, and an example of their cells.
 
+/// The questions about the columns of a table. Each takes the headings, and an example of their cells.
 @NullMarked
 public enum ColumnText implements MessageCode {
     ASK_WINDOW(
@@ -74,6 +74,21 @@ public enum ColumnText implements MessageCode {
     CLUSTER_EXPECTED("the name of a failover cluster, or nothing", "den Namen eines Failoverclusters oder nichts"),
     /// The second argument is advice for the command line, which the console omits.
     WITH_OPTION("{0}{1}{2}", "{0}{1}{2}"),
+    ASK_NAME(
+            "Does the column {0} have the names of the servers, as Windows knows them? It has {1}.",
+            "Enthält die Spalte {0} die Namen der Server, wie Windows sie kennt? Sie enthält {1}."),
+    ASK_HOST(
+            "Does the column {0} name the hosts on which the servers run, and with which they go down? It has {1}.",
+            "Nennt die Spalte {0} die Hosts, auf denen die Server laufen und mit denen sie ausfallen? Sie enthält {1}."),
+    ASK_SITE(
+            "Does the column {0} name sites, whose servers can fail together? It has {1}.",
+            "Nennt die Spalte {0} Standorte, deren Server gemeinsam ausfallen können? Sie enthält {1}."),
+    ASK_RACK(
+            "Does the column {0} name racks, whose servers can fail together? It has {1}.",
+            "Nennt die Spalte {0} Racks, deren Server gemeinsam ausfallen können? Sie enthält {1}."),
+    PLACE_UNCLEAR(
+            "The column \"{0}\" has no single valid name for these servers, so their place stays unknown",
+            "Die Spalte „{0}“ enthält für diese Server keinen einzelnen gültigen Namen, daher bleibt ihr Ort unbekannt"),
     STATE_THE_SYSTEM(
             "state their product and edition in a table, or leave them out.",
             "Geben Sie Produkt und Edition in einer Tabelle an, oder lassen Sie die Server aus."),

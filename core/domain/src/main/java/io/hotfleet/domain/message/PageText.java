@@ -2,8 +2,8 @@ package io.hotfleet.domain.message;
 
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
-/// Sentences about tables as the console shows them, without the options of the command.
 
+/// Sentences about tables as the console shows them, without the options of the command.
 @NullMarked
 public enum PageText implements MessageCode {
     PAGE_FILE_SKIPPED("{0} (the file is skipped)", "{0} (die Datei wird übersprungen)"),

@@ -1,5 +1,7 @@
 package io.hotfleet.inventory.fleetfile;
 
+import io.hotfleet.domain.Names;
+import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
 import io.hotfleet.domain.fleet.PatchLevel;
@@ -12,6 +14,7 @@ import io.hotfleet.inventory.fact.FactSheet;
 import io.hotfleet.inventory.fact.FactValues;
 import io.hotfleet.inventory.fact.SystemName;
 import io.hotfleet.inventory.merge.InventoryFile;
+import io.hotfleet.inventory.merge.PlacementRecord;
 import io.hotfleet.inventory.merge.SizeLimit;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -22,8 +25,9 @@ import java.util.regex.Pattern;
 /// A machine, or a range of them: its bare name, or its name with facts.
 final class MachineEntry {
     private static final List<String> DEFAULTS_FIELDS = fields("window", "hotpatching");
-    private static final List<String> SERVER_FIELDS = fields("name", "window", "ring");
-    private static final List<String> NODE_FIELDS = fields("name", "nodeWeight");
+    private static final List<String> SERVER_FIELDS =
+            fields("name", "window", "ring", "runsOn", "migrates", "site", "rack");
+    private static final List<String> NODE_FIELDS = fields("name", "nodeWeight", "runsOn", "migrates", "site", "rack");
 
     private MachineEntry() {}
 
@@ -68,7 +72,9 @@ final class MachineEntry {
         FactSheet facts = facts(mapping);
         Window window = window(mapping, inventory);
         Value.Scalar ring = RingEntries.own(mapping);
-        for (String name : names(mapping)) {
+        List<String> names = names(mapping);
+        placements(mapping, names, inventory);
+        for (String name : names) {
             inventory.machine(name, facts, null, window, value.place().line());
             inventory.settings().ring(name, ring);
         }
@@ -85,6 +91,7 @@ final class MachineEntry {
             Value.Mapping mapping = value.mapping(NODE_FIELDS, MachineEntry::synonym);
             names = names(mapping);
             facts = facts(mapping).over(groupFacts);
+            placements(mapping, names, inventory);
             Value weight = mapping.fields().get("nodeWeight");
             if (weight != null) {
                 inventory.statesVotes(cluster);
@@ -97,6 +104,34 @@ final class MachineEntry {
             inventory.machine(name, facts, cluster, null, value.place().line());
         }
         return names.size();
+    }
+
+    private static void placements(Value.Mapping mapping, List<String> names, InventoryFile inventory) {
+        Value host = mapping.fields().get(Placement.Kind.RUNS_ON.field());
+        Value migrates = mapping.fields().get("migrates");
+        if (host != null) {
+            inventory.placement(new PlacementRecord(
+                    Placement.Kind.RUNS_ON,
+                    host.text(InventoryFile.NAME, InventoryFile.NAME_ACCEPTED),
+                    names,
+                    ClusterEntry.flag(migrates),
+                    true,
+                    host.place()));
+        } else if (migrates != null) {
+            throw migrates.place().invalid("needs runsOn beside it, with the node on which the server runs");
+        }
+        for (Placement.Kind kind : List.of(Placement.Kind.SITE, Placement.Kind.RACK)) {
+            Value name = mapping.fields().get(kind.field());
+            if (name != null) {
+                inventory.placement(new PlacementRecord(kind, placeName(name), names, null, true, name.place()));
+            }
+        }
+    }
+
+    private static String placeName(Value value) {
+        return value instanceof Value.Scalar scalar && scalar.content() instanceof Number number
+                ? number.toString()
+                : value.asWritten(Names.SPELLING, Names.ACCEPTED);
     }
 
     static FactSheet facts(Value.Mapping mapping) {

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 final class PolicySection {
 
     static final List<String> FIELDS = PolicySetting.ALL.stream()
-            .filter(setting -> !setting.isOwnSection() && !(setting.type() instanceof SettingType.WindowsByRing))
+            .filter(setting -> !setting.isOwnSection() && setting.hasKeyInFiles())
             .map(PolicySetting::key)
             .toList();
     private static final List<String> GATE_FIELDS = List.of("number", "share");
@@ -109,8 +109,7 @@ final class PolicySection {
                         .toList();
             case SettingType.Rings() -> RingEntries.rings(value, inventory);
             case SettingType.Orders() -> RingEntries.order(value);
-            case SettingType.Placements() ->
-                throw value.place().invalid("is not a section; use runsOn or failsTogether");
+            case SettingType.Placements() -> throw new IllegalArgumentException("placements have no key in a file");
             case SettingType.Gate() -> failureGate(value);
             case SettingType.Checks() -> HealthCheckEntries.read(value);
             case SettingType.Tables() -> TablesSection.read(value, inventory);

@@ -14,6 +14,7 @@ import io.hotfleet.inventory.fact.SourceField;
 import io.hotfleet.inventory.merge.InventoryFile;
 import io.hotfleet.inventory.table.Column;
 import io.hotfleet.inventory.table.ColumnChoices;
+import io.hotfleet.inventory.table.GuestRows;
 import io.hotfleet.inventory.table.ObjectTable;
 import io.hotfleet.inventory.table.PlainRows;
 import io.hotfleet.inventory.table.ToolExport;
@@ -105,7 +106,7 @@ public final class RowImport {
         boolean plain = kind == null
                 ? !WindowsUpdateRow.hasFields(row.keys())
                 : kind == RowKind.AGENT && !row.has("resourceName") && !row.has("status");
-        if (plain && plainRows.read(row, table)) {
+        if (plain && (plainRows.read(row, table) || GuestRows.read(row, inventory))) {
             return;
         }
         if (kind == RowKind.AGENT) {

@@ -20,8 +20,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-/// What the review of one table's columns has found, besides its machines.
 
+/// What the review of one table's columns has found, besides its machines.
 @NullMarked
 public final class ColumnFindings {
     /// As [Headings#key] returns them.
@@ -35,6 +35,9 @@ public final class ColumnFindings {
 
     /// The names of the groups that are failover clusters, each with that of its cluster.
     final Map<String, String> clusters = new HashMap<>();
+
+    /// The questions about hosts, sites and racks, each with what a yes would read.
+    final Map<ColumnQuestion, List<PlacementRecord>> possiblePlacements = new LinkedHashMap<>();
 
     private @Nullable Location unreadSchedule;
     private boolean onlyWithoutWindow;
@@ -55,6 +58,11 @@ public final class ColumnFindings {
         if (cluster && HostName.isValid(label)) {
             clusters.put(name, label);
         }
+    }
+
+    /// The question is asked only if the placements could affect a service, which other files may declare.
+    public void mayPlace(ColumnQuestion question, List<PlacementRecord> placements) {
+        possiblePlacements.put(question, placements);
     }
 
     public void refuse(Location schedule) {

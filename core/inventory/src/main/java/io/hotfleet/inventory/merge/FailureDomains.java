@@ -1,58 +1,77 @@
 package io.hotfleet.inventory.merge;
 
 import io.hotfleet.domain.Spelling;
+import io.hotfleet.domain.cluster.Placement;
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.inventory.FailureDomain;
 import io.hotfleet.inventory.document.Location;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/// The entries of `failsTogether` of all files.
+/// The entries of `failsTogether` of all files, and the other placements.
 @NullMarked
 final class FailureDomains {
     private final Map<String, FailureDomain> byName = new LinkedHashMap<>();
 
-    /// @throws FleetInvalid if an entry names something that the fleet lacks
-    FailureDomains(List<InventoryFile> files, MachineLookup lookup, ClusterMerge clusters) {
-        Set<String> hosts = new HashSet<>();
-        Set<String> guests = new HashSet<>();
+    private final List<Placement> placements = new ArrayList<>();
+
+    /// @throws FleetInvalid if an entry has a member that the fleet lacks
+    FailureDomains(
+            List<InventoryFile> files, MachineLookup lookup, ClusterMerge clusters, Hosts hosts, Conflicts conflicts) {
         for (FailureDomainRecord entry :
                 files.stream().flatMap(file -> file.failureDomains.stream()).toList()) {
             List<String> machines = entry.machines().stream()
                     .flatMap(member -> GroupMerge.requireKnown(member, lookup).stream())
                     .distinct()
-                    .toList();
+                    .collect(Collectors.toCollection(ArrayList::new));
             List<String> witnesses = entry.witnesses().stream()
                     .map(cluster -> clusters.withWitness(cluster.name(), cluster.place()))
                     .distinct()
                     .toList();
-            String host = Optional.ofNullable(entry.host()).stream()
-                    .flatMap(member -> GroupMerge.requireKnown(member, lookup).stream())
-                    .findFirst()
-                    .orElse(null);
+            GroupRecord.Member written = entry.host();
+            String host = written == null ? null : hosts.name(written.name(), written.place());
             if (host != null) {
-                hosts.add(host);
-                guests.addAll(machines);
-                Stream.concat(Stream.of(host), machines.stream())
-                        .filter(one -> hosts.contains(one) && guests.contains(one))
-                        .findFirst()
-                        .ifPresent(both -> {
-                            throw entry.place()
-                                    .invalid(
-                                            "makes " + both
-                                                    + " both a host and a guest; list all guests under the outermost host, and not that host itself");
-                        });
+                List<String> cyclic = machines.stream()
+                        .filter(guest -> !hosts.place(guest, host))
+                        .toList();
+                if (machines.removeAll(cyclic)) {
+                    conflicts.add(Diagnostic.of(DiagnosticCode.HOST_CYCLE, host)
+                            .about(cyclic)
+                            .at(entry.place().fileAndLine()));
+                }
             }
-            if (byName.put(NameIndex.lower(entry.name()), new FailureDomain(entry.name(), machines, witnesses, host))
-                    != null) {
+            placements.add(new Placement(
+                    Placement.Kind.FAILS_TOGETHER, entry.name(), host, List.copyOf(machines), witnesses, List.of()));
+            if (byName.put(NameIndex.lower(entry.name()), domain(placements.getLast(), hosts)) != null) {
                 throw entry.place().invalid("repeats the name \"" + entry.name() + "\"; each entry needs its own");
             }
         }
+    }
+
+    /// A single host fails like an entry of its name. A cluster does not fail as a whole.
+    void add(List<Placement> ofMachines, Hosts hosts) {
+        placements.addAll(ofMachines);
+        ofMachines.stream()
+                .filter(placement -> placement.host() != null && !hosts.isCluster(placement.name()))
+                .forEach(placement -> byName.putIfAbsent(NameIndex.lower(placement.name()), domain(placement, hosts)));
+    }
+
+    private static FailureDomain domain(Placement placement, Hosts hosts) {
+        String host = placement.host();
+        return new FailureDomain(
+                placement.name(),
+                placement.machines(),
+                placement.witnesses(),
+                host != null && hosts.isMachine(host) ? host : null);
+    }
+
+    List<Placement> placements() {
+        return placements.stream().filter(Placement::hasMembers).toList();
     }
 
     List<FailureDomain> toList() {

@@ -61,6 +61,7 @@ public final class InventoryFile {
 
     final List<EventRecord> events = new ArrayList<>();
     final List<FailureDomainRecord> failureDomains = new ArrayList<>();
+    final List<PlacementRecord> placements = new ArrayList<>();
     final Map<String, Diagnostic> leftOut = new LinkedHashMap<>();
 
     final Conflicts notes;
@@ -290,6 +291,10 @@ public final class InventoryFile {
 
     public void event(EventRecord event) {
         events.add(event);
+    }
+
+    public void placement(PlacementRecord placement) {
+        placements.add(placement);
     }
 
     public void failureDomain(FailureDomainRecord entry) {

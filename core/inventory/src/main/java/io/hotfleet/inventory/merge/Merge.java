@@ -36,6 +36,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -153,7 +154,19 @@ public final class Merge {
         List<MachineGroup> groups = groupMerge.toList();
         ClusterRisks.ofAvailabilityGroups(clusters, groups).ifPresent(conflicts::add);
         Doubts.of(described).forEach(conflicts::add);
-        FailureDomains domains = new FailureDomains(files, lookup, clusterMerge);
+        Hosts hosts = new Hosts(lookup, clusters);
+        List<Placement> placed = new PlacementMerge(files, lookup, hosts, conflicts)
+                .toList(
+                        prunes && files.stream().anyMatch(InventoryFile::isFleetFile)
+                                ? List.of()
+                                : live.allPlacements());
+        FailureDomains domains = new FailureDomains(files, lookup, clusterMerge, hosts, conflicts);
+        domains.add(placed, hosts);
+        hosts.misspelt(described).forEach(conflicts::add);
+        StatedServices services = new StatedServices(described, clusters, groups);
+        services.unknown(Objects.requireNonNullElse(stated.allowOutages(), List.of()))
+                .forEach(conflicts::add);
+        files.forEach(file -> askAboutPlacements(file, services));
         EventMerge events = new EventMerge(files, this::machineOfEvent, clusterMerge, domains, conflicts);
         Scenario scenario = events.scenario().orElse(null);
         files.forEach(file -> conflicts.addAll(file.notes));
@@ -163,18 +176,8 @@ public final class Merge {
         if (!selection.given().contains(TableChoices.ONLY)) {
             policy = new FindingsMerge(files, described, lookup, tables, live, prunes).added(policy, patchGroups);
         }
-        if (!domains.toList().isEmpty()) {
-            policy = policy.with(
-                    PolicySetting.PLACEMENTS,
-                    domains.toList().stream()
-                            .map(one -> new Placement(
-                                    Placement.Kind.FAILS_TOGETHER,
-                                    one.name(),
-                                    one.host(),
-                                    one.machines(),
-                                    one.witnesses(),
-                                    List.of()))
-                            .toList());
+        if (!domains.placements().isEmpty()) {
+            policy = policy.with(PolicySetting.PLACEMENTS, domains.placements());
         }
         if (strict) {
             windows.requireBesideUnreadHours(described, lookup, policy.appliedTo(live, DeclaredPolicy.NONE));
@@ -193,6 +196,15 @@ public final class Merge {
                 unjudged.beside(machines.keySet()),
                 provenance.provenance(clusterMerge.stated),
                 scenario));
+    }
+
+    private void askAboutPlacements(InventoryFile file, StatedServices services) {
+        file.columns.possiblePlacements.forEach((question, placements) -> {
+            if (services.areAffectedBy(placements)) {
+                file.ask(question);
+                conflicts.add(question.warning().in(file.name));
+            }
+        });
     }
 
     /// Names that persons wrote: in their files, and into the command that asked the machines.

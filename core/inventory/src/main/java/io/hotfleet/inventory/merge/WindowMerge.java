@@ -89,8 +89,7 @@ final class WindowMerge {
     }
 
     /// @param complete the policy with the members of its rings
-    /// @throws FleetInvalid if a file has hours that were not read, and one of its machines could restart at any
-    // time
+    /// @throws FleetInvalid if a file has hours that were not read, and one of its machines has no window
     void requireBesideUnreadHours(List<Machine> machines, MachineLookup lookup, Policy complete) {
         for (InventoryFile file : files) {
             Optional<FleetInvalid> refusal = file.columns.refusalWithoutWindow();

@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.reader;
 
+import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.inventory.FleetInvalid;
@@ -13,8 +14,10 @@ import io.hotfleet.inventory.merge.TableSelection;
 import io.hotfleet.inventory.table.Column;
 import io.hotfleet.inventory.table.ColumnChoices;
 import io.hotfleet.inventory.table.Layout;
+import io.hotfleet.inventory.table.PlacementColumn;
 import io.hotfleet.inventory.table.StateCells;
 import io.hotfleet.inventory.windows.SecureBootFile;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -36,7 +39,7 @@ public final class TableSurvey {
             String heading, String meaning, Map<String, Integer> values, boolean mayRestrictWindow, boolean ofExport) {
 
         /// Whether every cell is known to be a value of the fact, and none exempts its row, which only an unread cell
-        // does.
+        /// does.
         public boolean canBeReadAs(Fact fact) {
             try {
                 values.keySet()
@@ -50,6 +53,9 @@ public final class TableSurvey {
     }
 
     private final Map<String, Found> columns = new LinkedHashMap<>();
+
+    /// Whether a column of hosts is read is known only after its last row.
+    private final List<Runnable> afterRows = new ArrayList<>();
 
     private TableSurvey() {}
 
@@ -72,6 +78,7 @@ public final class TableSurvey {
                         return true;
                     });
         }
+        survey.afterRows.forEach(Runnable::run);
         return List.copyOf(survey.columns.values());
     }
 
@@ -97,13 +104,30 @@ public final class TableSurvey {
                                         layout.tool().isPresent())));
             }
         }
-        return line -> own.forEach((index, found) -> {
+        Consumer<Cells.Line> values = line -> own.forEach((index, found) -> {
             String cell = line.cell(index);
             if (!cell.isEmpty()
                     && (found.values().size() < VALUES_MAX || found.values().containsKey(cell))) {
                 found.values().merge(cell, 1, Integer::sum);
             }
         });
+        return PlacementColumn.of(Placement.Kind.RUNS_ON, layout, choices)
+                .map(hosts -> values.andThen(hosts(hosts, headings.get(hosts.index()), layout)))
+                .orElse(values);
+    }
+
+    private Consumer<Cells.Line> hosts(PlacementColumn hosts, String heading, Layout layout) {
+        List<String> names = new ArrayList<>();
+        afterRows.add(() -> columns.computeIfPresent(
+                heading,
+                (same, found) -> hosts.isRead(names::stream)
+                        ? new Found(heading, ColumnUse.RUNS_ON.label(), found.values(), false, found.ofExport())
+                        : found));
+        return line -> {
+            names.add(line.cell(layout.index(Column.Other.CLUSTER)));
+            names.add(line.cell(layout.index(Column.Other.NAME)));
+            hosts.row(names.getLast(), line);
+        };
     }
 
     public static boolean isFleetFile(Source source) {

@@ -35,6 +35,7 @@ final class PolicyText {
             Object written =
                     switch (setting.type()) {
                         case SettingType.WindowsByRing onEachRing -> null;
+                        case SettingType.Placements onEachServer -> null;
                         case SettingType.Rings() ->
                             IntStream.range(0, policy.rings().size())
                                     .mapToObj(ring -> ring(policy, ring))

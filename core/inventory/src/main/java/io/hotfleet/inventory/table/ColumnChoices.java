@@ -228,7 +228,7 @@ public final class ColumnChoices {
     /// Whether the heading must not be read by its usual meaning.
     boolean overrides(String heading) {
         return ignores(heading)
-                || Stream.of(ColumnUse.STATE, ColumnUse.ORDER, ColumnUse.NEVER_TOGETHER)
+                || Stream.of(ColumnUse.STATE, ColumnUse.ORDER, ColumnUse.NEVER_TOGETHER, ColumnUse.RUNS_ON)
                         .anyMatch(use -> has(use, heading));
     }
 

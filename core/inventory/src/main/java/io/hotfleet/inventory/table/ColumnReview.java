@@ -1,6 +1,7 @@
 package io.hotfleet.inventory.table;
 
 import io.hotfleet.domain.apply.ChangeWords;
+import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.eligibility.Fact;
@@ -26,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TimeZone;
@@ -68,6 +70,7 @@ final class ColumnReview {
     private final PartnerCells partners;
     private final ScheduleQuestion schedule;
     private final RestartOrder order;
+    private final List<PlacementColumn> placements;
 
     /// @param read the columns that have a meaning
     ColumnReview(
@@ -84,6 +87,7 @@ final class ColumnReview {
         this.partners = new PartnerCells(inventory::machineNames);
         this.schedule = new ScheduleQuestion(
                 layout, Stream.concat(read.stream(), ofTool.stream()).toList(), choices, inventory);
+        this.placements = PlacementColumn.in(layout, choices);
         this.order = new RestartOrder(inventory, partners);
 
         for (int index = 0; index < layout.header().size(); index++) {
@@ -122,6 +126,9 @@ final class ColumnReview {
         for (ColumnCells column : columns) {
             column.add(line, machine, slot);
         }
+        for (PlacementColumn placement : placements) {
+            placement.row(machine, line);
+        }
         if (uses.containsValue(ColumnUse.ORDER)) {
             order.row(machine, slot);
         }
@@ -140,6 +147,12 @@ final class ColumnReview {
     void finish() {
         omissions.finish();
         read.addAll(omissions.usedColumns());
+        for (PlacementColumn placement : placements) {
+            if (placement.isRead(this::knownHosts)) {
+                placement.read(inventory);
+                read.add(placement.index());
+            }
+        }
         if (!ofObjects) {
             layout.ignoredHeadings(read, choices).forEach(inventory.tally()::unread);
         }
@@ -167,12 +180,26 @@ final class ColumnReview {
                         open.remove(column);
                     });
         }
+        for (PlacementColumn placement : placements) {
+            boolean hasNoQuestion = open.removeIf(column -> column.index() == placement.index());
+            if (hasNoQuestion && !read.contains(placement.index())) {
+                placement.ask(inventory);
+            }
+        }
         open.removeIf(column -> is(column, Other.CLUSTER) || is(column, Other.RING));
         askAboutPartners(open);
         open.removeIf(column -> ofExport && !column.isHeaded(FILLED_BY_PEOPLE));
         open.addAll(ofPartners);
         open.addAll(ofOrder);
         quoteRemarks(open);
+    }
+
+    private Stream<String> knownHosts() {
+        Stream<String> ofFleet = inventory.selection().policy().allPlacements().stream()
+                .map(Placement::host)
+                .filter(Objects::nonNull);
+        return Stream.of(ofFleet, inventory.nodesByCluster().keySet().stream(), inventory.machineNames())
+                .flatMap(names -> names);
     }
 
     private void keepApart(ColumnCells column) {

@@ -8,10 +8,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-/// In a list of virtual machines, "Cluster" says where a guest runs. The nodes of a failover cluster have similar
-/// names, which a hypervisor's guests rarely have.
 import java.util.stream.Stream;
 
+/// In a list of virtual machines, "Cluster" says where a guest runs. The nodes of a failover cluster have similar
+/// names, which a hypervisor's guests rarely have.
 final class GuestClusters {
     private static final Pattern OF_GUESTS = HeadingWords.beginning(
             "v.?cpu vm$ vmid vmname virtual virtuell guest gast hypervisor datastore v.?center esx provisioned");

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -34,7 +35,11 @@ public final class ObjectTable {
         // Most cells repeat, and are kept until the end of the file.
         Cells.Line line = new Cells.Line(
                 row.place().line(),
-                header.stream().map(row::cell).map(String::intern).toList());
+                header.stream()
+                        .map(field ->
+                                field.equals("vmhost") ? Objects.toString(row.textOrName(field), "") : row.cell(field))
+                        .map(String::intern)
+                        .toList());
         if (entries.size() < SAMPLE_ROWS || header.size() > known) {
             sample.add(line);
         }

@@ -8,9 +8,6 @@ import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.message.ColumnText;
 import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.inventory.document.Cells.Line;
-/// Leaves out the rows whose cells say, by themselves or by the user's answer, that their servers get no updates.
-///
-/// In an export, a cell such as "Do not patch" counts only once its question is answered.
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.merge.InventoryFile;
@@ -26,6 +23,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
+/// Leaves out the rows whose cells say, by themselves or by the user's answer, that their servers get no updates.
+///
+/// In an export, a cell such as "Do not patch" counts only once its question is answered.
 final class RowOmissions {
 
     private final Layout layout;

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-/// Recognises the parts of a schedule by their cells. Bare numbers also need a heading, or a neighbour that is a part.
 
+/// Recognises the parts of a schedule by their cells. Bare numbers also need a heading, or a neighbour that is a part.
 final class ScheduleCells {
     private static final String CLOCK = "(?:[0-2]?[0-9](?:[:h][0-5][05](?::00)?(?: ?[ap]m| uhr)?| ?[ap]m| uhr))";
     private static final Predicate<String> TIME = matching(CLOCK + "(?: [A-Z]{3,4})?");

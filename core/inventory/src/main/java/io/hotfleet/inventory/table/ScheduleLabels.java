@@ -7,11 +7,11 @@ import io.hotfleet.inventory.document.Cells;
 import java.time.DayOfWeek;
 import java.util.EnumSet;
 import java.util.List;
-/// The names of schedules, such as `web-sun-3am`, which mention a day but are no windows.
 import java.util.Set;
 import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 
+/// The names of schedules, such as `web-sun-3am`, which mention a day but are no windows.
 final class ScheduleLabels {
 
     private ScheduleLabels() {}

@@ -179,13 +179,25 @@ final class ScheduleQuestion {
             return Optional.empty();
         }
         if (rest.isEmpty()) {
-            return Optional.of(unreadable.proposing(Proposal.NO, List.of()));
+            return Optional.of(new ColumnQuestion(
+                    Topic.WINDOW,
+                    unreadable.headings(),
+                    unreadable.example(),
+                    List.of(),
+                    unreadable.no(),
+                    Proposal.NO));
         }
+        List<String> yes = Stream.concat(mappings(rest).stream(), declined(labels, kept).stream())
+                .toList();
         return of(rest, true, unreadable.no())
-                .map(question -> question.proposing(
-                        question.proposal(),
-                        Stream.concat(question.yes().stream(), declined(labels, kept).stream())
-                                .toList()));
+                .filter(question -> !question.yes().isEmpty())
+                .map(question -> new ColumnQuestion(
+                        Topic.WINDOW,
+                        unreadable.headings(),
+                        question.example(),
+                        yes,
+                        unreadable.no(),
+                        question.proposal()));
     }
 
     private List<Part> parts(List<ColumnCells> columns, List<Window> windows) {

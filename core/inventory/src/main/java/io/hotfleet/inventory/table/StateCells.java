@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-/// A column that says whether its servers are in service. Only the states that are known to mean so pass.
 
+/// A column that says whether its servers are in service. Only the states that are known to mean so pass.
 public final class StateCells {
     private static final Pattern HEADING = HeadingWords.beginning(
             ".*status statut .*state$ .*zustand estado stato$ [ée]tat$ lifecycle life$ lebenszyklus disposition");
@@ -117,7 +117,7 @@ public final class StateCells {
     }
 
     /// The cells that forbid restarts, if the column is a setting for them: by its heading, or by a cell such as
-    // `IfRequired`.
+    /// `IfRequired`.
     private static Predicate<String> forbidsRestarts(ColumnCells column) {
         boolean headed = column.isHeaded(OF_RESTARTS) && !column.any(OtherRows::isDate);
         boolean isSetting =

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+
 /// The columns in which a tool reports on its own work, such as `HA Restart Priority`. They raise no question. Every
 /// other column of an export is judged like that of any table.
-
 enum ToolColumns {
     VSPHERE(
             "osaccordingtothe.*|harestartpriority|vmhostid",

@@ -7,7 +7,6 @@ import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.message.ColumnText;
 import io.hotfleet.inventory.merge.ClusterRecord;
 import io.hotfleet.inventory.merge.InventoryFile;
-/// A column that describes the witness of a cluster in the row of any of its nodes.
 import io.hotfleet.inventory.merge.QuorumRecord;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +17,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
+/// A column that describes the witness of a cluster in the row of any of its nodes.
 final class WitnessCells {
 
     static final Pattern HEADING = HeadingWords.beginning("quorum witness .*zeuge");

@@ -1,6 +1,7 @@
 package io.hotfleet.inventory.windows;
 
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.inventory.Cluster.NodeState;
@@ -11,6 +12,7 @@ import io.hotfleet.inventory.fact.FactSheet;
 import io.hotfleet.inventory.merge.ClusterRecord;
 import io.hotfleet.inventory.merge.GroupRecord;
 import io.hotfleet.inventory.merge.InventoryFile;
+import io.hotfleet.inventory.merge.PlacementRecord;
 import io.hotfleet.inventory.merge.QuorumRecord;
 import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
@@ -166,7 +168,24 @@ public final class ClusterRows {
         if (isRole(row)) {
             String name = row.text("Name");
             ofCluster.put(name == null ? "row " + row.place().path() + " of " + inventory.name() : name, type(row));
+            if (name != null && type(row).equals("hyper-v")) {
+                placeGuest(name, row);
+            }
         }
+    }
+
+    /// Virtual Machine Manager calls the role `SCVMM name Resources`.
+    private void placeGuest(String role, Row row) {
+        String owner = row.textOrName("OwnerNode");
+        String host = owner != null && HostName.isValid(owner) ? owner : cluster(row, "clustergroup");
+        boolean running = !String.valueOf(row.text("State")).matches("(?i)offline|1");
+        inventory.placement(new PlacementRecord(
+                Placement.Kind.RUNS_ON,
+                host,
+                List.of(role.replaceFirst("^SCVMM (.+) Resources$", "$1")),
+                true,
+                running,
+                row.place()));
     }
 
     private static boolean isRole(Row row) {

@@ -46,7 +46,8 @@ public record AppliedValues(Map<String, Integer> checksums) {
             }
         };
         for (PolicySetting<?> setting : PolicySetting.ALL) {
-            Object value = setting.inEffect(policy);
+            // Placements are merged by machine, so moving one guest reverts nothing about the others.
+            Object value = setting == PolicySetting.PLACEMENTS ? null : setting.inEffect(policy);
             put.accept(POLICY + " " + setting.key(), value == null ? null : text(value));
         }
         put.accept(

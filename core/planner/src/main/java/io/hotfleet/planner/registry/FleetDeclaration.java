@@ -2,9 +2,12 @@ package io.hotfleet.planner.registry;
 
 import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.cluster.Placement;
+import io.hotfleet.domain.cluster.PlacementLists;
 import io.hotfleet.domain.eligibility.Status;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.planner.topology.MachineSpec;
 import io.hotfleet.planner.topology.StatedCluster;
 import java.util.List;
@@ -12,7 +15,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +46,11 @@ public record FleetDeclaration(
 
     /// @param previous see [MemberStore#declared]
     public Policy appliedTo(Policy live, Optional<DeclaredPolicy> previous) {
-        Policy stated =
+        Policy applied =
                 policy.appliedTo(live, isPartial() ? DeclaredPolicy.NONE : previous.orElse(DeclaredPolicy.NONE));
+        Policy stated = prunes && live.placements() != null
+                ? applied.with(PolicySetting.PLACEMENTS, pruned(live.allPlacements()))
+                : applied;
         if (keptEdits.isEmpty()) {
             return stated;
         }
@@ -55,6 +63,20 @@ public record FleetDeclaration(
             merged = kept.isEmpty() ? merged : RingMove.of(merged, kept, List.of(), live.ringName(ring));
         }
         return merged;
+    }
+
+    /// A table without a column of hosts, sites or racks says nothing about those of its machines.
+    private List<Placement> pruned(List<Placement> live) {
+        List<Placement> stated = Objects.requireNonNullElse(policy.placements(), List.of());
+        Set<Placement.Kind> kinds = stated.stream().map(Placement::kind).collect(Collectors.toSet());
+        Set<String> staying = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        machines.forEach(machine -> staying.add(machine.spec().name()));
+        List<Placement> kept = live.stream()
+                .filter(placement -> isPartial && !kinds.contains(placement.kind()))
+                .map(placement -> placement.retaining(staying::contains))
+                .filter(Placement::hasMembers)
+                .toList();
+        return PlacementLists.unlessSame(live, PlacementLists.merged(kept, stated));
     }
 
     boolean keeps(String field, String owner) {

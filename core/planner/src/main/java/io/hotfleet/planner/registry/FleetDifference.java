@@ -8,6 +8,7 @@ import io.hotfleet.domain.apply.FleetPause;
 import io.hotfleet.domain.apply.Review;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.ring.RingAssignment;
 import io.hotfleet.domain.ring.RingMembers;
 import io.hotfleet.domain.time.Minutes;
@@ -73,7 +74,7 @@ public final class FleetDifference {
         this.members = new DeclaredMembers(declared, fleet.before(), fleet.roster(), membership, changes);
         members.compare(fleet.nodes(), minute);
         DeclaredPolicy kept = declared.isPartial() ? previous.orElse(DeclaredPolicy.NONE) : DeclaredPolicy.NONE;
-        DeclaredPolicy stated = declared.policy().withoutLiveOnly();
+        DeclaredPolicy stated = declared.policy().withoutLiveOnly().with(PolicySetting.PLACEMENTS, null);
         // Tables repeat the live rings only to change their members.
         boolean ofTables = declared.isPartial() && declared.policy().tables() != null;
         this.owned = kept.and(ofTables ? DeclaredPolicy.NONE : stated);

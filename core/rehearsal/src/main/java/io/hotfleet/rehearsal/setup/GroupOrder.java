@@ -2,11 +2,11 @@ package io.hotfleet.rehearsal.setup;
 
 import io.hotfleet.domain.InvalidInput;
 import java.util.List;
+
 /// The user's order of the patch groups.
 ///
 /// @param groups empty for the suggested order
 /// @param ownRings whether each group gets a ring, even if that costs servers their window
-
 public record GroupOrder(List<String> groups, boolean ownRings) {
 
     public static final GroupOrder SUGGESTED = new GroupOrder(List.of(), false);

@@ -1,6 +1,7 @@
 package io.hotfleet.rehearsal.setup;
 
 import io.hotfleet.domain.apply.ChangeWords;
+import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
@@ -63,6 +64,12 @@ final class ScheduleCheck {
         release = RingLayout.release(month);
         machines = fleet.machines().stream().collect(Collectors.toMap(Machine::name, machine -> machine));
         grouped = new HashSet<>(fleet.related());
+        for (Placement placement : policy.allPlacements()) {
+            if (machines.containsKey(placement.host())) {
+                grouped.add(placement.host());
+                grouped.addAll(placement.machines());
+            }
+        }
         policy.orders().forEach(order -> grouped.addAll(order.then()));
         soaked = new long[policy.rings().size()];
         for (Entry entry : plan.timed()) {

@@ -4,10 +4,6 @@ import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.inventory.Cluster;
-/// What the user says about the services of a new fleet, where its tables do not.
-///
-/// @param witnesses each such as `sql=cloud` or `sql=\\fs-01\witness`
-/// @param rolesApart the roles whose servers restart one at a time
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.merge.QuorumRecord;
@@ -19,6 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+/// What the user says about the services of a new fleet, where its tables do not.
+///
+/// @param witnesses each such as `sql=cloud` or `sql=\\fs-01\witness`
+/// @param rolesApart the roles whose servers restart one at a time
 public record ServiceAnswers(List<String> witnesses, List<String> rolesApart) {
 
     public static final ServiceAnswers NONE = new ServiceAnswers(List.of(), List.of());

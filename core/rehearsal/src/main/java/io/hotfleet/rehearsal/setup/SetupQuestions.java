@@ -4,8 +4,6 @@ import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnQuestion.Proposal;
 import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
-/// The questions that only the set-up asks. A live fleet does not keep them: without its product a machine is refused,
-/// and the other columns are useful, but restrict no server.
 import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.inventory.document.Headings;
@@ -13,17 +11,21 @@ import io.hotfleet.inventory.document.PlainText;
 import io.hotfleet.inventory.reader.TableSurvey;
 import io.hotfleet.inventory.table.Column;
 import io.hotfleet.inventory.table.ColumnChoices;
+import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
+/// The questions that only the set-up asks. A live fleet does not keep them: without its name and product a machine is
+/// refused, and the other columns are useful, but restrict no server.
 final class SetupQuestions {
 
     private static final Pattern OF_ROLES = Pattern.compile("(server)?(function|funktion|purpose|zweck|aufgabe)");
@@ -66,6 +68,12 @@ final class SetupQuestions {
             List<TableSurvey.Found> columns, ColumnChoices choices, boolean wantsGroups) {
         Set<String> taken =
                 columns.stream().map(TableSurvey.Found::meaning).collect(Collectors.toCollection(HashSet::new));
+        if (!taken.contains(Column.Other.NAME.label())) {
+            // Without an operating system, the table may list anything.
+            return taken.contains(Fact.PRODUCT.json())
+                    ? aboutNames(columns).stream().toList()
+                    : List.of();
+        }
         List<ColumnQuestion> questions = new ArrayList<>();
         for (TableSurvey.Found column : columns) {
             Topic topic = column.meaning().isEmpty() && !column.values().isEmpty() ? topic(column, wantsGroups) : null;
@@ -79,16 +87,31 @@ final class SetupQuestions {
                         default -> Column.Other.RING;
                     };
             if (!choices.isChosen(meaning) && taken.add(meaning.label())) {
-                questions.add(new ColumnQuestion(
-                        topic,
-                        List.of(column.heading()),
-                        examples(column.values().keySet()),
-                        List.of(meaning.label() + "=" + column.heading()),
-                        List.of(ColumnUse.CONFIRM.of(column.heading())),
-                        Proposal.YES));
+                questions.add(question(topic, column, meaning));
             }
         }
         return questions;
+    }
+
+    /// The first column in which each row has another valid name.
+    private static Optional<ColumnQuestion> aboutNames(List<TableSurvey.Found> columns) {
+        return columns.stream()
+                .filter(column -> column.meaning().isEmpty()
+                        && Set.copyOf(column.values().values()).equals(Set.of(1)))
+                .filter(column -> column.values().keySet().stream()
+                        .allMatch(cell -> HostName.isValid(cell) && Character.isLetter(cell.charAt(0))))
+                .findFirst()
+                .map(column -> question(Topic.NAME, column, Column.Other.NAME));
+    }
+
+    private static ColumnQuestion question(Topic topic, TableSurvey.Found column, Column meaning) {
+        return new ColumnQuestion(
+                topic,
+                List.of(column.heading()),
+                examples(column.values().keySet()),
+                List.of(meaning.label() + "=" + column.heading()),
+                List.of(ColumnUse.CONFIRM.of(column.heading())),
+                Proposal.YES);
     }
 
     /// The patch groups of a plain table are read without a question.

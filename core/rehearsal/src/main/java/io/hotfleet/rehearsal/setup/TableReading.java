@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -53,6 +54,8 @@ import org.jspecify.annotations.Nullable;
 final class TableReading {
     private static final String RING = Column.Other.RING.label();
     private static final Pattern ANY_TIME = Pattern.compile("(?i)any([ -]?time)?|always|jederzeit|immer");
+    private static final Set<ColumnQuestion.Topic> OF_PLACES =
+            Set.of(ColumnQuestion.Topic.HOST, ColumnQuestion.Topic.SITE, ColumnQuestion.Topic.RACK);
     private static final int DOUBTS_MAX = 1_000;
 
     private final List<Source> files;
@@ -199,9 +202,12 @@ final class TableReading {
                 .toList();
     }
 
-    /// Only the first reading has all rows.
+    /// Only the first reading has all rows, and only one that succeeds knows which services a placement could affect.
     private void ask(List<ColumnQuestion> found) {
-        questions = doubts.isEmpty() ? found : questions;
+        Stream<ColumnQuestion> aboutPlaces = found.stream().filter(question -> OF_PLACES.contains(question.topic()));
+        questions = doubts.isEmpty()
+                ? found
+                : Stream.concat(questions.stream(), aboutPlaces).toList();
     }
 
     /// A column has one question at a time. Patch groups come first, because their numbers also look like an order.

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hotfleet.domain.apply.SetupProposal;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.inventory.Source;
-/// Applies every proposal for every table among the project's tests and examples.
 import io.hotfleet.inventory.reader.FleetReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+/// Applies every proposal for every table among the project's tests and examples.
 class EveryProposalTest {
 
     private static final FleetSetup SURVEY = new FleetSetup("f", null, List.of(), List.of(), null, null, false);

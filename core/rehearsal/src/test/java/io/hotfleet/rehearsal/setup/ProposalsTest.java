@@ -6,23 +6,28 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.apply.SetupProposal;
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
+import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
-/// What `init --accept-proposals` makes of tables and exports. Patch Tuesday is 12 January 2027.
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.reader.FleetReader;
+import io.hotfleet.inventory.vendor.VendorFiles;
+import io.hotfleet.rehearsal.stress.FleetStress;
 import java.nio.file.Path;
 import java.time.YearMonth;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/// What `init --accept-proposals` makes of tables and exports. Patch Tuesday is 12 January 2027.
 class ProposalsTest {
 
     private static final FleetSetup ANSWERS = answers(ServiceAnswers.NONE);
@@ -68,6 +73,47 @@ class ProposalsTest {
         assertThat(accepted(table("n04-rvtools-controllers")).groups())
                 .map(MachineGroup::machines)
                 .containsExactly(List.of("orv-dc01", "orv-dc02"));
+    }
+
+    @Test
+    void aHostWithTwoOfThreeNodesIsHeld() {
+        Fleet fleet = accepted(table("n07-hosts-and-sites"));
+
+        assertThat(fleet.policy().allPlacements())
+                .map(Placement::name)
+                .containsExactly("orv-hv01", "orv-hv02", "North", "South", "North R1", "South R7");
+        assertThat(Setups.plan(fleet, YearMonth.of(2027, 1)).timed())
+                .map(UpdatePlan.Entry::name)
+                .containsExactlyInAnyOrder("orv-hv02", "orv-sql01", "orv-sql02", "orv-sql03");
+    }
+
+    @Test
+    void namesUnderAnUnknownHeadingAreProposed() {
+        assertThat(accepted(Setups.source("servers.csv", "No,Stage,Item,OS\n1,Prod,a1,Win2019\n2,Prod,a2,Win2019"))
+                        .machines())
+                .map(Machine::name)
+                .containsExactly("a1", "a2");
+    }
+
+    @Test
+    void stressFindsTheHostOfAnExportThatHasTwoOfThreeNodes() {
+        Source cluster = Setups.source("fleet.yaml", """
+                defaults: {kb: up-to-date, hotpatching: enabled, window: "saturday 22:00-04:00 Europe/Berlin"}
+                clusters: [{name: sql, nodes: 3, witness: cloud}]
+                """);
+        Fleet fleet = FleetReader.read(List.of(cluster, table("m02-host-column")));
+
+        assertThat(FleetStress.run(
+                                fleet,
+                                Optional.of(YearMonth.of(2026, 10)),
+                                VendorFiles.shipped(),
+                                (percent, subject) -> {})
+                        .subjects())
+                .singleElement()
+                .satisfies(sql -> {
+                    assertThat(sql.survives()).isFalse();
+                    assertThat(sql.failure()).asString().contains("esx01.corp.example");
+                });
     }
 
     @Test

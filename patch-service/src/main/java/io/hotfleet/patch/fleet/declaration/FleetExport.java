@@ -8,6 +8,7 @@ import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.inventory.fact.FactSheet;
 import io.hotfleet.inventory.setup.FleetText;
+import io.hotfleet.inventory.setup.PlacementText;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.state.FleetTransaction;
@@ -30,6 +31,7 @@ final class FleetExport {
     private final FleetDefinition definition;
     private final String name;
     private final Roster roster;
+    private final PlacementText placements;
     private final Map<String, Facts> machines = new LinkedHashMap<>();
     private final Map<String, Object> defaults = new LinkedHashMap<>();
 
@@ -37,6 +39,7 @@ final class FleetExport {
     FleetExport(FleetTransaction in, Map<String, Facts> facts) {
         definition = in.model().plan().definition();
         name = in.name();
+        placements = new PlacementText(definition.policy().allPlacements());
         roster = in.members().roster();
         Map<Integer, Node> nodes = in.members()
                 .nodes(roster.machines.values().stream()
@@ -76,6 +79,7 @@ final class FleetExport {
         text.comment(
                 "A live fleet does not store the assumptions softRestart, storageResync and otherRestartsPerYear.");
         Set<String> listed = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        Set<String> withWitness = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         List<Map<String, Object>> clusters = new ArrayList<>();
         for (RegisteredCluster cluster : roster.clusters.values()) {
             List<String> nodes =
@@ -83,6 +87,9 @@ final class FleetExport {
             if (nodes.size() > 1) {
                 clusters.add(cluster(cluster, nodes));
                 listed.addAll(nodes);
+                if (!cluster.witness().equals("none")) {
+                    withWitness.add(cluster.name());
+                }
             } else {
                 text.comment(
                         "Cluster %s %s is omitted, because a file's cluster needs two nodes. Apply this file without --prune."
@@ -104,6 +111,7 @@ final class FleetExport {
                         group.machines().stream().filter(listed::contains).toList()))
                 .filter(group -> group.machines().size() >= MachineGroup.MACHINES_MIN)
                 .toList());
+        text.section("failsTogether", placements.failsTogether(listed, withWitness));
         text.section("defaults", defaults);
         text.section("clusters", clusters);
         text.servers(servers.stream()
@@ -138,6 +146,7 @@ final class FleetExport {
 
     private Map<String, Object> machine(String machine, @Nullable String window) {
         Map<String, Object> fields = FleetText.fields("name", machine, "window", window(window));
+        fields.putAll(placements.fieldsOf(machine));
         fields.putAll(stated(Objects.requireNonNull(machines.get(machine))));
         fields.entrySet().removeAll(defaults.entrySet());
         return fields;

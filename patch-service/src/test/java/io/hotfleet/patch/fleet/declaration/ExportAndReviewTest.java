@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotfleet.access.Caller;
 import io.hotfleet.apply.ApplyRequest;
+import io.hotfleet.apply.ApplyText;
 import io.hotfleet.apply.Declaration;
 import io.hotfleet.apply.FleetApplier;
 import io.hotfleet.apply.Registry;
@@ -68,6 +69,35 @@ class ExportAndReviewTest {
 
     private final Live live = new Live();
     private SplittableRandom random;
+
+    @Test
+    void placementsAreMergedByMachineAndOnlyPruningRemovesThem() {
+        String servers = "servers: [h1, h2, a, b]";
+        String table = "name,product,Host\nh1,Win2025,\nh2,Win2025,\na,Win2025,h2\n";
+        live.apply(false, "servers: [h1, h2, {name: [a, b], runsOn: h1, migrates: false, site: North}]");
+        assertThat(live.apply(false, servers).changed()).isFalse();
+
+        ApplyResult moved = live.apply(false, table);
+        assertThat(new ApplyText(null).render(moved))
+                .contains("(a): runsOn h1 -> h2")
+                .doesNotContain("migrates");
+        assertThat(moved.review().risks()).isEmpty();
+        assertThat(live.apply(false, table).changed()).isFalse();
+        assertThat(live.apply(true, "name,product\nh1,Win2025\nh2,Win2025\na,Win2025\nb,Win2025")
+                        .changed())
+                .isFalse();
+        assertThat(new FleetExport(live.fleet, live.facts).text())
+                .contains("name: b, runsOn: h1, migrates: false, site: North");
+        assertThatThrownBy(() -> live.apply(false, "servers: [{name: h2, runsOn: a}]"))
+                .hasMessageContaining("run on itself");
+
+        assertThat(live.apply(true, servers).review().risks())
+                .singleElement()
+                .asString()
+                .contains("a (Host: none instead of h2)");
+        assertThat(live.fleet.model().plan().definition().policy().allPlacements())
+                .isEmpty();
+    }
 
     @Test
     void aPowerStateNeitherPrunesNorAddsAMachine() {

@@ -40,7 +40,26 @@ record RandomPolicies(SplittableRandom random) {
             case SettingType.Minutes() -> minutes();
             case SettingType.Texts texts -> some(() -> any(texts.example(), texts.example(), name()));
             case SettingType.Rings() -> rings();
-            case SettingType.Placements() -> List.of(Placement.on("esx-1", List.of(machine()), List.of()));
+            case SettingType.Placements() ->
+                List.of(
+                        new Placement(
+                                Placement.Kind.FAILS_TOGETHER,
+                                "feed",
+                                any("esx-2", "web-2"),
+                                List.of("sql-1"),
+                                List.of(),
+                                List.of()),
+                        Placement.on(
+                                any("esx-1", "web-1", "sql", "007"),
+                                List.of("007", "dc-1"),
+                                any(List.of(), List.of("dc-1"), List.of("gone"))),
+                        new Placement(
+                                any(Placement.Kind.SITE, Placement.Kind.RACK),
+                                any("Köln 1", "007", "no"),
+                                null,
+                                List.of("sql-2"),
+                                List.of(),
+                                List.of()));
             case SettingType.Orders() -> some(() -> new Policy.Order(List.of(machine()), List.of(machine())));
             case SettingType.Gate() ->
                 any(

@@ -154,7 +154,7 @@ class AnswersInBrowserTest {
         preview();
         checkFirstScreen(".nights", "#pace", "#create");
         assertThat(page.innerText(".nights")).as("no merged ring").doesNotContain("+");
-        assertThat(page.innerText("#confirm")).containsPattern("Left out: (NF-SCADA01|old-1)");
+        assertThat(page.innerText("#confirm")).containsPattern("Left out: .*(NF-SCADA01|old-1)");
         assertThat(visitor.barriers(page, fleet + "-setup")).isEmpty();
         page.check("[name=faulty]");
         step(page, "try");

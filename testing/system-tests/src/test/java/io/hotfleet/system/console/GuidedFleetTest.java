@@ -156,7 +156,10 @@ class GuidedFleetTest {
         reach(page, "[name=hotpatching][value=yes]").check();
         step(page, "preview");
         assertThat(page.innerText("#confirm")).contains("MES01", "OLDFAX", "MON01", "Quorum");
-        assertThat(page.textContent("#step")).doesNotContainPattern("--[a-z]");
+        assertThat(page.innerHTML("#step")
+                        .replaceAll("<code>hotfleet .*?</code>", "")
+                        .lines())
+                .noneMatch(line -> line.matches(".*--[a-z].*"));
         assertThat(page.innerText(".nights")).doesNotContain("Wave-2");
         page.check("[name=keepApart][value=api]");
         SetupSteps.awaitStep(page);
@@ -175,7 +178,7 @@ class GuidedFleetTest {
         page.setInputFiles("[name=files]", FILES.resolve("estate-newer.xlsx"));
         step(page, "questions");
         String preview = page.innerText("#step");
-        System.out.println("PREVIEW " + preview);
+
         assertThat(visitor.barriers(page, "corp-newer")).isEmpty();
         assertThat(preview).contains("APP09", "PRINT01", "RDS01").doesNotContain("and to its maintenance window");
         assertThat(preview.split("\\s+", -1)).hasSizeLessThanOrEqualTo(200);

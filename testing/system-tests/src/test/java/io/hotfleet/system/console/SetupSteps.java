@@ -29,6 +29,11 @@ final class SetupSteps {
     static void step(Page page, String next) {
         reach(page, "[formaction='/setup/" + next + "']").click();
         awaitStep(page);
+        // An answer can raise a further question, such as the sites of a cluster that it has added.
+        if (next.equals("questions") && page.locator("#step #column-questions").count() > 0) {
+            reach(page, "[formaction='/setup/questions']").click();
+            awaitStep(page);
+        }
     }
 
     /// The previous step stays on the page until the response has arrived.
