@@ -241,6 +241,8 @@ calls:
   - {call: patch-service POST /api/v1/fleets/compat/months/2025-02/pause, since: 5}
   - {call: patch-service POST /api/v1/fleets/compat/months/2025-02/resume, since: 5}
   - {run: fleet show compat --json, since: 5}
+  - {call: patch-service GET /api/v1/fleets/compat/map/outlook, since: 7}
+  - {call: patch-service GET /api/v1/fleets/compat/missing-updates, since: 7}
   - {call: patch-service DELETE /api/v1/fleets/compat, note: schedules, since: 5}
 
   # ---- previews, paces, outages and an emergency during a freeze; the machines need restarts, so they stay frozen
@@ -314,6 +316,27 @@ calls:
   - {call: licensing-service POST /api/v1/fleets/compat-scenario/clock/follow, since: 6, body: {real: 2026-12-30T12:00:00Z, at: 2025-02-12T00:00:00Z, factor: 0}}
   - {call: licensing-service DELETE /api/v1/fleets/compat-scenario/simulation, since: 6}
   - {call: patch-service DELETE /api/v1/fleets/compat-scenario, since: 6}
+
+  # ---- stress tests, a scenario in memory, and the list of scenarios
+  - call: node-simulator POST /api/v1/stress-tests
+    since: 7
+    ignore: ['/body/subjects[]/failure/message/arguments[]', '/body/subjects[]/faultyUpdate/message/arguments[]', '/body/notes[]']
+    files: {fleet.yaml: "fleet: compat\ndefaults: {kb: KB5048667}\nclusters: [{name: sql, nodes: 3, witness: none}]\nscenario: {from: 2025-01}\n"}
+  - run: stress fleet.yaml --json - -q
+    since: 7
+    ignore: ['/body/subjects[]/failure/message/arguments[]', '/body/subjects[]/faultyUpdate/message/arguments[]', '/body/notes[]']
+    files: {fleet.yaml: "fleet: compat\ndefaults: {kb: KB5048667}\nclusters: [{name: sql, nodes: 3, witness: none}]\nscenario: {from: 2025-01}\n"}
+  - run: simulate scenario.yaml --in-memory --json - -q
+    since: 7
+    same: [/body/passed]
+    files: {scenario.yaml: "fleet: compat\nservers: [{name: a, kb: KB5048667}]\nscenario: {from: 2025-01}\n"}
+  - call: node-simulator POST /api/v1/scenarios
+    note: listed
+    since: 7
+    files: {scenario.yaml: "fleet: compat-listed\nservers: [{name: a, kb: KB5048667}]\nscenario: {from: 2025-01}\n"}
+  - {call: node-simulator GET /api/v1/scenarios/compat-listed, since: 7, until: {/body/finished: true}}
+  - {call: node-simulator GET /api/v1/scenarios, since: 7}
+  - {call: node-simulator DELETE /api/v1/scenarios/compat-listed, since: 7}
 
   # ---- node-simulator
   - {call: node-simulator PUT /api/v1/fleets/compat, body: {seed: 11, from: 2025-07-09T02:00:00Z, nodes: [{names: 'web-[1-3]', kb: KB5062553}]}}

@@ -718,6 +718,61 @@ write:
     body: {restartPending: false, updates: [{kb: KB9100005, title: Security Update, classification: SECURITY, product: WINDOWS, mayRestart: true}]}
   - {call: patch-service PUT /api/v1/fleets/acknowledged/holds/backup, since: 6, body: {machine: app-1, reason: backup}}
   - {call: patch-service PUT /api/v1/fleets/acknowledged/requests/driver, since: 6, body: {action: RESTART, targets: [app-1], passFreeze: true, expiresInMinutes: 1440}}
+
+  # claimed clusters: hv-1 to hv-3 name one that nobody declared, and one of them has its command; the web servers' claim is dismissed
+  - {call: licensing-service PUT /api/v1/fleets/claimed, since: 7, body: {clock: {at: 2025-02-11T19:00:00Z, factor: 0}}}
+  - call: licensing-service PUT /api/v1/fleets/claimed/machines
+    since: 7
+    body:
+      - {machine: hv-1, cluster: HVCL, facts: {product: windows-server-2025}}
+      - {machine: hv-2, cluster: HVCL, facts: {product: windows-server-2025}}
+      - {machine: hv-3, cluster: HVCL, facts: {product: windows-server-2025}}
+      - {machine: web-1, cluster: WEBCL, facts: {product: windows-server-2025}}
+      - {machine: web-2, cluster: WEBCL, facts: {product: windows-server-2025}}
+  - {call: patch-service PUT /api/v1/fleets/claimed, since: 7, body: {strategy: CUMULATIVE, clock: {at: 2025-02-11T19:00:00Z, factor: 0}}}
+  - {call: patch-service PUT /api/v1/fleets/claimed/holds/setup, since: 7, body: {reason: setup}}
+  - call: patch-service PUT /api/v1/fleets/claimed/machines
+    since: 7
+    body:
+      - {machine: hv-1, product: windows-server-2025, kb: KB5050009}
+      - {machine: hv-2, product: windows-server-2025, kb: KB5050009}
+      - {machine: hv-3, product: windows-server-2025, kb: KB5050009}
+      - {machine: web-1, product: windows-server-2025, kb: KB5051987}
+      - {machine: web-2, product: windows-server-2025, kb: KB5051987}
+  - {call: patch-service GET /api/v1/fleets/claimed/problems, since: 7, until: {/body/items/1/kind: CLUSTER_CLAIMED}}
+  - {call: patch-service POST /api/v1/fleets/claimed/machine-edits, since: 7, body: {machines: [web-1, web-2], claims: DISMISS}}
+  - {call: patch-service DELETE /api/v1/fleets/claimed/holds/setup, since: 7}
+  - {call: patch-service PUT /api/v1/fleets/claimed/clock, since: 7, body: {factor: 60}}
+  - {call: patch-service GET /api/v1/fleets/claimed/changes, since: 7, until: {/body/items/0: '*'}}
+  - {call: patch-service PUT /api/v1/fleets/claimed/clock, since: 7, body: {factor: 0}}
+
+  # a paused fleet from a table, with answers about four columns and an open question about the last one
+  - run: apply answered.csv --fleet answered --column state=Status --column neverTogether=Partner --column order=Sequence --column confirm=Blackout
+    since: 7
+    files:
+      answered.csv: |
+        Server,OS,Maintenance window,Status,Partner,Sequence,Blackout,Depends on
+        app-1,Windows Server 2025,Sa 22:00-04:00 UTC,In service,,2,month end,
+        db-1,Windows Server 2025,Sa 22:00-04:00 UTC,In service,,1,,
+        fs-1,Windows Server 2025,Su 22:00-04:00 UTC,In service,fs-2,,,db-1
+        fs-2,Windows Server 2025,Su 22:00-04:00 UTC,In service,fs-1,,,
+        old-1,Windows Server 2025,Sa 22:00-04:00 UTC,Standby,,,,
+
+  # a finished scenario with hosts: the restart of hv-1 took two guests down, and their cluster's quorum with them
+  - call: node-simulator POST /api/v1/scenarios
+    since: 7
+    files:
+      hosted.yaml: |
+        fleet: hosted
+        defaults: {kb: KB5048667, window: "saturday 22:00-04:00 Europe/Berlin"}
+        clusters: [{name: sql, nodes: 3, witness: none}]
+        servers: [{name: hv-1, window: "sunday 10:00-14:00 Europe/Berlin"}, hv-2, web-1]
+        failsTogether:
+          - {name: guests-of-hv-1, machines: [sql-1, sql-2], host: hv-1}
+          - {name: guests-of-hv-2, machines: [web-1], host: hv-2}
+        events: [{whenInstalling: hv-1, machine: hv-2, offline: true, for: 30m}]
+        scenario: {from: 2025-01}
+  - {call: node-simulator GET /api/v1/scenarios/hosted, since: 7, until: {/body/finished: true}}
   - {call: patch-service PUT /api/v1/fleets/acknowledged/clock, since: 6, body: {factor: 0}}
 
   # node-simulator: nodes with faults of their own
@@ -914,6 +969,14 @@ check:
   - {call: patch-service GET /api/v1/exploited-cves, since: 6, growing: [/body/items]}
   - {call: patch-service GET /api/v1/unknown-releases/KB9100005, since: 6, ignore: [/body/choices]}
   - {call: patch-service GET /api/v1/fleets/acknowledged/requests/driver, since: 6, ignore: ['/body/machines[]/code', '/body/machines[]/reason', '/body/machines[]/message']}
+
+  - {call: patch-service GET /api/v1/fleets/claimed/machines, since: 7}
+  - {call: patch-service GET /api/v1/fleets/claimed/changes, since: 7}
+  - {call: patch-service GET /api/v1/fleets/answered/policy, since: 7}
+  - {call: patch-service GET /api/v1/fleets/answered/groups, since: 7, ignore: ['/body/items[]/down']}
+  - {call: node-simulator GET /api/v1/scenarios/hosted, since: 7}
+  - {call: node-simulator GET /api/v1/fleets/hosted/nodes/sql-1/timeline, since: 7}
+  - {call: patch-service GET /api/v1/fleets/hosted/clusters/sql, since: 7}
 
   - {call: 'node-simulator GET /api/v1/fleets/faulty/nodes/test-1?at=2025-02-11T18:30:00Z', since: 5}
   - {call: 'node-simulator GET /api/v1/fleets/faulty/nodes/web-2?at=2025-02-11T18:30:00Z', since: 5}
