@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 
 /// Real sockets on both sides, without TLS, which the system tests cover.
 @Tag("service")
+@Tag("essential")
 class ForwarderTest {
     private static final int CONNECTIONS_MAX = 3;
 

@@ -10,13 +10,11 @@ import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// November's hotpatch crashes the simulated nodes that install it.
 @ExtendWith({SharedStack.class, Visit.class})
-@Tag("essential")
 class UndoInBrowserTest {
     private static final String FLEET = "/fleets/crashing";
     private static final String ROLLOUT = FLEET + "/rollouts/2026-11-windows-server-2025";
