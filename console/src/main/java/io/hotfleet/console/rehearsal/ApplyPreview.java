@@ -4,6 +4,7 @@ import io.hotfleet.domain.apply.ApplyResult;
 import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.apply.ChangePreview;
 import io.hotfleet.domain.apply.ChangeWords;
+import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.fleet.FleetProblem;
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,10 @@ public record ApplyPreview(ApplyResult result) {
             DiagnosticCode.PRODUCT_CONTRADICTORY,
             DiagnosticCode.BUILD_OF_OTHER_PRODUCT,
             DiagnosticCode.AZURE_LOCAL_HOST);
+
+    private static final int EFFECTS_SHOWN = 2;
+    private static final List<ChangeText> NEVER_FOLDED =
+            List.of(ChangeText.EFFECT_DROPPED, ChangeText.EFFECT_LATE, ChangeText.EFFECT_RESTARTS_SOON);
 
     /// @param key changes with the words, so that a confirmation covers only what was shown
     public record Risk(String key, Message words) {
@@ -42,6 +48,14 @@ public record ApplyPreview(ApplyResult result) {
             Change change,
             @Nullable Message words,
             @Nullable Message openings) {
+
+        /// The host or site of a new machine is part of its addition, like its window.
+        private boolean onlyPlaces(List<String> added) {
+            return Stream.of(Placement.Kind.values())
+                            .anyMatch(kind -> kind.field().equals(change.field()))
+                    && change.count() == change.names().size()
+                    && added.containsAll(change.names());
+        }
 
         private boolean isBookkeeping() {
             return words != null
@@ -75,8 +89,39 @@ public record ApplyPreview(ApplyResult result) {
                         ChangeWords.of(change, result.review()).orElse(null),
                         ChangeWords.openings(change, result.at()).orElse(null)))
                 .toList();
-        List<Difference> own = all.stream().filter(one -> !one.isBookkeeping()).toList();
+        List<String> added = all.stream()
+                .filter(one -> one.code().equals("MACHINE_ADD"))
+                .flatMap(one -> one.change().names().stream())
+                .toList();
+        List<Difference> own = all.stream()
+                .filter(one -> !one.isBookkeeping() && !one.onlyPlaces(added))
+                .toList();
         return own.stream().anyMatch(one -> one.change().action().writes()) ? own : all;
+    }
+
+    /// The first effects on the plan, and those that restart a machine soon or leave it unpatched.
+    public List<Message> mainEffects() {
+        List<Message> all = effects();
+        return all.stream()
+                .filter(line -> all.indexOf(line) < EFFECTS_SHOWN || isNeverFolded(line))
+                .toList();
+    }
+
+    public List<Message> otherEffects() {
+        List<Message> shown = mainEffects();
+        return effects().stream().filter(line -> !shown.contains(line)).toList();
+    }
+
+    private boolean isNeverFolded(Message line) {
+        return NEVER_FOLDED.stream().anyMatch(line::is)
+                || (result.paused() == null && line.is(ChangeText.EFFECT_INSTALLED_UNKNOWN));
+    }
+
+    private List<Message> effects() {
+        ChangePreview effect = result.review().effect();
+        return effect == null
+                ? List.of()
+                : effect.summary().stream().map(FleetProblem.Text::words).toList();
     }
 
     /// Whether the effect on the plan says enough, so that the rings and the next updates can be folded.

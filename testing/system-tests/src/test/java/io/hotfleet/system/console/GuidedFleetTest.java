@@ -180,7 +180,8 @@ class GuidedFleetTest {
         String preview = page.innerText("#step");
 
         assertThat(visitor.barriers(page, "corp-newer")).isEmpty();
-        assertThat(preview).contains("APP09", "PRINT01", "RDS01").doesNotContain("and to its maintenance window");
+        assertThat(preview).contains("APP09", "PRINT01", "RDS01");
+        assertThat(page.textContent("#step")).doesNotContain("and to its maintenance window");
         assertThat(preview.split("\\s+", -1)).hasSizeLessThanOrEqualTo(200);
     }
 
