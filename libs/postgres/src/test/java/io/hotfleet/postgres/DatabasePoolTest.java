@@ -115,6 +115,16 @@ class DatabasePoolTest {
     }
 
     @Test
+    void shutdownClosesThePoolEvenIfTheServerIsSilent() {
+        backend();
+        silent.addAll(relayed);
+
+        creator.awaitClosedConnections();
+
+        assertThatThrownBy(this::backend).hasMessageContaining("Pool closed");
+    }
+
+    @Test
     void nameThatLeadsToAStandbyLeavesNoConnectionThere(@TempDir Path folder) throws IOException {
         EmbeddedPostgres.Builder demoted = server().setDataDirectory(folder).setCleanDataDirectory(false);
         demoted.start().close();
