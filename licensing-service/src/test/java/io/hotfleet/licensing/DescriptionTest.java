@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// What the interface's description promises to its readers.
 @QuarkusTest
+@Tag("thorough")
 class DescriptionTest {
     private static final String JSON = "application/json";
     private static final String FLEET = "described";
@@ -136,7 +137,6 @@ class DescriptionTest {
 
     @Test
     @Tag("requests")
-    @Tag("thorough")
     void noBodyBreaksTheService() {
         HostileBodies.requireThatAllAreRefused();
         HostileBodies.requireThatNoneFails();

@@ -33,12 +33,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /// The command gets its environment from the test, and each address in it is that of a double.
+@Tag("thorough")
 class DoctorTest {
     private static final String PRODUCT = "windows-server-2025";
     private static final Instant WITHIN_THE_CATALOGUE = Instant.parse("2026-06-20T00:00:00Z");

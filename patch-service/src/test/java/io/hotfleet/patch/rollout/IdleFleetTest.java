@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The leader's ticks, which give a fleet a round only if something has happened in it.
 @QuarkusTest
+@Tag("thorough")
 class IdleFleetTest extends LiveTest {
     /// Its clock stands still, so no new minute causes a round.
     private static final String FLEET = """

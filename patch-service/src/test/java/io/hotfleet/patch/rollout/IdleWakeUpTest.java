@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What wakes an idle fleet without a sweep, and what makes the leader's other jobs read it again.
 @QuarkusTest
+@Tag("thorough")
 class IdleWakeUpTest extends OwnCatalogueTest {
     private static final String CUMULATIVE = "'strategy': 'CUMULATIVE'";
 

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The tiles of the map. After every step, the leader's counts have to agree with them.
 @QuarkusTest
+@Tag("thorough")
 class MapTest extends OwnCatalogueTest {
     private static final List<String> ALL = List.of("a", "b", "c");
 

@@ -9,10 +9,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Witness hosts, storage pools and groups in a live fleet, for commands and for slots.
 @QuarkusTest
+@Tag("thorough")
 class RelatedMachinesLiveTest extends LiveTest {
     private static final String EXTERNAL = "{'installer': 'external'}";
 

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The database is the backup: what the machines did afterwards never reached it.
 @QuarkusTest
+@Tag("thorough")
 class RestoredFleetTest extends LiveTest {
     private static final String DECEMBER = "KB5048667";
     private static final String JANUARY = "KB5050009";

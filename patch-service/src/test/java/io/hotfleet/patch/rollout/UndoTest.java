@@ -9,12 +9,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// February's hotpatch is taken back.
 @QuarkusTest
+@Tag("thorough")
 class UndoTest extends OwnCatalogueTest {
     private static final String BAD = "KB9000201";
     private static final String BASELINE = ImportedReleases.BASELINE;

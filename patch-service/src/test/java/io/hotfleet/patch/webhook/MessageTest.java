@@ -30,10 +30,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Quarkus Mailer's mock is on in tests, so these also show that it cannot swallow a message.
 @QuarkusTest
+@Tag("thorough")
 class MessageTest extends LiveTest {
     private static final String ROLLOUT = "2025-01-windows-server-2025";
     private static final String OPS =

@@ -34,10 +34,12 @@ import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Compares the warning with what the engine does, and follows the printed layout as a reader would.
 
+@Tag("thorough")
 class LostReleasesTest extends FleetStory {
 
     private static final Pattern STEP = Pattern.compile(

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
+@Tag("thorough")
 class UpdateAgentTest {
     private static final Instant DAY = Instant.parse("2025-02-11T18:00:00Z");
     private static final int EXCHANGES = 60;
@@ -89,7 +90,6 @@ class UpdateAgentTest {
     }
 
     @Test
-    @Tag("thorough")
     void aHaltedCommandIsReturnedBeforeItsRestartOrHotpatch() {
         fleet("halted");
         patch.ask(DAY, "KB2-CU", "web-1", "web-2", "web-4");
@@ -304,7 +304,6 @@ class UpdateAgentTest {
     }
 
     @Test
-    @Tag("thorough")
     void aBadWayChangesWhenThingsAreHeardButNotHowTheyEnd() {
         fleet("good");
         patch.ask(DAY, "KB2", ALL);
@@ -338,7 +337,6 @@ class UpdateAgentTest {
     }
 
     @Test
-    @Tag("thorough")
     void theSameSeedLosesTheSameReports() {
         List<List<UpdateReport>> heard = new ArrayList<>();
         for (String name : List.of("once", "twice")) {
