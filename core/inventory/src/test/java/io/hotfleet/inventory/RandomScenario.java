@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// A scenario with drains, pools, groups, witness hosts, guests, rings, freezes, faulty updates and events, all chosen
-/// by a seed. Most events fall into the first hours of the first patch night.
+/// A scenario with drains, pools, groups, witness hosts, guests, roles, an order, rings, freezes, faulty updates and
+/// events, all chosen by a seed. Most events fall into the first hours of the first patch night.
 public final class RandomScenario {
     private static final List<String> WITNESSES = List.of("none", "cloud", "disk", "file-share, witnessHost: files");
 
@@ -22,7 +22,7 @@ public final class RandomScenario {
         this.isBaseline = random.nextInt(4) > 0;
     }
 
-    /// Whether it has fixed durations and no faults, so that a plan and a rehearsal have its nights too.
+    /// Whether it has fixed durations, no faults and no guests, so that a plan and a rehearsal have its nights too.
     public boolean isCalm() {
         return seed % 4 == 0;
     }
@@ -34,7 +34,10 @@ public final class RandomScenario {
     /// Call it once.
     public String file() {
         String clusters = cluster("a") + "\n  - " + cluster("b");
-        boolean hasHost = !isCalm() && random.nextInt(3) == 0;
+        List<String> placements = placements();
+        if (!isCalm() && random.nextBoolean()) {
+            events.add(relatedFailure());
+        }
         String faulty = isCalm() || random.nextInt(3) > 0
                 ? ""
                 : (isBaseline ? "KB5126646" : "KB5131077")
@@ -43,41 +46,66 @@ public final class RandomScenario {
         return """
                 fleet: generated
                 defaults: {kb: up-to-date, window: "saturday 20:00-%s UTC"}
-                servers: [files, host, web-1, {name: web-2, vbs: "%s"}]
+                servers: [files, host-1, host-2, web-1, {name: web-2, vbs: "%s"}, {name: [dc-1, dc-2], roles: [%s]}]
                 clusters:
                   - %s
                 neverTogether: [{name: web, machines: [%s]}]
                 failsTogether: [%s]
+                order: [%s]
                 assumptions: {hotpatchInstall: %s, cumulativeInstall: %s, restart: %s, drainPerRole: %s, storageResync: %dm}
                 policy: {%s%s}
                 events: [
                   %s]
                 scenario: {from: %s, seed: %d, faulty: [%s], expect: {notUpdated: 0, serviceDownMinutes: 0}}
                 """.formatted(
-                pick("23:00", "02:00"),
-                pick("running", "off"),
-                clusters,
-                pick("web-1, web-2", "web-1, web-2", "web-2, b-1"),
-                hasHost ? "{name: guests, machines: [b-2, web-1], host: %s}".formatted(pick("host", "a-1")) : "",
-                span.formatted(random.nextInt(1, 5)),
-                span.formatted(random.nextInt(15, 40)),
-                span.formatted(random.nextInt(4, 12)),
-                span.formatted(1),
-                random.nextInt(4) * 30,
-                pick(
-                        "outOfBand: none",
-                        "clusterSoak: 20m",
-                        "otherUpdates: install",
-                        "failureGate: auto, healthFindings: hold, clusterSoak: 30m",
-                        "rings: [{name: pilot, machines: [web-1], soak: 1h}, {name: broad, share: 100%}], failureGate: {number: 0}, onFailure: undo",
-                        "rings: [{name: pilot, share: 30%, soak: 24h}, {name: broad, share: 100%}], failureGate: auto"),
-                random.nextInt(4) == 0
-                        ? ", freezes: [{name: audit, from: %1$s-18, to: %1$s-26}]".formatted(month())
-                        : "",
-                String.join(",\n  ", events),
-                month(),
-                seed,
-                faulty.isEmpty() ? "" : '"' + faulty + '"');
+                        pick("23:00", "02:00"),
+                        pick("running", "off"),
+                        pick("domain-controller", "domain-controller", ""),
+                        clusters,
+                        pick("web-1, web-2", "web-1, web-2", "web-2, b-1"),
+                        isCalm() ? "" : String.join(", ", placements),
+                        pick("", "", "{first: ['web-*'], then: ['dc-*']}", "{first: ['a-*'], then: ['host-*']}"),
+                        span.formatted(random.nextInt(1, 5)),
+                        span.formatted(random.nextInt(15, 40)),
+                        span.formatted(random.nextInt(4, 12)),
+                        span.formatted(1),
+                        random.nextInt(4) * 30,
+                        pick(
+                                "outOfBand: none",
+                                "clusterSoak: 20m",
+                                "otherUpdates: install",
+                                "failureGate: auto, healthFindings: hold, clusterSoak: 30m",
+                                "rings: [{name: pilot, machines: [web-1], soak: 1h}, {name: broad, share: 100%}], failureGate: {number: 0}, onFailure: undo",
+                                "rings: [{name: pilot, share: 30%, soak: 24h}, {name: broad, share: 100%}], failureGate: auto"),
+                        random.nextInt(4) == 0
+                                ? ", freezes: [{name: audit, from: %1$s-18, to: %1$s-26}]".formatted(month())
+                                : "",
+                        String.join(",\n  ", events),
+                        month(),
+                        seed,
+                        faulty.isEmpty() ? "" : '"' + faulty + '"');
+    }
+
+    private List<String> placements() {
+        List<String> placements = new ArrayList<>();
+        if (random.nextInt(3) > 0) {
+            placements.add("{name: one, machines: [b-2, web-1, dc-1], host: %s}".formatted(pick("host-1", "a-1")));
+            placements.add("{name: two, machines: [dc-2%s], host: %s}"
+                    .formatted(pick("", ", files"), pick("host-1", "host-2", "host-2", "a-2")));
+            if (random.nextInt(4) == 0) {
+                placements.add("{name: outer, machines: [host-1], host: %s}".formatted(pick("host-2", "a", "a-2")));
+            }
+        }
+        return placements;
+    }
+
+    private String relatedFailure() {
+        return "{whenInstalling: %s, for: %dm, machine: %s, %s: true}"
+                .formatted(
+                        pick("dc-1", "host-1", "b-1"),
+                        random.nextInt(2, 120),
+                        pick("dc-2", "web-2", "host-1", "host-2"),
+                        pick("offline", "shutdown"));
     }
 
     private String cluster(String name) {

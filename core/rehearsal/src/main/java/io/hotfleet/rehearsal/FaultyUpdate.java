@@ -22,7 +22,6 @@ import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutState;
 import io.hotfleet.planner.simulation.AgentJob;
 import io.hotfleet.planner.simulation.Conditions;
-import io.hotfleet.planner.simulation.FleetDowntimes;
 import io.hotfleet.planner.simulation.SimulatedMachine;
 import io.hotfleet.planner.simulation.SimulatedSite;
 import io.hotfleet.planner.topology.Topology;
@@ -163,7 +162,9 @@ public final class FaultyUpdate implements Conditions, VirtualTime.Observer {
 
     private void run() {
 
-        site.connect(PlannerInput.peers(input.fleet()), PlannerInput.hosts(input.fleet()));
+        site.connect(
+                PlannerInput.peers(input.fleet()),
+                PlannerInput.hosts(input.fleet(), fleet.model().topology()));
         time.observe(this);
         // An undo may need as many maintenance windows again as the rollout did.
         time.runUntil(Minutes.of(input.period().settled().plus(Duration.ofDays(365))), site::receive);
@@ -276,13 +277,8 @@ public final class FaultyUpdate implements Conditions, VirtualTime.Observer {
     }
 
     private FaultReport report(FaultReport.@Nullable Undo undo) {
-        Map<String, OutageFigures> figures = FleetDowntimes.count(
-                        PlannerInput.layouts(input.fleet()),
-                        List.of(),
-                        PlannerInput.hosts(input.fleet()),
-                        site::downtimes,
-                        List.of(),
-                        Minutes.NEVER)
+        Map<String, OutageFigures> figures = site.downtimes()
+                .count(PlannerInput.layouts(input.fleet()), List.of(), Minutes.NEVER)
                 .clusters();
         List<FaultReport.Cluster> clusters = fleet.context()
                 .topology()

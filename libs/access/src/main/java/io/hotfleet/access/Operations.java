@@ -94,6 +94,7 @@ public record Operations(List<Operation> rows) {
             DELETE /api/v1/fleets/{fleet} operator
             GET    /api/v1/fleets/{fleet}/changes viewer,node
             GET    /api/v1/fleets/{fleet}/halted-commands viewer
+            GET    /api/v1/fleets/{fleet}/simulated-hosts viewer
             GET    /api/v1/fleets/{fleet}/missing-updates viewer
             GET    /api/v1/fleets/{fleet}/clock viewer
             PUT    /api/v1/fleets/{fleet}/clock operator

@@ -1,6 +1,8 @@
 package io.hotfleet.simulator.client;
 
+import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.health.Observation;
+import io.hotfleet.planner.simulation.Hosting;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.client.Repeated;
 import jakarta.ws.rs.GET;
@@ -32,6 +34,10 @@ public interface AttachedFeed {
     @GET
     @Path("fleets/{fleet}")
     Managed fleet(@PathParam("fleet") FleetId fleet);
+
+    @GET
+    @Path("fleets/{fleet}/simulated-hosts")
+    Hosts hosts(@PathParam("fleet") FleetId fleet);
 
     @PUT
     @Path("fleets/{fleet}/machines/{machine}/offered-updates")
@@ -71,7 +77,10 @@ public interface AttachedFeed {
 
     record ManagedDefinition(ManagedPolicy policy) {}
 
-    record ManagedPolicy(@Nullable String otherUpdates) {}
+    record ManagedPolicy(
+            @Nullable String otherUpdates, @Nullable List<Placement> placements) {}
+
+    record Hosts(List<Hosting> hosts) {}
 
     record Search(boolean restartPending, List<Found> updates) {}
 

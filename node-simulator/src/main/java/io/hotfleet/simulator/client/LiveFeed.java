@@ -47,12 +47,22 @@ public interface LiveFeed {
     /// @param superseded by id, what the node is offered instead; patch-service 0.5.0 sends neither this nor the
     ///     next
     /// @param peersDown by id, a machine that the node needs in order to restart
-    record Halted(Set<Long> commands, Map<Long, List<String>> superseded, Map<Long, String> peersDown) {
-        public static final Halted NONE = new Halted(Set.of(), null, null);
+    /// @param refused by id, why the engine refuses the restart; patch-service 0.6.0 does not send it
+    record Halted(
+            Set<Long> commands,
+            Map<Long, List<String>> superseded,
+            Map<Long, String> peersDown,
+            Map<Long, String> refused) {
+        public static final Halted NONE = new Halted(Set.of(), null, null, null);
 
         public Halted {
             superseded = Objects.requireNonNullElse(superseded, Map.of());
             peersDown = Objects.requireNonNullElse(peersDown, Map.of());
+            refused = Objects.requireNonNullElse(refused, Map.of());
+        }
+
+        public Halted withRefused(Map<Long, String> others) {
+            return new Halted(commands, superseded, peersDown, others);
         }
     }
 

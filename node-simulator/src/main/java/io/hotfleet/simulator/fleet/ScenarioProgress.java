@@ -1,5 +1,7 @@
 package io.hotfleet.simulator.fleet;
 
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.cluster.Outage;
 import io.hotfleet.postgres.Statements;
 import io.hotfleet.rehearsal.scenario.ScenarioScript;
 import io.hotfleet.rehearsal.scenario.ScenarioScript.Occurrence;
@@ -9,6 +11,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /// How far scenarios have come: which of their events have happened, and whether they have ended. All methods block.
@@ -20,6 +23,14 @@ public class ScenarioProgress {
     private static final String FIRSTS = """
             select node, at_seconds, true from live_first_restart where fleet = $1
             union all select node, at_seconds, false from live_first_installation where fleet = $1""";
+
+    private static final String NOTE_REFUSALS = """
+            insert into live_refusal values ($1, $2, $3, $4)
+            on conflict (fleet) do update set at_seconds = $2, commands = $3, reasons = $4
+            where live_refusal.at_seconds < $2""";
+
+    private static final String REFUSALS =
+            "select unnest(commands), unnest(reasons) from live_refusal where fleet = $1 and at_seconds = $2";
 
     private final Statements sql;
 
@@ -63,13 +74,30 @@ public class ScenarioProgress {
                 .orElse(List.of());
     }
 
-    /// Whether an event has made the witness of the node's cluster fail.
-    public boolean lacksWitness(Present present, String node, long atSeconds) {
+    /// The times in which events make the witness of the node's cluster fail.
+    public List<Outage> witnessFailures(Present present, String node) {
         return scheduled(present).stream()
-                .filter(one -> one.covers(atSeconds))
-                .map(Occurrence::event)
-                .anyMatch(event -> event.kind() == ScenarioScript.Kind.WITNESS_OFFLINE
-                        && event.machines().contains(node));
+                .filter(one -> one.event().kind() == ScenarioScript.Kind.WITNESS_OFFLINE
+                        && one.event().machines().contains(node))
+                .map(one ->
+                        Outage.ofWitness("", Minutes.notBefore(one.fromSeconds()), Minutes.notBefore(one.toSeconds())))
+                .toList();
+    }
+
+    /// The refusals that the first simulator has read in this step. A later one could see the effect of that one's
+    /// reports, and the verdict would depend on their order.
+    public Map<Long, String> firstRefusals(Present present, Map<Long, String> read) {
+        long fleet = present.fleet().number();
+        Map<Long, String> sorted = new TreeMap<>(read);
+        sql.query(
+                NOTE_REFUSALS,
+                fleet,
+                present.nowSeconds(),
+                sorted.keySet().toArray(Long[]::new),
+                sorted.values().toArray(String[]::new));
+        Map<Long, String> first = new HashMap<>();
+        sql.query(REFUSALS, fleet, present.nowSeconds()).forEach(row -> first.put(row.getLong(0), row.getString(1)));
+        return first;
     }
 
     /// Starts the events that wait for this node's first restart. They may concern the nodes of other simulators.

@@ -93,7 +93,7 @@ public record SimulatedFleet(
     /// same keys, so that none has to wait for another.
     public boolean isShared(String node) {
         return script.filter(own -> own.awaits(node)).isPresent()
-                || hosts().stream().anyMatch(hosting -> hosting.host().equals(node));
+                || hosts().stream().anyMatch(hosting -> hosting.carriers().contains(node));
     }
 
     public int size() {

@@ -4,9 +4,7 @@ import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.planner.store.OpenCommands;
 import io.hotfleet.patch.rollout.PostgresLiveState;
-import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.machine.Command;
-import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.simulation.Supersession;
 import io.hotfleet.planner.slot.SlotGrants;
 import io.hotfleet.planner.state.LiveContext;
@@ -18,14 +16,11 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.NullMarked;
@@ -46,9 +41,13 @@ class HaltedCommandResource {
 
     /// @param commands their ids
     /// @param superseded by id, what the update source of a simulated node offers in place of the command's update
-    /// @param peersDown by id, a node or related machine that is down, and keeps a simulated node from restarting
+    /// @param peersDown by id, another node of the cluster that is down, and keeps a simulated node from restarting
+    /// @param refused by id, why other machines cannot do without a simulated node now
     public record HaltedCommands(
-            List<Long> commands, Map<String, List<String>> superseded, Map<String, String> peersDown) {}
+            List<Long> commands,
+            Map<String, List<String>> superseded,
+            Map<String, String> peersDown,
+            Map<String, String> refused) {}
 
     @GET
     @Operation(summary = "List the open commands that a block, hold or freeze stops before their next step")
@@ -56,8 +55,8 @@ class HaltedCommandResource {
         return fleets.read(fleet, in -> {
             LiveContext context = PostgresLiveState.context(in, in.known());
             Supplier<List<Integer>> commanded = () -> new OpenCommands(in.sql(), in.fleet()).units();
-            HaltedCommands result =
-                    new HaltedCommands(SlotGrants.halted(context, commanded), new TreeMap<>(), new TreeMap<>());
+            HaltedCommands result = new HaltedCommands(
+                    SlotGrants.halted(context, commanded), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
             if (LiveFleetTables.isSimulated(in.sql(), in.fleet())) {
                 addSimulated(context, commanded.get(), result);
             }
@@ -66,18 +65,8 @@ class HaltedCommandResource {
     }
 
     private static void addSimulated(LiveContext in, List<Integer> commanded, HaltedCommands result) {
-        Dependencies dependencies = in.topology().dependencies();
-        Collection<UnitSnapshot> units = in.load(
-                        Stream.concat(commanded.stream(), dependencies.connected(commanded).stream())
-                                .distinct()
-                                .toList())
-                .values();
-        Set<Integer> down = units.stream()
-                .flatMap(unit -> unit.nodes().stream())
-                .filter(node -> !node.online())
-                .map(Node::machine)
-                .collect(Collectors.toSet());
-        for (UnitSnapshot unit : units) {
+        List<Command> restarts = new ArrayList<>();
+        for (UnitSnapshot unit : in.load(commanded).values()) {
             Command command = unit.state().open();
             if (command == null) {
                 continue;
@@ -87,15 +76,16 @@ class HaltedCommandResource {
             if (!offered.isEmpty()) {
                 result.superseded().put(id, offered);
             }
-            Stream.concat(
-                            unit.nodes().stream().map(Node::machine),
-                            dependencies.links(command.machine()).stream()
-                                    .filter(Dependencies.Link::needed)
-                                    .map(Dependencies.Link::machine))
-                    .filter(peer -> command.restart() && peer != command.machine() && down.contains(peer))
-                    .findFirst()
-                    .ifPresent(peer -> result.peersDown()
-                            .put(id, in.topology().machine(peer).name()));
+            if (command.restart()) {
+                restarts.add(command);
+                unit.nodes().stream()
+                        .filter(peer -> peer.machine() != command.machine() && !peer.online())
+                        .findFirst()
+                        .ifPresent(peer -> result.peersDown()
+                                .put(id, in.topology().machine(peer.machine()).name()));
+            }
         }
+        SlotGrants.refusedRestarts(in, restarts, in.minute())
+                .forEach((id, reason) -> result.refused().put(id.toString(), reason.toString()));
     }
 }

@@ -99,6 +99,9 @@ public enum ScenarioText implements MessageCode {
             "the faulty update had stopped the Cluster service of {0}",
             "das fehlerhafte Update hatte den Clusterdienst von {0} beendet"),
     SCENARIO_DOWN_WITH_HOST("{0} was down because its host {1}", "{0} war mit seinem Host ausgefallen ({1})"),
+    SCENARIO_DOWN_WITH_CLUSTER(
+            "{0} was down because the cluster of its hosts, {1}, had stopped",
+            "{0} war mit dem Cluster seiner Hosts ausgefallen ({1})"),
     SCENARIO_SINCE("{0} (since {1})", "{0} (seit dem {1})"),
     SCENARIO_RETURNED(
             "the agent returned the command {0} {0|time|times}, last because {1}",

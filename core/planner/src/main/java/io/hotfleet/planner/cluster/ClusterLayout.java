@@ -1,6 +1,7 @@
 package io.hotfleet.planner.cluster;
 
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ public record ClusterLayout(
         @Nullable String witnessHost,
         Quorum.Mode mode,
         int resyncMinutes) {
+    @Schema(name = "QuorumWitness")
     public enum Witness {
         NONE,
         /// It holds a copy of the cluster database.
@@ -40,8 +42,12 @@ public record ClusterLayout(
         nodes = nodes.stream().sorted().toList();
     }
 
+    public ClusterLayout withWitnessHost(@Nullable String host) {
+        return new ClusterLayout(name, nodes, withoutVote, witness, host, mode, resyncMinutes);
+    }
+
     /// All nodes are up.
-    Quorum quorum() {
+    public Quorum quorum() {
         return Quorum.of(nodes.size(), witness != Witness.NONE, OutageCount.bits(nodes, withoutVote), mode)
                 .judgedFrom(0);
     }

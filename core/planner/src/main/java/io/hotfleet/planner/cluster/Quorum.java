@@ -1,6 +1,7 @@
 package io.hotfleet.planner.cluster;
 
 import io.hotfleet.domain.cluster.StoragePool;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /// The votes of a cluster of up to 64 nodes, one bit a node, and the quorum of its storage pool.
 ///
@@ -44,6 +45,7 @@ public record Quorum(
 
     /// @param dynamic the cluster's `DynamicQuorum` property
     /// @param pool whether it uses Storage Spaces Direct
+    @Schema(name = "QuorumMode")
     public record Mode(boolean dynamic, boolean pool) {
         public static final Mode DEFAULT = new Mode(true, false);
     }

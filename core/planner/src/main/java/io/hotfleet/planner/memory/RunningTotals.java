@@ -10,21 +10,24 @@ import io.hotfleet.planner.summary.CycleTotals;
 import io.hotfleet.planner.summary.DepartedFigures;
 import io.hotfleet.planner.summary.OfferLines;
 import io.hotfleet.planner.summary.SummarySource;
+import io.hotfleet.planner.topology.ServingGroups;
 import io.hotfleet.planner.topology.Topology;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// What the summary needs from the history, accumulated as reports arrive. Only related machines keep a history.
+/// What the summary needs from the history, accumulated as reports arrive. Only members of groups keep a history.
 final class RunningTotals implements SummarySource {
     private final Topology topology;
     private final NodeTable nodes;
     private final @Nullable ClusterState[] clusters;
     private final InstallationTotals installations;
     private final TrackHistories tracks;
+    private final BitSet grouped = new BitSet();
     private final CycleTotals cycles = new CycleTotals();
     private final List<Absence> absences = new ArrayList<>();
 
@@ -35,6 +38,7 @@ final class RunningTotals implements SummarySource {
         this.clusters = clusters;
         this.installations = new InstallationTotals(OfferLines.of(plan, topology.products()), nodes.machines());
         this.tracks = new TrackHistories(plan, nodes);
+        ServingGroups.of(topology).forEach(group -> group.machines().forEach(grouped::set));
     }
 
     void add(AppliedReport applied) {
@@ -46,7 +50,7 @@ final class RunningTotals implements SummarySource {
         if (applied.movedTrack()) {
             tracks.add(applied);
         }
-        if (topology.dependencies().hasMachine(machine)
+        if (grouped.get(machine)
                 && (report.downSeconds() > 0
                         || report.outcome() == NodeReport.Outcome.OFFLINE
                         || report.outcome() == NodeReport.Outcome.ONLINE)) {

@@ -7,6 +7,7 @@ import io.hotfleet.planner.cluster.OutageLog;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.WorkingSet;
+import io.hotfleet.planner.topology.ServingGroups;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -49,7 +50,7 @@ final class GroupOutages {
         if (changes.isEmpty()) {
             return;
         }
-        List<Dependencies.Group> groups = in.topology().dependencies().groups().stream()
+        List<Dependencies.Group> groups = ServingGroups.of(in.topology()).stream()
                 .filter(group -> !Collections.disjoint(changes.keySet(), group.machines()))
                 .toList();
         Map<String, GroupLog> logs = new HashMap<>(in.state()

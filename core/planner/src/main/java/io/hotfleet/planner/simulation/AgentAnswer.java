@@ -20,6 +20,14 @@ public record AgentAnswer(
     public static final AgentAnswer HALTED = deferred("a block, hold or freeze has stopped the command", null);
     public static final AgentAnswer INTERRUPTED = deferred("the machine went down during the installation", null);
 
+    /// The longest state that a report may have.
+    private static final int STATE_CHARACTERS_MAX = 255;
+
+    /// The engine has refused the restart.
+    public static AgentAnswer refused(String reason) {
+        return deferred(reason.substring(0, Math.min(reason.length(), STATE_CHARACTERS_MAX)), null);
+    }
+
     public static AgentAnswer deferred(String state, @Nullable ReportCode code) {
         return new AgentAnswer(Outcome.DEFERRED, state, code, null);
     }

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.simulation;
 
+import io.hotfleet.domain.cluster.ClusterLoss;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.domain.time.Minutes;
@@ -17,19 +18,88 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/// Passes the downtimes of simulated machines, which have seconds, to the count of outages, which has minutes.
+/// What follows from the downtimes of simulated machines: when guests and witnesses stop with their hosts, and the
+/// count of outages. Downtimes have seconds, and the count has minutes.
 public final class FleetDowntimes {
-    private FleetDowntimes() {}
+    private final Function<String, List<Downtime>> downtimes;
+    private final Function<String, List<Outage>> witnessFailures;
+    private final Map<String, List<Hosting>> witnessHostsOf = new HashMap<>();
 
-    /// @param downtimes by the name of a machine; it is called only for those that a cluster or group depends on
-    /// @param witnessFailures those that events have caused
-    public static FleetOutages.Result count(
-            List<ClusterLayout> clusters,
-            List<MachineGroup> groups,
+    /// @param downtimes by the name of a machine; it is called only for those that a result depends on
+    /// @param witnessFailures by the name of a node, those that events have caused in its cluster
+    public FleetDowntimes(
             List<Hosting> hosts,
             Function<String, List<Downtime>> downtimes,
-            List<Outage> witnessFailures,
-            long end) {
+            Function<String, List<Outage>> witnessFailures) {
+        this.downtimes = downtimes;
+        this.witnessFailures = witnessFailures;
+        for (Hosting hosting : hosts) {
+            for (List<String> nodes : hosting.witnessed()) {
+                nodes.forEach(node -> witnessHostsOf
+                        .computeIfAbsent(node, absent -> new ArrayList<>())
+                        .add(hosting));
+            }
+        }
+    }
+
+    public FleetOutages.Result count(List<ClusterLayout> clusters, List<MachineGroup> groups, long end) {
+        return count(clusters, groups, end, Set.of());
+    }
+
+    /// The times in which the guests do not run. They may overlap, and one that a pool ends may reach into the future.
+    public List<Downtime> stops(Hosting hosting) {
+        return stops(hosting, Set.of());
+    }
+
+    /// Whether an event or a host has taken the witness of the node's cluster down.
+    public boolean lacksWitness(String node, long minute) {
+        return witnessOutages(node, Set.of()).stream().anyMatch(outage -> outage.covers(minute));
+    }
+
+    List<Downtime> of(String machine) {
+        return downtimes.apply(machine);
+    }
+
+    boolean hasWitnessFailure(String node, long minute) {
+        return witnessFailures.apply(node).stream().anyMatch(outage -> outage.covers(minute));
+    }
+
+    List<Hosting> witnessHosts(String node) {
+        return witnessHostsOf.getOrDefault(node, List.of());
+    }
+
+    /// @param counting the clusters of hosts whose count is under way, because a witness may run on its own cluster
+    private List<Downtime> stops(Hosting hosting, Set<String> counting) {
+        if (hosting.clusters().isEmpty()) {
+            return of(hosting.host()).stream().filter(hosting::stopsGuests).toList();
+        }
+        Set<String> deeper = new HashSet<>(counting);
+        if (!deeper.add(hosting.host())) {
+            return List.of();
+        }
+        FleetOutages.Result counted = count(hosting.clusters(), List.of(), Minutes.NEVER, deeper);
+        List<Downtime> stops = new ArrayList<>();
+        for (ClusterLoss loss :
+                Objects.requireNonNull(counted.clusters().get(hosting.host())).losses()) {
+            long to = loss.to() == null ? Downtime.LASTING : loss.to().getEpochSecond();
+            stops.add(new Downtime(loss.from().getEpochSecond(), to, Downtime.Reason.OFFLINE));
+        }
+        return stops;
+    }
+
+    private List<Outage> witnessOutages(String node, Set<String> counting) {
+        List<Outage> outages = new ArrayList<>(witnessFailures.apply(node));
+        for (Hosting hosting : witnessHosts(node)) {
+            for (Downtime down : stops(hosting, counting)) {
+                outages.add(Outage.ofWitness(
+                        "", Minutes.notBefore(down.fromSeconds()), Minutes.notBefore(down.toSeconds())));
+            }
+        }
+        return outages;
+    }
+
+    private FleetOutages.Result count(
+            List<ClusterLayout> clusters, List<MachineGroup> groups, long end, Set<String> counting) {
         Map<String, String> clusterOf = new HashMap<>();
         clusters.forEach(cluster -> cluster.nodes().forEach(node -> clusterOf.put(node, cluster.name())));
         Set<String> clusterNames = new HashSet<>(clusterOf.values());
@@ -42,7 +112,7 @@ public final class FleetDowntimes {
 
         NavigableSet<Long> beginnings = new TreeSet<>();
         machines.forEach(machine -> downtimes.apply(machine).forEach(down -> beginnings.add(down.fromSeconds())));
-        List<Outage> outages = new ArrayList<>(witnessFailures);
+        List<Outage> outages = new ArrayList<>();
         for (String machine : machines) {
             for (Downtime down : downtimes.apply(machine)) {
                 if (down.reason() != Downtime.Reason.CLUSTER_SERVICE || clusterOf.containsKey(machine)) {
@@ -54,13 +124,10 @@ public final class FleetDowntimes {
                 }
             }
         }
-        for (Hosting host : hosts) {
-            for (List<String> nodes : host.witnessed()) {
-                String cluster = Objects.requireNonNull(clusterOf.get(nodes.getFirst()));
-                downtimes.apply(host.host()).stream()
-                        .filter(host::stopsGuests)
-                        .forEach(down -> outages.add(Outage.ofWitness(
-                                cluster, Minutes.notBefore(down.fromSeconds()), Minutes.notBefore(down.toSeconds()))));
+        for (ClusterLayout cluster : clusters) {
+            if (!cluster.nodes().isEmpty()) {
+                witnessOutages(cluster.nodes().getFirst(), counting)
+                        .forEach(one -> outages.add(Outage.ofWitness(cluster.name(), one.from(), one.to())));
             }
         }
         return FleetOutages.count(clusters, groups, outages, end);

@@ -1,14 +1,41 @@
 package io.hotfleet.planner.simulation;
 
 import io.hotfleet.domain.simulation.Downtime;
+import io.hotfleet.planner.cluster.ClusterLayout;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
-/// What goes down with a host. Scenarios store it as JSON.
+/// Guests that go down with one host, or with a cluster of hosts. Scenarios store it as JSON.
 ///
-/// @param isClustered whether the host is a cluster node, which moves its guests away before it leaves in order
+/// @param host the name of a machine, or of that cluster
+/// @param isClustered whether the guests move away before the host leaves in order
 /// @param witnessed the nodes of each cluster whose witness is on the host
-public record Hosting(String host, boolean isClustered, List<String> guests, List<List<String>> witnessed) {
-    public boolean stopsGuests(Downtime ofHost) {
+/// @param clusters empty if the host is a machine; otherwise that cluster, followed by those that serve its witness
+public record Hosting(
+        String host,
+        boolean isClustered,
+        List<String> guests,
+        List<List<String>> witnessed,
+        List<ClusterLayout> clusters) {
+    /// The scenarios of 0.6.0 have no clusters of hosts.
+    public Hosting {
+        clusters = Objects.requireNonNullElse(clusters, List.of());
+    }
+
+    /// The machines whose downtimes can stop the guests.
+    public List<String> carriers() {
+        if (clusters.isEmpty()) {
+            return List.of(host);
+        }
+        List<String> machines = new ArrayList<>();
+        clusters.forEach(cluster -> machines.addAll(cluster.nodes()));
+        Optional.ofNullable(clusters.getLast().witnessHost()).ifPresent(machines::add);
+        return machines;
+    }
+
+    boolean stopsGuests(Downtime ofHost) {
         return isClustered ? !ofHost.reason().isOrderly() : ofHost.reason() != Downtime.Reason.CLUSTER_SERVICE;
     }
 }

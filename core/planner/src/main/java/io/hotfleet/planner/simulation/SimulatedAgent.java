@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// 1. It returns a command that [RestartCheck] refuses, whose update is superseded, or that meets a fault of its own.
 /// 2. It drains and installs. If the machine goes down meanwhile, it returns the command once it is back.
-/// 3. It checks again, and restarts.
+/// 3. It checks again, asks the engine about related machines, and restarts.
 /// 4. It reports the result when the machine is up.
 ///
 /// `testing/contract/agent-decisions.csv` holds it, node-simulator and the Windows agent to the same decisions.
@@ -111,7 +111,7 @@ public final class SimulatedAgent {
             return Optional.of(AgentAnswer.BUSY);
         }
         List<String> offered = Supersession.offeredInstead(site.time.fleet().model(), command, now());
-        return (command.restart() ? site.restartRefusal(machine()) : Optional.<AgentAnswer>empty())
+        return (command.restart() ? site.clusterRefusal(machine()) : Optional.<AgentAnswer>empty())
                 .or(() -> site.conditions.obstacle(machine(), command))
                 .or(() -> offered.isEmpty() ? Optional.empty() : Optional.of(AgentAnswer.notOffered(offered)));
     }
@@ -139,15 +139,16 @@ public final class SimulatedAgent {
     }
 
     private Optional<AgentAnswer> lastRefusal(AgentJob checked) {
-        if (checked.command() == null || !checked.work().restarts()) {
+        Command command = checked.command();
+        if (command == null || !checked.work().restarts()) {
             return Optional.empty();
         }
         return site.reportsEverything() && isHalted()
                 ? Optional.of(AgentAnswer.HALTED)
-                : site.restartRefusal(machine());
+                : site.clusterRefusal(machine()).or(() -> site.engineRefusal(command));
     }
 
-    /// Whether the real agent would be refused the renewal of its slot.
+    /// Whether a block, hold or freeze would refuse the real agent the renewal of its slot.
     private boolean isHalted() {
         LiveContext in = site.time.current().context();
         return !SlotGrants.halted(in, () -> List.of(in.topology().unitNumberOf(number)))

@@ -146,7 +146,7 @@ public final class SimulatedMachine {
         if (down == null || switchedOff > 0 || bootMinute > site.time.minute()) {
             return;
         }
-        if (site.reportsEverything() || down.reason() != Reason.UPDATE) {
+        if (site.needsAllDowntimes(this) || down.reason() != Reason.UPDATE) {
             past.add(ended(down));
         }
         down = null;

@@ -1,22 +1,20 @@
 package io.hotfleet.planner.simulation;
 
-import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.planner.cluster.Outage;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.ReportMeaning.ReportCode;
 import io.hotfleet.planner.memory.VirtualTime;
-import io.hotfleet.planner.memory.VirtualTime.Turn;
+import io.hotfleet.planner.slot.SlotGrants;
 import io.hotfleet.planner.topology.Topology;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The machines of one fleet in virtual time, with their hosts and witnesses.
-public final class SimulatedSite implements RestartCheck.Surroundings {
+public final class SimulatedSite {
     final VirtualTime time;
     final WorkDurations durations;
     final Reporting reporting;
@@ -25,9 +23,9 @@ public final class SimulatedSite implements RestartCheck.Surroundings {
     private final Topology topology;
     private final @Nullable SimulatedMachine[] machines;
     private final Map<String, List<Outage>> witnessOutages = new HashMap<>();
-    private final Map<Hosting, Boolean> stopped = new HashMap<>();
-    private Map<String, List<Hosting>> hosts = Map.of();
-    private RestartCheck check = RestartCheck.NONE;
+    private final Map<String, RestartCheck.Peers> clusterOf = new HashMap<>();
+    private SimulatedHosts hosts = new SimulatedHosts(this, List.of());
+    private boolean canFail;
 
     /// What the agents report.
     public enum Reporting {
@@ -48,8 +46,9 @@ public final class SimulatedSite implements RestartCheck.Surroundings {
 
     /// Needed only if machines or witnesses can fail.
     public void connect(List<RestartCheck.Peers> peers, List<Hosting> hostings) {
-        check = new RestartCheck(peers, hostings);
-        hosts = hostings.stream().collect(Collectors.groupingBy(Hosting::host));
+        peers.forEach(cluster -> cluster.machines().forEach(node -> clusterOf.put(node, cluster)));
+        hosts = new SimulatedHosts(this, hostings);
+        canFail = true;
     }
 
     public SimulatedMachine machine(int number) {
@@ -75,29 +74,44 @@ public final class SimulatedSite implements RestartCheck.Surroundings {
         nodes.forEach(node -> witnessOutages
                 .computeIfAbsent(node, absent -> new ArrayList<>())
                 .add(Outage.ofWitness("", from, to)));
+        hosts.changes(nodes.getFirst(), from);
+        hosts.changes(nodes.getFirst(), to);
     }
 
-    @Override
-    public boolean lacksWitness(String node, long minute) {
-        return witnessOutages.getOrDefault(node, List.of()).stream().anyMatch(outage -> outage.covers(minute));
-    }
-
-    @Override
-    public List<Downtime> downtimes(String name) {
-        return machine(name).downtimes();
+    public FleetDowntimes downtimes() {
+        return hosts.downtimes;
     }
 
     /// Has the first of a cluster's nodes report whether its witness is up.
     public void reportWitness(List<String> nodes) {
-        boolean isDown = lacksWitness(nodes.getFirst(), time.minute())
-                || stopped.entrySet().stream()
-                        .anyMatch(host ->
-                                host.getValue() && host.getKey().witnessed().contains(nodes));
+        boolean isDown = downtimes().lacksWitness(nodes.getFirst(), time.minute());
+        hosts.changes(nodes.getFirst(), time.minute());
         machine(nodes.getFirst()).link().notice(isDown ? ReportCode.WITNESS_OFFLINE : ReportCode.WITNESS_ONLINE);
     }
 
-    Optional<AgentAnswer> restartRefusal(SimulatedMachine machine) {
-        return check.refusal(machine.name(), time.minute(), this);
+    List<Outage> witnessFailures(String node) {
+        return witnessOutages.getOrDefault(node, List.of());
+    }
+
+    Optional<AgentAnswer> clusterRefusal(SimulatedMachine machine) {
+        return Optional.ofNullable(clusterOf.get(machine.name()))
+                .flatMap(cluster -> RestartCheck.refusal(machine.name(), cluster, time.minute(), downtimes()));
+    }
+
+    /// Why the engine would refuse the renewal of the machine's slot, by what it knew at the end of its last round.
+    Optional<AgentAnswer> engineRefusal(Command command) {
+        // Where agents report only results, no node is cut off, so the engine knows no more of a cluster than they do.
+        if (!canFail || !(reportsEverything() || topology.dependencies().hasMachine(command.machine()))) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(SlotGrants.refusedRestarts(time.fleet().context(), List.of(command), time.minute())
+                        .get(command.id()))
+                .map(reason -> AgentAnswer.refused(reason.toString()));
+    }
+
+    /// Whether the machine also keeps the downtimes of its updates.
+    boolean needsAllDowntimes(SimulatedMachine machine) {
+        return reportsEverything() || hosts.dependOn(machine.name());
     }
 
     boolean reportsEverything() {
@@ -105,26 +119,6 @@ public final class SimulatedSite implements RestartCheck.Surroundings {
     }
 
     void powerChanged(SimulatedMachine machine) {
-        for (Hosting hosting : hosts.getOrDefault(machine.name(), List.of())) {
-            time.at(time.minute(), Turn.GUESTS, () -> follow(hosting));
-        }
-    }
-
-    /// A host saves or turns off its guests, so they hand nothing over.
-    private void follow(Hosting hosting) {
-        boolean stops = downtimes(hosting.host()).stream()
-                .anyMatch(down -> down.toSeconds() == Downtime.LASTING && hosting.stopsGuests(down));
-        if (stops == stopped.getOrDefault(hosting, false)) {
-            return;
-        }
-        stopped.put(hosting, stops);
-        for (String guest : hosting.guests()) {
-            if (stops) {
-                machine(guest).switchOff(Downtime.Reason.OFFLINE);
-            } else {
-                machine(guest).switchOn();
-            }
-        }
-        hosting.witnessed().forEach(this::reportWitness);
+        hosts.changes(machine.name(), time.minute());
     }
 }

@@ -148,6 +148,28 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
         return List.copyOf(open.keySet());
     }
 
+    /// By id, why other machines could not do without the machines of these commands in a minute. Stores nothing.
+    public static Map<Long, Message> refusedRestarts(LiveContext in, List<Command> restarts, long minute) {
+        Map<Long, SlotCandidate> asking = new TreeMap<>();
+        for (Command command : restarts) {
+            int machine = command.machine();
+            if (in.topology().isClustered(machine)
+                    || in.topology().dependencies().hasMachine(machine)) {
+                asking.put(
+                        command.id(),
+                        SlotCandidate.of(in.topology(), in.topology().machine(machine)));
+            }
+        }
+        if (asking.isEmpty()) {
+            return Map.of();
+        }
+        SlotRules rules = new SlotGrants(in, RestartSlot.AGENT, new MaintenanceWindow.Span(minute, minute), in.real())
+                .rules(List.copyOf(asking.values()));
+        Map<Long, Message> refused = new TreeMap<>();
+        asking.forEach((id, who) -> rules.restartRefusal(who, minute).ifPresent(why -> refused.put(id, why.message())));
+        return refused;
+    }
+
     private Result judge(SlotRules rules, List<SlotCandidate> candidates) {
         Map<Integer, RestartSlot> granted = new LinkedHashMap<>();
         List<SlotCandidate> related = new ArrayList<>();

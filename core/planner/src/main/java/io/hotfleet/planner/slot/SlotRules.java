@@ -89,6 +89,10 @@ record SlotRules(
                         .flatMap(snapshot -> month(snapshot, who.member(), span.start())));
     }
 
+    Optional<Obstacle> restartRefusal(SlotCandidate who, long minute) {
+        return Optional.ofNullable(restartRules().refusal(units.get(who.unit().number()), who.member(), minute));
+    }
+
     /// Whether a block, hold or freeze stops the machine's command, although it has been started.
     boolean halts(SlotCandidate who, String holder, MaintenanceWindow.Span span) {
         return holdOrFreeze(who, holder, span, true)

@@ -9,6 +9,7 @@ import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.summary.FleetSummary.Group;
 import io.hotfleet.planner.summary.SummarySource.Absence;
 import io.hotfleet.planner.topology.FleetModel;
+import io.hotfleet.planner.topology.ServingGroups;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,9 +26,10 @@ final class GroupFigures {
 
     /// In order of name. A live fleet has a log of each group, because its history lacks the machines that fell silent.
     static List<Group> read(SummarySource source, FleetModel fleet, long clock) {
-        List<Dependencies.Group> groups = fleet.topology().dependencies().groups().stream()
+        List<Dependencies.Group> groups = ServingGroups.of(fleet.topology()).stream()
                 .filter(group ->
                         group.unregistered().isEmpty() && group.machines().size() > 1)
+                .sorted(Comparator.comparing(Dependencies.Group::name))
                 .toList();
         if (groups.isEmpty()) {
             return List.of();
@@ -35,7 +37,10 @@ final class GroupFigures {
         if (fleet.plan().definition().live()) {
             Map<String, GroupLog> logs = source.groupLogs(
                     groups.stream().map(Dependencies.Group::name).toList());
+            // Only related machines are logged, and a role relates controllers only under `failureGate: auto`.
             return groups.stream()
+                    .filter(group ->
+                            group.machines().stream().allMatch(fleet.topology().dependencies()::hasMachine))
                     .map(group -> {
                         GroupLog.Totals totals =
                                 logs.getOrDefault(group.name(), GroupLog.NONE).totals(clock);

@@ -56,7 +56,7 @@ public record CheckedScenario(
         }
         return new CheckedScenario(
                 start,
-                new ScriptReader(files, scenario, catalogue).script(),
+                new ScriptReader(files, scenario, catalogue).script(terms.hosts()),
                 terms,
                 scenario.events().stream()
                         .map(event -> event.place().toString())
@@ -67,8 +67,9 @@ public record CheckedScenario(
     /// The same fleet with other events and faulty updates. If it ends later than its files say, no later month's
     /// updates appear.
     public CheckedScenario variant(List<FileEvent> events, List<String> faulty, Instant end, Catalogue catalogue) {
-        ScenarioScript read =
-                new ScriptReader(start.fleet(), Scenario.of(start.fleet()).with(events), catalogue).script();
+        ScenarioScript read = new ScriptReader(
+                        start.fleet(), Scenario.of(start.fleet()).with(events), catalogue)
+                .script(terms.hosts());
         return new CheckedScenario(
                 start,
                 new ScenarioScript(

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class ScenarioOutages {
     private final ScenarioTerms terms;
     private final Map<String, MachineLog> logs;
+    private final FleetDowntimes downtimes;
     private final FleetOutages.Result counted;
     private final Map<String, Cluster> clusterOf = new HashMap<>();
     private final List<ServiceOutage> all = new ArrayList<>();
@@ -59,14 +60,14 @@ public final class ScenarioOutages {
     ScenarioOutages(ScenarioTerms terms, Map<String, MachineLog> logs, List<Outage> witnessFailures) {
         this.terms = terms;
         this.logs = logs;
-        this.counted = FleetDowntimes.count(
-                terms.layouts(),
-                terms.groups(),
+        terms.clusters().forEach(cluster -> cluster.nodes().forEach(node -> clusterOf.put(node, cluster)));
+        Map<String, List<Outage>> byCluster = witnessFailures.stream().collect(Collectors.groupingBy(Outage::name));
+        this.downtimes = new FleetDowntimes(
                 terms.hosts(),
                 machine -> log(machine).downtimes(),
-                witnessFailures,
-                Minutes.of(terms.end()));
-        terms.clusters().forEach(cluster -> cluster.nodes().forEach(node -> clusterOf.put(node, cluster)));
+                node -> byCluster.getOrDefault(
+                        Objects.requireNonNull(clusterOf.get(node)).name(), List.of()));
+        this.counted = downtimes.count(terms.layouts(), terms.groups(), Minutes.of(terms.end()));
         counted.clusters()
                 .forEach((cluster, figures) -> figures.losses().forEach(loss -> all.add(ofCluster(cluster, loss))));
         terms.groups().forEach(group -> counted.groups()
@@ -108,10 +109,15 @@ public final class ScenarioOutages {
     /// Empty if the machine was up. One that is in no cluster does not need the Cluster service.
     Optional<Message> whyDown(String machine, Instant at) {
         for (Hosting hosting : terms.hosts()) {
-            Optional<Downtime> ofHost = log(hosting.host()).downtimeAt(at).filter(hosting::stopsGuests);
-            if (ofHost.isPresent() && hosting.guests().contains(machine)) {
-                return Optional.of(ScenarioText.SCENARIO_DOWN_WITH_HOST.of(
-                        machine, text(ofHost.get().reason()).of(hosting.host())));
+            List<Downtime> stops = hosting.guests().contains(machine) ? downtimes.stops(hosting) : List.of();
+            for (Downtime stop : stops.reversed()) {
+                if (stop.covers(at.getEpochSecond())) {
+                    return Optional.of(
+                            hosting.clusters().isEmpty()
+                                    ? ScenarioText.SCENARIO_DOWN_WITH_HOST.of(
+                                            machine, text(stop.reason()).of(hosting.host()))
+                                    : ScenarioText.SCENARIO_DOWN_WITH_CLUSTER.of(machine, hosting.host()));
+                }
             }
         }
         return log(machine)

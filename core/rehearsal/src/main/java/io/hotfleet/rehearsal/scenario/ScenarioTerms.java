@@ -16,7 +16,10 @@ import io.hotfleet.inventory.FleetRings;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.Scenario;
 import io.hotfleet.planner.cluster.ClusterLayout;
+import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.simulation.Hosting;
+import io.hotfleet.planner.topology.ServingGroups;
+import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.rehearsal.simulation.PlannerInput;
 import io.hotfleet.report.scenario.ScenarioVerdict;
 import java.time.Instant;
@@ -79,6 +82,7 @@ public record ScenarioTerms(
                     new Member(machine.name(), product, ring == null ? 0 : ringNames.indexOf(ring), machine.window()));
             fixedBy.computeIfAbsent(product, absent -> fixedBy(product, scenario, catalogue));
         }
+        Topology topology = PlannerInput.topology(fleet);
         return new ScenarioTerms(
                 scenario.start(),
                 scenario.end(),
@@ -97,9 +101,11 @@ public record ScenarioTerms(
                 members,
                 fleet.clusters(),
                 PlannerInput.layouts(fleet),
-                fleet.groups(),
+                ServingGroups.of(topology).stream()
+                        .map(Dependencies.Group::spec)
+                        .toList(),
                 fixedBy,
-                PlannerInput.hosts(fleet),
+                PlannerInput.hosts(fleet, topology),
                 scenario.faulty().stream()
                         .map(faulty -> faultyTerm(faulty, fleet, catalogue))
                         .toList());

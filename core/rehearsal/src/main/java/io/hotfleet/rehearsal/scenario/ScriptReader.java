@@ -19,6 +19,7 @@ import io.hotfleet.inventory.document.Value;
 import io.hotfleet.node.view.NodeView;
 import io.hotfleet.node.workflow.Fault;
 import io.hotfleet.node.workflow.Step;
+import io.hotfleet.planner.simulation.Hosting;
 import io.hotfleet.rehearsal.scenario.ScenarioScript.Kind;
 import io.hotfleet.rehearsal.simulation.FeatureUpgrade;
 import io.hotfleet.rehearsal.simulation.PlannerInput;
@@ -38,7 +39,7 @@ record ScriptReader(Fleet fleet, Scenario scenario, Catalogue catalogue) {
     private static final int PER_CENT = 100;
 
     /// The events of the files keep their positions in the script.
-    ScenarioScript script() {
+    ScenarioScript script(List<Hosting> hosts) {
         if (scenario.events().size() > EVENTS_MAX) {
             throw invalid(
                     scenario.events().get(EVENTS_MAX),
@@ -66,7 +67,7 @@ record ScriptReader(Fleet fleet, Scenario scenario, Catalogue catalogue) {
                 scenario.lastMinute(),
                 events,
                 PlannerInput.peers(fleet),
-                PlannerInput.hosts(fleet),
+                hosts,
                 PlannerInput.restartingSoftly(fleet),
                 fleet.assumptions().softRestart(),
                 true);

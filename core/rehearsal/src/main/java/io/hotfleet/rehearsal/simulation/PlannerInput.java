@@ -8,7 +8,6 @@ import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.track.Standing;
 import io.hotfleet.inventory.Cluster;
-import io.hotfleet.inventory.FailureDomain;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.planner.cluster.ClusterLayout;
@@ -17,16 +16,20 @@ import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.policy.Strategy;
 import io.hotfleet.planner.simulation.Hosting;
+import io.hotfleet.planner.simulation.HostingReader;
 import io.hotfleet.planner.simulation.RestartCheck;
 import io.hotfleet.planner.simulation.WorkDurations;
 import io.hotfleet.planner.topology.ClusterSpec;
+import io.hotfleet.planner.topology.DeclaredTopology;
 import io.hotfleet.planner.topology.MachineSpec;
+import io.hotfleet.planner.topology.Topology;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -62,29 +65,29 @@ public final class PlannerInput {
                     cluster.storageSpacesDirect() ? fleet.assumptions().storageResyncMinutes() : 0;
             peers.add(new RestartCheck.Peers(cluster.nodes(), resyncMinutes, true, cluster.witnessHost()));
         }
-        fleet.groups().forEach(group -> peers.add(new RestartCheck.Peers(group.machines(), 0, false, null)));
+
         return peers;
     }
 
-    public static List<Hosting> hosts(Fleet fleet) {
-        List<Hosting> hosts = new ArrayList<>();
-        for (FailureDomain domain : fleet.failsTogether()) {
-            String host = domain.host();
-            if (host != null) {
-                boolean isClustered = fleet.clusters().stream()
-                        .anyMatch(cluster ->
-                                cluster.nodes().size() > 1 && cluster.nodes().contains(host));
-                hosts.add(new Hosting(
-                        host,
-                        isClustered,
-                        domain.machines(),
-                        fleet.clusters().stream()
-                                .filter(cluster -> domain.witnesses().contains(cluster.name()))
-                                .map(Cluster::nodes)
-                                .toList()));
-            }
+    /// The services, placements and order of the files.
+    public static Topology topology(Fleet fleet) {
+        List<DeclaredTopology.Server> servers = fleet.machines().stream()
+                .map(machine -> new DeclaredTopology.Server(
+                        machine.name(),
+                        machine.facts().product(),
+                        machine.facts().roles()))
+                .toList();
+        return DeclaredTopology.of(servers, layouts(fleet), fleet.groups(), fleet.policy());
+    }
+
+    /// @param topology of the same files
+    public static List<Hosting> hosts(Fleet fleet, Topology topology) {
+        if (fleet.policy().allPlacements().isEmpty()) {
+            return List.of();
         }
-        return hosts;
+        Map<String, ClusterLayout> byName = new HashMap<>();
+        layouts(fleet).forEach(layout -> byName.put(layout.name(), layout));
+        return HostingReader.read(topology, cluster -> Objects.requireNonNull(byName.get(cluster.name())));
     }
 
     /// A hotpatching fleet whose machines keep the facts that they begin with.
@@ -165,8 +168,12 @@ public final class PlannerInput {
 
     public static List<ClusterLayout> layouts(Fleet fleet) {
         return fleet.clusters().stream()
-                .map(cluster -> spec(cluster, null).layout(fleet.assumptions().storageResyncMinutes()))
+                .map(cluster -> layout(cluster, fleet.assumptions().storageResyncMinutes()))
                 .toList();
+    }
+
+    public static ClusterLayout layout(Cluster cluster, int resyncMinutes) {
+        return spec(cluster, null).layout(resyncMinutes);
     }
 
     private static ClusterSpec spec(Cluster cluster, @Nullable MaintenanceWindow window) {

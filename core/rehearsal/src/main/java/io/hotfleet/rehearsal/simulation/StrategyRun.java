@@ -103,7 +103,8 @@ class StrategyRun implements Conditions, VirtualTime.Observer {
             }
             time.fleet().entitle(SimulationInput.number(index), licences.entitlement(index));
         }
-        List<Hosting> hosts = PlannerInput.hosts(input.fleet());
+        List<Hosting> hosts =
+                PlannerInput.hosts(input.fleet(), time.fleet().model().topology());
         if (!input.events().isEmpty() || !hosts.isEmpty()) {
             site.connect(PlannerInput.peers(input.fleet()), hosts);
         }

@@ -152,6 +152,7 @@ class InMemoryScenarioTest {
                 servers: [alone]
                 clusters: [{name: hv, nodes: 3, witness: cloud}, {name: db, nodes: 2, witness: cloud, window: "sunday 10:00-16:00 UTC"}]
                 failsTogether: [{name: guests, machines: [db-1, db-2], host: %s}]
+                policy: {allowOutages: [db]}
                 scenario: {from: 2026-10}
                 """.formatted(host)).figures()).containsEntry("quorumLosses", losses);
     }

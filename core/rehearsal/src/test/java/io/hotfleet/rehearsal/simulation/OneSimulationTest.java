@@ -24,6 +24,7 @@ import io.hotfleet.rehearsal.RehearsalPlan;
 import io.hotfleet.rehearsal.RehearsalPlanner;
 import io.hotfleet.rehearsal.scenario.CheckedScenario;
 import io.hotfleet.rehearsal.scenario.InMemoryScenario;
+import io.hotfleet.report.scenario.ClusterTimeline;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,8 +61,10 @@ class OneSimulationTest {
         new InMemoryScenario(CheckedScenario.of(files, VENDOR.catalogue()), VENDOR.catalogue())
                 .run()
                 .logs()
-                .forEach((name, log) ->
-                        log.periods().stream().findFirst().ifPresent(first -> simulated.put(name, first.from())));
+                .forEach((name, log) -> log.periods().stream()
+                        .filter(period -> period.activity() != ClusterTimeline.Activity.DOWN)
+                        .findFirst()
+                        .ifPresent(first -> simulated.put(name, first.from())));
         MonthPlan.of(files, scenario.from(), seed, VENDOR, List.of())
                 .timed()
                 .forEach(entry -> planned.putIfAbsent(entry.name(), entry.start()));

@@ -2,6 +2,7 @@ package io.hotfleet.simulator.fleet.agent;
 
 import io.hotfleet.domain.catalog.OtherUpdate;
 import io.hotfleet.node.workflow.NodeState;
+import io.hotfleet.planner.simulation.Hosting;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.Periodic;
 import io.hotfleet.rest.client.CallRefused;
@@ -145,6 +146,7 @@ class AttachedLoop {
         private final Semaphore wakeUps = new Semaphore(0);
         private final IdlePause idlePause = new IdlePause();
         private volatile boolean withOthers;
+        private volatile List<Hosting> hosts = List.of();
         private volatile List<Held> held = List.of();
         private volatile @Nullable Present known;
 
@@ -216,12 +218,21 @@ class AttachedLoop {
             AttachedFeed.Managed managed = feed.fleet(id);
             if (managed.simulated()) {
                 boolean offersOthers = managed.definition().policy().otherUpdates() != null;
-                if (withOthers != offersOthers) {
+                List<Hosting> placed =
+                        hosts(present.fleet(), managed.definition().policy());
+                if (withOthers != offersOthers || !placed.equals(hosts)) {
+                    hosts = placed;
                     withOthers = offersOthers;
                     wake();
                 }
                 own.forEach(share -> presence.sendHeartbeats(present, share));
             }
+        }
+
+        private List<Hosting> hosts(SimulatedFleet fleet, AttachedFeed.ManagedPolicy policy) {
+            return fleet.script().isPresent() || policy.placements() == null
+                    ? fleet.hosts()
+                    : feed.hosts(id).hosts();
         }
 
         /// Returns the pause before the next step.
@@ -284,7 +295,7 @@ class AttachedLoop {
                     .toList();
             boolean complete = true;
             for (Held share : due) {
-                Progress progress = turns.take(present, share, memory, withOthers);
+                Progress progress = turns.take(present, share, memory, withOthers, hosts);
                 shares.finish(fleet.number(), share, progress);
                 complete &= progress.reportedSeconds() == present.nowSeconds();
             }

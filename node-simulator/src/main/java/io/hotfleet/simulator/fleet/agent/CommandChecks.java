@@ -1,12 +1,12 @@
 package io.hotfleet.simulator.fleet.agent;
 
-import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.node.protocol.UpdateCommand;
 import io.hotfleet.node.signal.FaultPeriod;
 import io.hotfleet.node.workflow.Fault;
 import io.hotfleet.node.workflow.Node;
 import io.hotfleet.planner.simulation.AgentAnswer;
+import io.hotfleet.planner.simulation.FleetDowntimes;
 import io.hotfleet.planner.simulation.RestartCheck;
 import io.hotfleet.rehearsal.scenario.ScenarioScript;
 import io.hotfleet.simulator.client.LiveFeed.Halted;
@@ -15,12 +15,12 @@ import io.hotfleet.simulator.fleet.ScenarioProgress;
 import io.hotfleet.simulator.fleet.SimulatedFleet.Place;
 import io.hotfleet.simulator.fleet.node.NodeCache;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/// Gives the simulated agent's checks what they need to know of a node and its peers. A scenario has its peers in its
-/// script. For any other fleet, patch-service says which are down.
+/// Gives the simulated agent's checks what they need to know of a node and its cluster. A scenario has its clusters in
+/// its script. For any other fleet, patch-service says which nodes are down. Related machines are always left to
+/// patch-service.
 @NullMarked
 @ApplicationScoped
 class CommandChecks {
@@ -44,7 +44,10 @@ class CommandChecks {
     Optional<AgentAnswer> beforeRestart(Present present, Place place, UpdateCommand command, Halted halted) {
         return halted.commands().contains(command.id())
                 ? Optional.of(AgentAnswer.HALTED)
-                : peers(present, command, halted).or(() -> fullDisk(present, place, command));
+                : peers(present, command, halted)
+                        .or(() -> Optional.ofNullable(halted.refused().get(command.id()))
+                                .map(AgentAnswer::refused))
+                        .or(() -> fullDisk(present, place, command));
     }
 
     private Optional<AgentAnswer> fullDisk(Present present, Place place, UpdateCommand command) {
@@ -66,17 +69,14 @@ class CommandChecks {
             return Optional.empty();
         }
         String machine = command.machine();
-        return RestartCheck.of(machine, script.peers(), script.hosts())
-                .refusal(machine, Minutes.notBefore(present.nowSeconds()), new RestartCheck.Surroundings() {
-                    @Override
-                    public List<Downtime> downtimes(String peer) {
-                        return nodes.exactly(present, present.fleet().find(peer).orElseThrow(), FaultPeriod::absences);
-                    }
-
-                    @Override
-                    public boolean lacksWitness(String node, long minute) {
-                        return scenario.lacksWitness(present, node, Minutes.seconds(minute));
-                    }
-                });
+        FleetDowntimes site = new FleetDowntimes(
+                script.hosts(),
+                peer -> nodes.exactly(present, present.fleet().find(peer).orElseThrow(), FaultPeriod::absences),
+                node -> scenario.witnessFailures(present, node));
+        return script.peers().stream()
+                .filter(peers -> peers.cluster() && peers.machines().contains(machine))
+                .findFirst()
+                .flatMap(cluster ->
+                        RestartCheck.refusal(machine, cluster, Minutes.notBefore(present.nowSeconds()), site));
     }
 }

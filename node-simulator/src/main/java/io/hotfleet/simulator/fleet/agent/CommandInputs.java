@@ -39,6 +39,13 @@ class CommandInputs {
         this.scenario = scenario;
     }
 
+    /// In a step of a scenario, all simulators act on the same refusals.
+    Halted agreed(Present present, Halted read) {
+        return present.fleet().script().isPresent()
+                ? read.withRefused(scenario.firstRefusals(present, read.refused()))
+                : read;
+    }
+
     Optional<Logged> taken(Present present, UpdateCommand command) {
         return log.find(node(present, command), key(command));
     }
@@ -84,6 +91,7 @@ class CommandInputs {
         boolean isScenario = present.fleet().script().isPresent();
         if (!isScenario
                 && !halted.commands().contains(command.id())
+                && !halted.refused().containsKey(command.id())
                 && !halted.peersDown().containsKey(command.id())) {
             return;
         }

@@ -1,11 +1,11 @@
 package io.hotfleet.simulator.fleet.agent;
 
 import io.hotfleet.domain.catalog.Release;
-import io.hotfleet.domain.simulation.Downtime;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.node.protocol.UpdateReport;
-import io.hotfleet.node.signal.FaultPeriod;
 import io.hotfleet.node.workflow.NodeState;
+import io.hotfleet.planner.simulation.FleetDowntimes;
 import io.hotfleet.planner.simulation.Hosting;
 import io.hotfleet.planner.simulation.UpdateWork;
 import io.hotfleet.rehearsal.scenario.ScenarioScript.Event;
@@ -17,7 +17,6 @@ import io.hotfleet.simulator.fleet.ScenarioProgress;
 import io.hotfleet.simulator.fleet.node.FactInputs;
 import io.hotfleet.simulator.fleet.node.InputForm;
 import io.hotfleet.simulator.fleet.node.InputLog;
-import io.hotfleet.simulator.fleet.node.NodeCache;
 import io.hotfleet.simulator.fleet.sharding.Shard;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
@@ -37,11 +36,11 @@ class ScriptedEvents {
     private final InputLog log;
     private final NodeFacts facts;
     private final LiveFeed feed;
-    private final NodeCache nodes;
+    private final GuestPower guests;
 
     ScriptedEvents(
-            ScenarioProgress scenario, InputLog log, NodeFacts facts, NodeCache nodes, @RestClient LiveFeed feed) {
-        this.nodes = nodes;
+            ScenarioProgress scenario, InputLog log, NodeFacts facts, GuestPower guests, @RestClient LiveFeed feed) {
+        this.guests = guests;
         this.scenario = scenario;
         this.log = log;
         this.facts = facts;
@@ -81,7 +80,6 @@ class ScriptedEvents {
                 reportWitness(present, event.machines().getFirst(), moment.atSeconds());
             }
         }
-        present.fleet().hosts().forEach(hosting -> followHost(present, share, sinceSeconds, hosting));
     }
 
     private void append(Present present, String node, long atSeconds, InputForm input, String key) {
@@ -97,33 +95,18 @@ class ScriptedEvents {
         log.append(new InputLog.Key(present.fleet().number(), node), atSeconds, paced, key, true);
     }
 
-    /// The newest downtime goes first, so that guests stay off between two that follow each other.
-    private void followHost(Present present, Shard share, long sinceSeconds, Hosting hosting) {
-        long fleet = present.fleet().number();
-        for (Downtime down : stops(present, hosting).reversed()) {
-            for (InputForm.Type change : List.of(InputForm.Type.OFFLINE, InputForm.Type.ONLINE)) {
-                long at = change == InputForm.Type.OFFLINE ? down.fromSeconds() : down.toSeconds();
-                // A command that is only a restart takes its node down at the end of the last step.
-                if (at < sinceSeconds || at > present.nowSeconds()) {
-                    continue;
+    /// Reports the witnesses that have gone down or come up with their hosts after `sinceSeconds`.
+    void reportHostedWitnesses(Present present, Shard share, long sinceSeconds) {
+        FleetDowntimes downtimes = guests.downtimes(present, present.fleet().hosts());
+        for (Hosting hosting : present.fleet().hosts()) {
+            for (List<String> cluster : hosting.witnessed()) {
+                if (share.has(present.fleet().number(), cluster.getFirst())) {
+                    GuestPower.edges(downtimes.stops(hosting)).stream()
+                            .filter(at -> at > sinceSeconds && at <= present.nowSeconds())
+                            .forEach(at -> reportWitness(present, cluster.getFirst(), at));
                 }
-                String key = "scenario event of host %s %s %d %s"
-                        .formatted(hosting.host(), down.reason(), down.fromSeconds(), change);
-                hosting.guests().stream()
-                        .filter(guest -> share.has(fleet, guest))
-                        .forEach(guest -> append(present, guest, at, InputForm.of(change), key));
-                hosting.witnessed().stream()
-                        .map(List::getFirst)
-                        .filter(node -> at > sinceSeconds && share.has(fleet, node))
-                        .forEach(node -> reportWitness(present, node, at));
             }
         }
-    }
-
-    private List<Downtime> stops(Present present, Hosting hosting) {
-        return nodes.now(present, present.fleet().find(hosting.host()).orElseThrow(), FaultPeriod::absences).stream()
-                .filter(hosting::stopsGuests)
-                .toList();
     }
 
     /// When the next event begins or ends, as far as that is known.
@@ -136,12 +119,9 @@ class ScriptedEvents {
     }
 
     private void reportWitness(Present present, String node, long atSeconds) {
-        boolean isHostDown = present.fleet().hosts().stream()
-                .filter(hosting -> hosting.witnessed().stream().anyMatch(cluster -> cluster.contains(node)))
-                .flatMap(hosting -> stops(present, hosting).stream())
-                .anyMatch(down -> down.covers(atSeconds));
-        String code =
-                isHostDown || scenario.lacksWitness(present, node, atSeconds) ? "WITNESS_OFFLINE" : "WITNESS_ONLINE";
+        boolean isDown =
+                guests.downtimes(present, present.fleet().hosts()).lacksWitness(node, Minutes.notBefore(atSeconds));
+        String code = isDown ? "WITNESS_OFFLINE" : "WITNESS_ONLINE";
         int seq = log.nextReport(new InputLog.Key(present.fleet().number(), node), code, true)
                 .orElseThrow();
         feed.report(

@@ -1,5 +1,6 @@
 package io.hotfleet.simulator.fleet.agent;
 
+import io.hotfleet.planner.simulation.Hosting;
 import io.hotfleet.simulator.fleet.FleetService.Present;
 import io.hotfleet.simulator.fleet.sharding.FleetShares.Held;
 import io.hotfleet.simulator.fleet.sharding.FleetShares.Progress;
@@ -8,6 +9,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -23,6 +25,7 @@ class ShareTurns {
     private final NodePresence presence;
     private final NodeSignals signals;
     private final NodeOffers offers;
+    private final GuestPower guests;
 
     ShareTurns(
             UpdateAgent agent,
@@ -30,13 +33,15 @@ class ShareTurns {
             ScriptedEvents events,
             NodePresence presence,
             NodeSignals signals,
-            NodeOffers offers) {
+            NodeOffers offers,
+            GuestPower guests) {
         this.agent = agent;
         this.watch = watch;
         this.events = events;
         this.presence = presence;
         this.signals = signals;
         this.offers = offers;
+        this.guests = guests;
     }
 
     /// What a simulator remembers of one definition of a fleet. It only saves work.
@@ -46,12 +51,13 @@ class ShareTurns {
         private final Set<Shard> introduced = new HashSet<>();
 
         private final Map<String, NodeOffers.Sent> searches = new HashMap<>();
+        private GuestPower.Outlook guests = GuestPower.Outlook.UNKNOWN;
     }
 
     /// Has a share's nodes report everything up to the present.
     ///
     /// @param withOthers whether the nodes are offered .NET, which needs `otherUpdates` in the policy
-    Progress take(Present present, Held held, Memory memory, boolean withOthers) {
+    Progress take(Present present, Held held, Memory memory, boolean withOthers, List<Hosting> hosts) {
         Shard share = held.share();
         boolean isNew = !memory.introduced.contains(share);
         if (isNew && presence.sendFirstReports(present, share)) {
@@ -65,8 +71,14 @@ class ShareTurns {
             offers.send(present, share, memory.searches);
         }
         NodeWatch.Turn turn = watch.turn(present, share);
-        agent.exchange(present, share, turn, () -> events.carryOut(present, share, held.reportedSeconds()));
-        long next = turn.end();
+        agent.exchange(present, share, turn, () -> {
+            events.carryOut(present, share, held.reportedSeconds());
+            if (!hosts.isEmpty() || memory.guests.isAnyOff()) {
+                memory.guests = guests.follow(present, share, held.reportedSeconds(), hosts);
+                events.reportHostedWitnesses(present, share, held.reportedSeconds());
+            }
+        });
+        long next = hosts.isEmpty() ? turn.end() : Math.min(turn.end(), memory.guests.nextSeconds());
         // The turn may have begun a restart that an event waits for.
         return new Progress(present.nowSeconds(), Math.min(next, events.next(present)));
     }

@@ -161,8 +161,8 @@ class UpdateAgent {
                     // The next exchange has the fleet's new definition.
                     return new Exchange(open.size(), 0, 0, 0, 0);
                 }
-                Reply reply =
-                        new Reply(channel, all.isEmpty() ? Halted.NONE : halted(there), attention != Attention.ALL);
+                Halted halted = all.isEmpty() ? Halted.NONE : inputs.agreed(present, halted(there));
+                Reply reply = new Reply(channel, halted, attention != Attention.ALL);
                 if (present.fleet().script().isPresent()) {
                     open.removeAll(catchUp(present, share, all, attention, reply));
                     deliver(there, channel.arrive().prompt());

@@ -26,6 +26,7 @@ public final class FleetTables {
             "cluster",
             "cluster_state",
             "machine_group",
+            "inferred_group",
             "entitlement",
             "entitlement_renewal",
             "ring_progress",

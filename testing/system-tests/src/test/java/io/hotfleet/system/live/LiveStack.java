@@ -125,7 +125,7 @@ public final class LiveStack implements BeforeAllCallback, AfterAllCallback {
                 assertThat(metric(PATCH, "hotfleet_patch_round_seconds_count")).isGreaterThanOrEqualTo(before + 2));
     }
 
-    static void eventually(ThrowingRunnable assertion) {
+    public static void eventually(ThrowingRunnable assertion) {
         Awaitility.await()
                 .atMost(Duration.ofMinutes(3))
                 .pollDelay(Duration.ZERO)

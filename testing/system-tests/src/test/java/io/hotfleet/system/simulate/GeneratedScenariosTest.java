@@ -73,6 +73,28 @@ class GeneratedScenariosTest {
                 .containsExactly("a-1");
     }
 
+    /// ad-2 stops with its hosts' cluster while ad-1 installs, so only the engine can keep ad-1 from restarting.
+    @Test
+    void theyAgreeOnNestedGuestsThatStopWithAClusterOfHosts() {
+        JsonNode verdict = assertAgreement("""
+                fleet: generated
+                defaults: {kb: up-to-date, window: "saturday 20:00-02:00 UTC"}
+                clusters: [{name: hv, nodes: 2, witness: cloud, window: "sunday 20:00-02:00 UTC"}]
+                servers:
+                  - {name: inner, runsOn: hv, window: "monday 20:00-02:00 UTC"}
+                  - {name: ad-1, roles: [domain-controller]}
+                  - {name: ad-2, roles: [domain-controller], runsOn: inner}
+                policy: {failureGate: auto, outOfBand: none}
+                events:
+                  - {whenInstalling: ad-1, for: 2h, machine: hv-1, offline: true}
+                  - {whenInstalling: ad-1, for: 2h, machine: hv-2, offline: true}
+                scenario: {from: 2026-10}
+                """);
+
+        assertThat(verdict.at("/figures/groupsDown").asInt()).isZero();
+        assertThat(verdict.at("/figures/notUpdated").asInt()).isZero();
+    }
+
     private JsonNode assertAgreement(String file) {
         Path written = Simulation.write(folder, file);
         JsonNode verdict = Simulation.verdict(written);
