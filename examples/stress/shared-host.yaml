@@ -1,4 +1,4 @@
-# A guest cluster with two of its three nodes on one host.
+# A guest cluster with two of its three nodes on the fleet's only host.
 # Nothing has to fail: the host's own restart takes both down, and the quorum with them.
 fleet: shared-host
 defaults: {product: windows-server-2025, kb: up-to-date, window: "saturday 22:00-04:00 Europe/Berlin"}

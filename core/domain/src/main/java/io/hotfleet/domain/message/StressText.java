@@ -82,8 +82,8 @@ public enum StressText implements MessageCode {
             "The minutes omit what was not tested, or what one node stops at any time: {0}.",
             "Die Minuten enthalten nicht, was ungetestet ist oder jederzeit durch einen Knoten ausfällt: {0}."),
     STRESS_LIMITS(
-            "Not simulated: forced quorum, quarantine, capacity, two independent failures, cuts between running sites, guests stopping with their hosts' cluster.",
-            "Nicht simuliert: erzwungenes Quorum, Quarantäne, Kapazität, zwei unabhängige Ausfälle, Trennung laufender Standorte, Ausfall von Gästen mit dem Cluster ihrer Hosts."),
+            "Not simulated: forced quorum, quarantine, capacity, two independent failures, cuts between running sites, the nodes to which guests migrate.",
+            "Nicht simuliert: erzwungenes Quorum, Quarantäne, Kapazität, zwei unabhängige Ausfälle, Trennung laufender Standorte, die Zielknoten migrierter Gäste."),
     STRESS_IF("If …", "Wenn …"),
     STRESS_CELL_STOPS("stops", "Ausfall"),
     STRESS_CELL_SERVES("serves", "läuft"),

@@ -9,12 +9,15 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.setup.FleetText;
+import io.hotfleet.windows.MachineRole;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Writes a [TestBed] as a scenario file.
@@ -27,6 +30,7 @@ record BedText(TestBed bed, UnaryOperator<String> naming) {
     static String shape(TestBed bed, YearMonth month) {
         List<String> names = bed.names();
         return bed.kind()
+                + bed.domains().stream().map(TestBed.Domain::type).toList().toString()
                 + new BedText(bed, name -> "n" + names.indexOf(name)).scenario("", month, month, List.of(), List.of());
     }
 
@@ -60,6 +64,8 @@ record BedText(TestBed bed, UnaryOperator<String> naming) {
                 .map(server -> machine(server, server.window(), true))
                 .toList());
         text.groups(bed.groups().stream()
+                .filter(group ->
+                        bed.kind() != TestBed.Kind.CONTROLLERS || !group.name().equals(bed.name()))
                 .map(group -> new MachineGroup(naming.apply(group.name()), group.kind(), names(group.machines())))
                 .toList());
         text.section(
@@ -88,7 +94,9 @@ record BedText(TestBed bed, UnaryOperator<String> naming) {
                         "faulty",
                         faulty.isEmpty() ? null : faulty,
                         "expect",
-                        bed.kind() == TestBed.Kind.GROUP ? fields("groupsDown", 0) : null));
+                        bed.kind() == TestBed.Kind.GROUP || bed.kind() == TestBed.Kind.CONTROLLERS
+                                ? fields("groupsDown", 0)
+                                : null));
         return text.toString();
     }
 
@@ -121,6 +129,10 @@ record BedText(TestBed bed, UnaryOperator<String> naming) {
     /// `vbs: off` stands for whatever keeps a machine from hotpatching.
     private Map<String, Object> machine(TestBed.Server server, @Nullable String window, boolean votes) {
         boolean isBlocked = !server.hotpatches() && !Product.predatesHotpatching(server.product());
+        Optional<String> staysOn = bed.domains().stream()
+                .filter(domain -> domain.staying().contains(server.name()))
+                .findFirst()
+                .map(domain -> name(domain.host()));
         return fields(
                 "name",
                 name(server.name()),
@@ -131,7 +143,20 @@ record BedText(TestBed bed, UnaryOperator<String> naming) {
                 "window",
                 window,
                 "nodeWeight",
-                votes ? null : 0);
+                votes ? null : 0,
+                "roles",
+                role(server).map(List::of).orElse(null),
+                "runsOn",
+                staysOn.orElse(null),
+                "migrates",
+                staysOn.isPresent() ? false : null);
+    }
+
+    private Optional<String> role(TestBed.Server server) {
+        if (bed.kind() == TestBed.Kind.CONTROLLERS && bed.members().contains(server.name())) {
+            return Optional.of(MachineRole.DOMAIN_CONTROLLER);
+        }
+        return server.isSpareHost() ? Optional.of(MachineRole.HYPER_V) : Optional.empty();
     }
 
     /// Only the rings that have one of the servers remain, since the update is assumed to have passed the others.
@@ -159,7 +184,13 @@ record BedText(TestBed bed, UnaryOperator<String> naming) {
         List<Policy.Order> order = policy.orders().stream()
                 .map(one -> new Policy.Order(names(one.first()), names(one.then())))
                 .toList();
+        List<String> mayStop = Stream.concat(
+                        bed.clusters().stream().map(Cluster::name),
+                        bed.groups().stream().map(MachineGroup::name))
+                .filter(policy::allowsOutageOf)
+                .toList();
         return policy.with(PolicySetting.RINGS, rings)
+                .with(PolicySetting.ALLOW_OUTAGES, mayStop.isEmpty() ? null : names(mayStop))
                 .with(PolicySetting.FREEZES, freezes.isEmpty() ? null : freezes)
                 .with(PolicySetting.ORDER, order.isEmpty() ? null : order);
     }

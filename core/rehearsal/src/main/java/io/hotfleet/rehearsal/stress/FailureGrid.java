@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /// Every single failure of a bed at every moment of its night.
 ///
-/// Members are interchangeable if they have the same vote, cluster, groups and entries of `failsTogether`. Of the cases
+/// Members are interchangeable if they have the same vote, cluster, groups and placements. Of the cases
 /// that differ only in such members, the earliest is run, because it has the most restarts still ahead of it.
 final class FailureGrid {
     final PatchNight night;
@@ -41,7 +41,7 @@ final class FailureGrid {
 
     private enum Effect {
         STOPS_AT_ONCE,
-        /// It stops when a host restarts, which does not wait for the failure's end.
+        /// It stops during a later restart, which does not wait for the failure's end.
         STOPS_LATER,
         SURVIVES
     }
@@ -200,7 +200,8 @@ final class FailureGrid {
                                 .map(group -> "group " + group.name()),
                         bed.domains().stream()
                                 .filter(domain -> domain.machines().contains(machine) || machine.equals(domain.host()))
-                                .map(domain -> machine.equals(domain.host()) + " " + domain.name()))
+                                .map(domain -> machine.equals(domain.host()) + " "
+                                        + domain.staying().contains(machine) + " " + domain.name()))
                 .flatMap(traits -> traits)
                 .toList()
                 .toString();

@@ -8,14 +8,12 @@ import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.StressText;
 import io.hotfleet.domain.time.Durations;
 import io.hotfleet.inventory.Cluster;
-import io.hotfleet.inventory.FailureDomain;
 import io.hotfleet.planner.cluster.Quorum;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -98,19 +96,11 @@ record Remedy(TestBed bed, List<Message> steps) {
         return then(bed.with(after), StressText.STRESS_SOAK.of(settings));
     }
 
-    /// Keeps the restarts of stand-alone hosts apart from each other, and from those of the members.
+    /// Without `failureGate: auto`, their role alone does not keep controllers apart.
     private Remedy group() {
-        List<String> hosts = bed.hosts().stream()
-                .filter(host -> bed.clusterOf(host).isEmpty())
-                .toList();
-        List<String> machines =
-                Stream.concat(hosts.stream(), bed.nodes().stream()).distinct().toList();
-        return hosts.isEmpty()
-                ? this
-                : then(
-                        bed.with(new MachineGroup(
-                                unused(bed, bed.name() + "-hosts"), MachineGroup.Kind.GENERAL, machines)),
-                        StressText.STRESS_GROUP.of(String.join(", ", machines)));
+        return bed.kind() == TestBed.Kind.CONTROLLERS
+                ? then(bed.with(TestBed.Kind.GROUP), StressText.STRESS_GROUP.of(String.join(", ", bed.members())))
+                : this;
     }
 
     private Remedy dynamicQuorum() {
@@ -124,16 +114,9 @@ record Remedy(TestBed bed, List<Message> steps) {
 
     private Remedy witness() {
         for (Cluster own : bed.ownClusters()) {
-            List<FailureDomain> domains = bed.domains().stream()
-                    .map(domain -> new FailureDomain(
-                            domain.name(),
-                            domain.machines(),
-                            domain.witnesses().stream()
-                                    .filter(cluster -> !cluster.equals(own.name()))
-                                    .toList(),
-                            domain.host()))
-                    .filter(domain ->
-                            !domain.machines().isEmpty() || !domain.witnesses().isEmpty())
+            List<TestBed.Domain> domains = bed.domains().stream()
+                    .map(domain -> domain.reducedTo(machine -> true, cluster -> !cluster.equals(own.name())))
+                    .filter(TestBed.Domain::hasMembers)
                     .toList();
             if (!own.hasWitness()
                     || own.witnessHost() != null
@@ -150,34 +133,49 @@ record Remedy(TestBed bed, List<Message> steps) {
     /// Leaves one member on each host. The others get new hosts of the same kind, which are patched too.
     private Remedy otherHosts() {
         TestBed next = bed;
-        List<FailureDomain> domains = new ArrayList<>();
         Map<String, String> moved = new LinkedHashMap<>();
-        for (FailureDomain domain : bed.domains()) {
-            List<String> staying = new ArrayList<>(domain.machines());
-            String host = domain.host();
+        for (TestBed.Domain domain : bed.domains()) {
+            if (domain.type() != TestBed.Domain.Type.HOST) {
+                continue;
+            }
             for (String guest : domain.machines().stream()
                     .filter(bed.nodes()::contains)
                     .skip(1)
                     .toList()) {
-                if (host != null) {
-                    String other = unused(next, "new-host");
-                    next = next.with(bed.server(host).named(other));
-                    Optional<Cluster> hosts = next.clusterOf(host)
-                            .filter(cluster -> cluster.nodes().size() < Quorum.NODES_MAX);
-                    next = hosts.isPresent() ? next.with(withNode(hosts.get(), other)) : next;
-                    domains.add(new FailureDomain(other, List.of(guest), List.of(), other));
-                    staying.remove(guest);
-                    moved.put(guest, other);
-                }
+                String other = next.unusedName("new-host");
+                next = move(next, guest, domain, other);
+                moved.put(guest, other);
             }
-            domains.add(new FailureDomain(domain.name(), staying, domain.witnesses(), host));
         }
         return moved.isEmpty()
                 ? this
                 : then(
-                        next.withDomains(domains),
+                        next,
                         StressText.STRESS_OTHER_HOST.of(
                                 String.join(", ", moved.keySet()), moved.size(), String.join(", ", moved.values())));
+    }
+
+    private static TestBed move(TestBed bed, String guest, TestBed.Domain from, String other) {
+        String host = from.host();
+        List<TestBed.Domain> domains = new ArrayList<>(bed.domains());
+        domains.replaceAll(domain -> domain.name().equals(from.name())
+                ? domain.reducedTo(machine -> !machine.equals(guest), cluster -> true)
+                : domain);
+        domains.add(new TestBed.Domain(
+                other,
+                from.type(),
+                host == null ? null : other,
+                List.of(guest),
+                List.of(),
+                from.staying().stream().filter(guest::equals).toList()));
+        if (host == null) {
+            return bed.withDomains(domains);
+        }
+        TestBed next = bed.withDomains(domains).with(bed.server(host).named(other));
+        return bed.clusterOf(host)
+                .filter(cluster -> cluster.nodes().size() > 1 && cluster.nodes().size() < Quorum.NODES_MAX)
+                .map(cluster -> next.with(withNode(cluster, other)))
+                .orElse(next);
     }
 
     /// A further replica goes to a node that has none, if there is one.
@@ -189,8 +187,9 @@ record Remedy(TestBed bed, List<Message> steps) {
         List<String> spare =
                 bed.nodes().subList(bed.members().size(), bed.nodes().size());
         for (int i = 0; i < count; i++) {
-            String added =
-                    i < spare.size() ? spare.get(i) : unused(next, bed.members().getLast() + "-new");
+            String added = i < spare.size()
+                    ? spare.get(i)
+                    : next.unusedName(bed.members().getLast() + "-new");
             if (i >= spare.size()) {
                 next = next.with(bed.server(bed.members().getLast()).named(added));
                 for (Cluster own : next.ownClusters()) {
@@ -205,7 +204,7 @@ record Remedy(TestBed bed, List<Message> steps) {
                 switch (bed.kind()) {
                     case CLUSTER -> StressText.STRESS_ADD_NODES;
                     case AVAILABILITY_GROUP -> StressText.STRESS_ADD_REPLICAS;
-                    case GROUP -> StressText.STRESS_ADD_MEMBERS;
+                    case GROUP, CONTROLLERS -> StressText.STRESS_ADD_MEMBERS;
                 };
         return then(next, bed.domains().isEmpty() ? text.of(count) : StressText.STRESS_ELSEWHERE.of(text.of(count)));
     }
@@ -231,16 +230,6 @@ record Remedy(TestBed bed, List<Message> steps) {
                 toCloud ? null : cluster.witnessCluster(),
                 cluster.statedStorageSpacesDirect(),
                 isDynamic);
-    }
-
-    /// Without dots, because a name with a domain would be taken for the machine with its first part.
-    private static String unused(TestBed bed, String stem) {
-        List<String> taken = bed.names();
-        return IntStream.rangeClosed(1, taken.size() + 1)
-                .mapToObj(number -> stem.replace('.', '-') + "-" + number)
-                .filter(name -> !taken.contains(name))
-                .findFirst()
-                .orElseThrow();
     }
 
     private static <T> List<T> plus(List<T> items, T item) {

@@ -13,14 +13,17 @@ import io.hotfleet.inventory.Scenario;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// One thing that can fail.
 ///
-/// @param target a machine, the cluster of a witness, or an entry of `failsTogether`
+/// @param target a machine, the cluster of a witness, or a host, rack or site
 record SingleFailure(Kind kind, String target) {
     static final Duration LENGTH = Duration.ofDays(1);
 
@@ -38,10 +41,18 @@ record SingleFailure(Kind kind, String target) {
             all.add(new SingleFailure(Kind.CRASH, node));
             all.add(new SingleFailure(Kind.DOWN, node));
         }
-        bed.ownClusters().stream()
+        Stream.concat(bed.ownClusters().stream(), bed.exposedHostClusters().stream())
+                .distinct()
                 .filter(Cluster::hasWitness)
                 .forEach(cluster -> all.add(new SingleFailure(Kind.WITNESS, cluster.name())));
-        bed.domains().forEach(domain -> all.add(new SingleFailure(Kind.DOMAIN, domain.name())));
+        Set<String> tried = new HashSet<>(bed.nodes());
+        for (TestBed.Domain domain : bed.domains()) {
+            if (domain.type() != TestBed.Domain.Type.CLUSTER) {
+                all.add(new SingleFailure(Kind.DOMAIN, domain.name()));
+                Optional.ofNullable(domain.host()).ifPresent(tried::add);
+            }
+        }
+        bed.hosts().stream().filter(tried::add).forEach(host -> all.add(new SingleFailure(Kind.DOWN, host)));
         return all;
     }
 

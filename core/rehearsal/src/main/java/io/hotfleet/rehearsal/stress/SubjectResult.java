@@ -1,6 +1,5 @@
 package io.hotfleet.rehearsal.stress;
 
-import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.time.PatchTuesday;
@@ -36,7 +35,7 @@ record SubjectResult(TestBed bed, SubjectTrials test, VendorData vendor, Map<Lis
     static StressReport.Subject notTested(TestBed bed, Message why) {
         return new StressReport.Subject(
                 bed.name(),
-                PolicySetting.word(bed.kind()),
+                bed.kind().word(),
                 null,
                 false,
                 false,
@@ -66,7 +65,7 @@ record SubjectResult(TestBed bed, SubjectTrials test, VendorData vendor, Map<Lis
                 .collect(Collectors.joining("; "));
         return new StressReport.Subject(
                 bed.name(),
-                PolicySetting.word(bed.kind()),
+                bed.kind().word(),
                 isTested ? grid.survives() : null,
                 grid.failsWithoutPatching(),
                 grid.isStoppedByPatching(),

@@ -10,25 +10,31 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.inventory.Cluster;
-import io.hotfleet.inventory.FailureDomain;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.FleetRings;
 import io.hotfleet.inventory.Machine;
+import io.hotfleet.planner.cluster.Dependencies;
+import io.hotfleet.planner.cluster.Dependencies.Place;
+import io.hotfleet.planner.cluster.Service;
+import io.hotfleet.planner.topology.ServingGroups;
+import io.hotfleet.planner.topology.Topology;
+import io.hotfleet.rehearsal.simulation.PlannerInput;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// Cuts the subjects out of a fleet.
 final class TestBeds {
@@ -40,13 +46,17 @@ final class TestBeds {
     private final Map<String, Cluster> clusters = new HashMap<>();
     private final Map<String, List<MachineGroup>> groupsOf = new HashMap<>();
 
-    /// By machine, the entries that have it or the witness of its cluster.
-    private final Map<String, List<FailureDomain>> domainsOf = new HashMap<>();
+    private final Topology topology;
+    private final Dependencies model;
+    private final BedDomains domains;
 
     TestBeds(SimulatedStart start, boolean withFreezes) {
         this.fleet = start.fleet();
         this.policy = fleet.policy();
         this.withFreezes = withFreezes;
+        this.topology = PlannerInput.topology(fleet);
+        this.model = topology.dependencies();
+        this.domains = new BedDomains(topology, fleet.clusters());
         FleetRings rings = start.assessment().rings(FleetRings.DEFAULT_SEED);
         List<String> ringNames = IntStream.range(0, policy.rings().size())
                 .mapToObj(policy::ringName)
@@ -64,68 +74,156 @@ final class TestBeds {
                     ? null
                     : Window.of(new MaintenanceWindow(window.rules(), window.zone(), null))
                             .text();
-            servers.put(machine.name(), new TestBed.Server(machine.name(), product, hotpatches, text, ring));
+            servers.put(machine.name(), new TestBed.Server(machine.name(), product, hotpatches, text, ring, false));
         }
         for (Cluster cluster : fleet.clusters()) {
             clusters.put(cluster.name(), cluster);
             cluster.nodes().forEach(node -> clusterOf.put(node, cluster));
         }
-        fleet.groups().forEach(group -> index(groupsOf, group.machines().stream(), group));
-        fleet.failsTogether()
-                .forEach(domain -> index(
-                        domainsOf,
-                        Stream.of(
-                                        domain.machines().stream(),
-                                        Stream.ofNullable(domain.host()),
-                                        domain.witnesses().stream().flatMap(this::nodesOf))
-                                .flatMap(names -> names),
-                        domain));
+        for (Dependencies.Group group : ServingGroups.of(topology)) {
+            group.spec().machines().forEach(machine -> groupsOf.computeIfAbsent(machine, absent -> new ArrayList<>())
+                    .add(group.spec()));
+        }
     }
 
     List<TestBed> all() {
         List<TestBed> beds = new ArrayList<>();
         fleet.clusters().forEach(cluster -> beds.add(bed(cluster.name(), TestBed.Kind.CLUSTER, cluster.nodes())));
-        fleet.groups()
-                .forEach(group -> beds.add(bed(
-                        group.name(),
-                        group.kind() == MachineGroup.Kind.AVAILABILITY_GROUP
-                                ? TestBed.Kind.AVAILABILITY_GROUP
-                                : TestBed.Kind.GROUP,
-                        group.machines())));
+        ServingGroups.of(topology)
+                .forEach(group -> beds.add(
+                        bed(group.name(), kind(group.spec()), group.spec().machines())));
         return beds;
     }
 
+    private TestBed.Kind kind(MachineGroup group) {
+        if (is(group, Service.Kind.CONTROLLERS_BY_ROLE) && !fleet.groups().contains(group)) {
+            return TestBed.Kind.CONTROLLERS;
+        }
+        return group.kind() == MachineGroup.Kind.AVAILABILITY_GROUP
+                ? TestBed.Kind.AVAILABILITY_GROUP
+                : TestBed.Kind.GROUP;
+    }
+
     private TestBed bed(String name, TestBed.Kind kind, List<String> members) {
-        SortedSet<String> machines = withDependencies(members);
+        List<String> needed = new ArrayList<>(members);
+        Set<String> wholeGroups = new HashSet<>(kind == TestBed.Kind.CLUSTER ? Set.of() : Set.of(name));
+        for (Service protector : protectors(name, members)) {
+            needed.addAll(names(protector.members()));
+            wholeGroups.add(protector.name());
+        }
+        SortedSet<String> machines = withDependencies(needed);
         List<Cluster> own = machines.stream()
                 .map(clusterOf::get)
                 .filter(Objects::nonNull)
                 .distinct()
                 .sorted(Comparator.comparing(Cluster::name))
                 .toList();
-        // A group within one cluster changes nothing about the order of restarts.
-        List<MachineGroup> groups = of(groupsOf, machines)
-                .map(group -> new MachineGroup(group.name(), group.kind(), among(group.machines(), machines)))
-                .filter(group -> (kind != TestBed.Kind.CLUSTER && group.name().equals(name))
-                        || (group.machines().size() > 1
-                                && own.stream()
-                                        .noneMatch(cluster -> cluster.nodes().containsAll(group.machines()))))
-                .sorted(Comparator.comparing(MachineGroup::name))
-                .toList();
-        Set<String> clusterNames = own.stream().map(Cluster::name).collect(Collectors.toSet());
-        List<FailureDomain> domains = of(domainsOf, machines)
-                .map(domain -> new FailureDomain(
-                        domain.name(),
-                        among(domain.machines(), machines),
-                        among(domain.witnesses(), clusterNames),
-                        domain.host()))
-                .filter(domain ->
-                        !domain.machines().isEmpty() || !domain.witnesses().isEmpty())
-                .toList();
         List<TestBed.Server> included = machines.stream().map(servers::get).toList();
         boolean isSoft =
                 members.stream().map(clusterOf::get).allMatch(cluster -> cluster != null && cluster.softRestart());
-        return new TestBed(name, kind, included, own, groups, domains, policy(machines, clusterNames), usual(isSoft));
+        return withSpareHost(new TestBed(
+                name,
+                kind,
+                included,
+                own,
+                groups(machines, own, wholeGroups),
+                domains(members, machines, own),
+                policy(machines),
+                usual(isSoft)));
+    }
+
+    /// The other services that hold a host whose restart would stop the subject.
+    private List<Service> protectors(String subject, List<String> members) {
+        Predicate<Service> isSubject = service -> service.name().equals(subject);
+        List<Service> found = new ArrayList<>();
+        for (String machine : withDependencies(members)) {
+            List<Service> holding = model.hosts().heldBy(number(machine));
+            if (holding.stream().noneMatch(isSubject)
+                    && model.hosts().stoppedBy(number(machine)).stream().anyMatch(isSubject)) {
+                holding.stream().findFirst().ifPresent(found::add);
+            }
+        }
+        return found;
+    }
+
+    /// The engine holds no host in a fleet that has only one, so the bed must not look like such a fleet.
+    private TestBed withSpareHost(TestBed bed) {
+        return bed.servers().stream()
+                .filter(server -> model.hosts().isHeld(number(server.name())))
+                .findFirst()
+                .map(held -> bed.with(new TestBed.Server(
+                        bed.unusedName("further-host"),
+                        held.product(),
+                        held.hotpatches(),
+                        held.window(),
+                        held.ring(),
+                        true)))
+                .orElse(bed);
+    }
+
+    /// The groups that are not needed whole only keep restarts apart, which changes nothing within one cluster.
+    private List<MachineGroup> groups(Set<String> machines, List<Cluster> own, Set<String> whole) {
+        Set<MachineGroup> touched = new TreeSet<>(Comparator.comparing(MachineGroup::name));
+        machines.forEach(machine -> touched.addAll(groupsOf.getOrDefault(machine, List.of())));
+        List<MachineGroup> groups = new ArrayList<>();
+        for (MachineGroup group : touched) {
+            List<String> kept =
+                    group.machines().stream().filter(machines::contains).toList();
+            boolean spansUnits = kept.size() > 1
+                    && own.stream().noneMatch(cluster -> cluster.nodes().containsAll(kept));
+            if (whole.contains(group.name())) {
+                boolean hasControllers = is(group, Service.Kind.CONTROLLER_GROUP);
+                groups.add(new MachineGroup(
+                        group.name(), hasControllers ? MachineGroup.Kind.DOMAIN_CONTROLLERS : group.kind(), kept));
+            } else if (spansUnits && kind(group) != TestBed.Kind.CONTROLLERS) {
+                groups.add(new MachineGroup(group.name(), MachineGroup.Kind.GENERAL, kept));
+            }
+        }
+        return groups;
+    }
+
+    private boolean is(MachineGroup group, Service.Kind kind) {
+        return model.serviceMap().servicesOf(number(group.machines().getFirst())).stream()
+                .anyMatch(service -> service.kind() == kind && service.name().equals(group.name()));
+    }
+
+    private List<TestBed.Domain> domains(List<String> members, Set<String> machines, List<Cluster> own) {
+        Set<String> clusterNames = own.stream().map(Cluster::name).collect(Collectors.toSet());
+        return machines.stream()
+                .flatMap(machine -> domains.of(machine).stream())
+                .distinct()
+                .map(domain -> domain.reducedTo(machines::contains, clusterNames::contains))
+                .filter(domain -> domain.type() != TestBed.Domain.Type.LOCATION || !areAllIn(domain, members, Set.of()))
+                .toList();
+    }
+
+    /// Whether each machine is there, or else all its hosts are.
+    ///
+    /// @param passed the guests above them, because `failsTogether` may have a cycle
+    private boolean areAllIn(TestBed.Domain location, List<String> machines, Set<String> passed) {
+        Set<String> above = new HashSet<>(passed);
+        return above.addAll(machines)
+                && machines.stream()
+                        .allMatch(machine ->
+                                location.machines().contains(machine) || areAllIn(location, hosts(machine), above));
+    }
+
+    /// All nodes of a cluster on which it runs count.
+    private List<String> hosts(String guest) {
+        return domains.of(guest).stream()
+                .filter(domain -> domain.machines().contains(guest))
+                .flatMap(domain -> carriers(domain).stream())
+                .toList();
+    }
+
+    private List<String> carriers(TestBed.Domain domain) {
+        String host = domain.host();
+        if (host == null) {
+            return List.of();
+        }
+        return servers.containsKey(host)
+                ? List.of(host)
+                : Objects.requireNonNull(clusters.get(host)).nodes();
     }
 
     /// With their clusters, the servers of their witnesses and their hosts, and whatever those depend on.
@@ -135,32 +233,54 @@ final class TestBeds {
         while (!open.isEmpty()) {
             String machine = open.remove();
             if (found.add(machine)) {
-                Cluster cluster = clusterOf.get(machine);
-                if (cluster != null) {
-                    open.addAll(cluster.nodes());
-                    Stream.concat(
-                                    Stream.ofNullable(cluster.witnessHost()),
-                                    Stream.ofNullable(cluster.witnessCluster()).flatMap(this::nodesOf))
-                            .forEach(open::add);
-                }
-                of(domainsOf, List.of(machine))
-                        .map(FailureDomain::host)
-                        .filter(Objects::nonNull)
-                        .forEach(open::add);
+                open.addAll(voters(number(machine)));
+                domains.of(machine).forEach(domain -> open.addAll(carriers(domain)));
             }
         }
         return found;
     }
 
+    /// The nodes of the machine's cluster, and the machines that serve its witness.
+    private List<String> voters(int machine) {
+        List<String> voters = new ArrayList<>();
+        for (Service service : model.serviceMap().servicesOf(machine)) {
+            Service.Votes votes = service.votes();
+            if (votes != null && service.members().stream().anyMatch(node -> node.machine() == machine)) {
+                voters.addAll(names(service.participants()));
+                if (votes.witnessCluster() != 0) {
+                    voters.addAll(
+                            fleet.clusters().get(votes.witnessCluster() - 1).nodes());
+                }
+            }
+        }
+        return voters;
+    }
+
+    /// The entries of the fleet's order, with the bed's machines in place of their patterns.
+    private List<Policy.Order> order(Set<String> machines) {
+        Map<List<Integer>, List<String>> followers = new LinkedHashMap<>();
+        for (String machine : machines) {
+            for (List<Integer> units : model.firsts(number(machine))) {
+                followers.computeIfAbsent(units, absent -> new ArrayList<>()).add(machine);
+            }
+        }
+        List<Policy.Order> order = new ArrayList<>();
+        followers.forEach((units, then) -> {
+            List<String> first = machines.stream()
+                    .filter(machine -> units.contains(topology.unitNumberOf(number(machine))))
+                    .toList();
+            if (!first.isEmpty()) {
+                order.add(new Policy.Order(first, then.stream().distinct().toList()));
+            }
+        });
+        return order;
+    }
+
     /// The night is that of the month's own update, so nothing else is installed.
-    private Policy policy(Set<String> machines, Set<String> clusterNames) {
-        Set<String> names =
-                Stream.concat(machines.stream(), clusterNames.stream()).collect(Collectors.toSet());
-        List<Policy.Order> order = policy.orders().stream()
-                .map(one -> new Policy.Order(among(one.first(), names), among(one.then(), names)))
-                .filter(one -> !one.first().isEmpty() && !one.then().isEmpty())
-                .toList();
+    private Policy policy(Set<String> machines) {
+        List<Policy.Order> order = order(machines);
         Set<PolicySetting<?>> omitted = Set.of(
+                PolicySetting.PLACEMENTS,
                 PolicySetting.OTHER_UPDATES,
                 PolicySetting.EXCLUDE_OTHER_UPDATES,
                 PolicySetting.RING_WINDOWS,
@@ -194,22 +314,13 @@ final class TestBeds {
         return new Span(span.seconds(), true);
     }
 
-    private Stream<String> nodesOf(String cluster) {
-        return Objects.requireNonNull(clusters.get(cluster)).nodes().stream();
+    private int number(String machine) {
+        return topology.find(machine).orElseThrow().number();
     }
 
-    private static List<String> among(List<String> names, Set<String> kept) {
-        return names.stream().filter(kept::contains).toList();
-    }
-
-    private static <T> void index(Map<String, List<T>> byMachine, Stream<String> machines, T item) {
-        machines.forEach(machine ->
-                byMachine.computeIfAbsent(machine, absent -> new ArrayList<>()).add(item));
-    }
-
-    private static <T> Stream<T> of(Map<String, List<T>> byMachine, Collection<String> machines) {
-        return machines.stream()
-                .flatMap(machine -> byMachine.getOrDefault(machine, List.of()).stream())
-                .distinct();
+    private List<String> names(List<Place> places) {
+        return places.stream()
+                .map(place -> topology.machine(place.machine()).name())
+                .toList();
     }
 }

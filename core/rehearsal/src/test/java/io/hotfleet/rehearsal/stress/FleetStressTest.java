@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,7 +32,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FleetStressTest {
     private static final VendorData VENDOR = VendorFiles.shipped();
@@ -185,6 +188,84 @@ class FleetStressTest {
         assertThat(subject.stoppedByPatching()).isTrue();
         assertThat(subject.failure().fixedScenario()).isNotNull();
         assertEvidence(subject.failure());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "policy: {failureGate: auto, healthFindings: hold, clusterSoak: 30m}",
+                "order: [{first: ['ad-*'], then: ['hv-*']}, {first: ['hv-l*'], then: ['hv-r*']}]"
+            })
+    void controllersOnTwoHostsAreAPair(String policy) {
+        Subject subject = only("""
+                servers: [ad-1, ad-2, hv-left, hv-right]
+                neverTogether: [{name: ad, machines: [ad-1, ad-2]}]
+                failsTogether: [{name: a, host: hv-left, machines: [ad-1]}, {name: b, host: hv-right, machines: [ad-2]}]
+                """ + policy);
+
+        assertThat(subject.pair()).isTrue();
+        assertThat(subject.minutesAtRisk()).isEqualTo(4 * 8);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            policy: {failureGate: auto}              | false | true
+            order: [{first: ["*-2"], then: ["*-1"]}] | false | false
+            events: []                               | true  | false
+            """)
+    void controllersThatAreKnownByTheirRoleAreASubject(String line, boolean restartTogether, boolean isPair) {
+        Subject subject = only("servers: [{name: [ad-1, ad-2], roles: [domain-controller]}]\n" + line);
+
+        assertThat(subject.name()).isEqualTo("domain-controllers");
+        assertThat(subject.pair()).isEqualTo(isPair);
+        assertThat(subject.stoppedByPatching()).isEqualTo(restartTogether);
+        assertEvidence(subject.failure());
+    }
+
+    @Test
+    void servicesOnAHeldHostFailThroughItsCrashAndNotThroughPatching() {
+        StressReport report = run("""
+                servers: [web-1, web-2, {name: [hv-1, hv-2], roles: [hyper-v]}, {name: [ad-1, ad-2], roles: [domain-controller]}]
+                neverTogether: [{name: ad, machines: [ad-1, ad-2]}, {name: web, machines: [web-1, web-2]}]
+                failsTogether: [{name: all, host: hv-1, machines: [ad-1, ad-2, web-1, web-2]}]
+                """);
+
+        assertThat(report.passes()).isFalse();
+        assertThat(report.subjects()).hasSize(2).allSatisfy(subject -> {
+            assertThat(subject.stoppedByPatching()).isFalse();
+            assertThat(subject.failsWithoutPatching()).isTrue();
+            assertThat(subject.remedy()).contains("move");
+            assertEvidence(subject.failure());
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            runsOn: esx-1                 | runsOn: esx-2                 | never
+            runsOn: esx-1                 | runsOn: esx-1                 | always
+            site: Bad Ems                 | site: Bad Ems                 | never
+            site: Bad Ems                 | site: Mainz                   | never
+            runsOn: hv                    | runsOn: hv                    | in a restart
+            runsOn: hv-1, migrates: false | runsOn: hv-1, migrates: false | always
+            """)
+    void placementsDecideWhetherOneFailureStopsAGroupWhoseMembersAreIdle(String first, String second, String when) {
+        Fleet files = Sources.read(DEFAULTS + """
+                clusters: [{name: hv, nodes: 2, witness: cloud, window: "sunday 20:00-04:00 UTC"}]
+                servers: [{name: a, %s}, {name: b, %s}]
+                neverTogether: [{name: ad, kind: domain-controllers, machines: [a, b]}]
+                """.formatted(first, second));
+        TestBed bed = new TestBeds(SimulatedStart.of(files, VENDOR.catalogue(), MONTH), false)
+                .all()
+                .getLast();
+
+        FailureGrid grid = new FailureGrid(new PatchNight(bed, MONTH, VENDOR));
+
+        boolean stops = grid.moments.stream()
+                .filter(moment -> Collections.disjoint(moment.phases().keySet(), bed.members()))
+                .anyMatch(moment -> grid.failures.stream().anyMatch(failure -> grid.stops(failure, moment)));
+        assertThat(stops).isEqualTo(!when.equals("never"));
+        assertThat(grid.failsWithoutPatching()).isEqualTo(when.equals("always"));
+        assertThat(grid.isStoppedByPatching()).isFalse();
     }
 
     @Test
