@@ -2,15 +2,12 @@ package io.hotfleet.cli.wave;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.assessment.InventoryView;
-import io.hotfleet.assessment.InventoryView.InventoryCluster;
 import io.hotfleet.assessment.InventoryView.InventoryMachine;
 import io.hotfleet.azure.InventoryQuery;
 import io.hotfleet.azure.Subscriptions;
 import io.hotfleet.cli.azure.AzureMachine;
 import io.hotfleet.cli.azure.Orchestration;
 import io.hotfleet.domain.Product;
-import io.hotfleet.domain.cluster.MachineGroup;
-import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.stack.Failure;
 import io.hotfleet.windows.HostNames;
 import java.util.ArrayList;
@@ -24,7 +21,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The machines that Update Manager can patch, and which of them must not be down together.
@@ -32,12 +28,15 @@ public final class Topology {
     /// The most nodes that a failover cluster can have.
     private static final int GROUP_SIZE_MAX = 64;
     private static final int NAMES_SHOWN_MAX = 5;
+    private static final String NOT_KEPT_APART =
+            "these machines cannot be kept apart from their groups, because they match no single Azure resource";
 
     private final Map<String, String> machineById = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, Set<String>> groups = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, Set<String>> doubts = new LinkedHashMap<>();
     private final Map<String, Orchestration> unschedulable = new TreeMap<>();
     private final Set<String> indispensable = new TreeSet<>();
+    private final Set<String> heldHosts = new TreeSet<>();
     private final Set<String> availabilitySets = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final List<String> ofFiles = new ArrayList<>();
     private final boolean partly;
@@ -75,47 +74,29 @@ public final class Topology {
                 doubt("the waves ignore the maintenance windows of these machines", name);
             }
         }
-        addGroupsOfFiles(inventory, notFound);
-        inventory.clusters().forEach(this::findIndispensable);
+        addRelations(new FileRelations(inventory), notFound);
     }
 
-    /// Nodes that the scheduler would never restart, because their cluster or its storage pool would go offline.
-    private void findIndispensable(InventoryCluster cluster) {
-        List<String> nodes = cluster.nodes();
-        if (nodes.isEmpty() || nodes.size() > GROUP_SIZE_MAX) {
-            return;
-        }
-        List<String> withoutVote = cluster.withoutVote();
-        Quorum quorum = Quorum.of(
-                nodes.size(),
-                cluster.witness() != null && !cluster.witness().equals("none"),
-                IntStream.range(0, nodes.size())
-                        .filter(node -> withoutVote.contains(nodes.get(node)))
-                        .mapToLong(node -> 1L << node)
-                        .sum(),
-                new Quorum.Mode(cluster.dynamicQuorum(), cluster.storageSpacesDirect()));
-        IntStream.range(0, nodes.size())
-                .filter(node -> !quorum.mayDrain(node))
-                .mapToObj(nodes::get)
-                .filter(machineById::containsValue)
-                .forEach(indispensable::add);
+    private void addRelations(FileRelations relations, Set<String> notFound) {
+        requireNone(
+                addGroupsOfFiles(relations.declared(), notFound),
+                NOT_KEPT_APART,
+                "use their host names and include their subscriptions");
+        // Hosts and controllers are often patched by other means, so their absence from Azure stops no plan.
+        Map<String, List<String>> implied = relations.implied();
+        implied.values().removeIf(notFound::containsAll);
+        addGroupsOfFiles(implied, notFound).forEach(member -> doubt(NOT_KEPT_APART, member));
+
+        Set<String> planned = Set.copyOf(machineById.values());
+        relations.indispensableNodes().stream().filter(planned::contains).forEach(indispensable::add);
+        relations.heldHosts().stream().filter(planned::contains).forEach(heldHosts::add);
+        relations.stoppingHosts().stream()
+                .filter(host -> planned.contains(host) && !heldHosts.contains(host))
+                .forEach(host -> doubt("the restart of these hosts stops a cluster or group of their guests", host));
     }
 
-    /// The groups of the files, and each cluster together with the host of its witness. A storage pool needs no group
-    /// of its own, because the nodes of a cluster are in different waves anyway.
-    private void addGroupsOfFiles(InventoryView inventory, Set<String> notFound) {
-        Map<String, List<String>> declared = new TreeMap<>();
-        for (MachineGroup group : inventory.groups()) {
-            declared.put("group " + group.name(), group.machines());
-        }
-        for (InventoryCluster cluster : inventory.clusters()) {
-            if (cluster.witnessHost() != null) {
-                declared.put(
-                        "cluster %s and its witness host".formatted(cluster.name()),
-                        Stream.concat(cluster.nodes().stream(), Stream.of(cluster.witnessHost()))
-                                .toList());
-            }
-        }
+    /// Returns the members that were not found, each with its group.
+    private Set<String> addGroupsOfFiles(Map<String, List<String>> declared, Set<String> notFound) {
         HostNames names = new HostNames(machineById.values());
         Set<String> partial = new TreeSet<>();
         declared.forEach((group, members) -> {
@@ -128,10 +109,7 @@ public final class Topology {
                 }
             }
         });
-        requireNone(
-                partial,
-                "these machines cannot be kept apart from their groups, because they match no single Azure resource",
-                "use their host names and include their subscriptions");
+        return partial;
     }
 
     /// Availability sets, and the availability groups and failover cluster instances of SQL Server.
@@ -187,7 +165,10 @@ public final class Topology {
         }
         indispensable.forEach(
                 name -> doubt("not in any wave, because their cluster or storage pool would go offline", name));
-        for (Set<String> excluded : List.of(unschedulable.keySet(), indispensable)) {
+        heldHosts.forEach(name -> doubt(
+                "not in any wave, because their restart would stop a service of their guests; move a guest, or list the service in policy.allowOutages",
+                name));
+        for (Set<String> excluded : List.of(unschedulable.keySet(), indispensable, heldHosts)) {
             machineById.values().removeIf(excluded::contains);
             groups.values().forEach(members -> members.removeIf(excluded::contains));
         }

@@ -99,6 +99,35 @@ class FleetFileWavesTest {
         assertThat(waves(topology(fleet, true))).containsOnlyKeys("sql-1", "sql-2", "dc-1", "dc-2");
     }
 
+    @Test
+    void hostsShareNoWaveWithTheirGuestsOrWithTheHostsOfTheirPartners() throws IOException {
+        Map<String, Integer> waves = waves(topology("""
+                servers: [hv-1, hv-2, sql-1, {name: "dc-[1-2]", roles: [domain-controller]}]
+                failsTogether:
+                  - {name: a, host: hv-1, machines: [dc-1, sql-1]}
+                  - {name: b, host: hv-2, machines: [dc-2]}
+                """, false));
+
+        assertThat(List.of("hv-1", "hv-2", "dc-1", "dc-2"))
+                .extracting(waves::get)
+                .containsExactlyInAnyOrder(1, 2, 3, 4);
+        assertThat(waves.get("sql-1")).isNotEqualTo(waves.get("hv-1"));
+    }
+
+    @Test
+    void hostOfAllControllersGetsAWaveOnlyIfTheyMayStop() throws IOException {
+        String fleet = """
+                servers: [{name: "hv-[1-2]", roles: [hyper-v]}, {name: "dc-[1-2]", roles: [domain-controller]}]
+                failsTogether: [{name: a, host: hv-1, machines: [dc-1, dc-2]}]
+                """;
+        Topology held = topology(fleet, false);
+
+        assertThat(waves(held)).doesNotContainKey("hv-1");
+        assertThat(held.warnings()).anyMatch(warning -> warning.endsWith("policy.allowOutages: hv-1"));
+        assertThat(waves(topology(fleet + "policy: {allowOutages: [domain-controllers]}", false)))
+                .containsKey("hv-1");
+    }
+
     private Topology topology(boolean partly) throws IOException {
         return topology(FLEET, partly);
     }

@@ -2,12 +2,14 @@ package io.hotfleet.assessment;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.inventory.AzureFleet;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.LeftOut;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +22,9 @@ public record InventoryView(
         List<String> leftOut,
         List<String> warnings,
         List<InventoryCluster> clusters,
-        List<MachineGroup> groups) {
+        List<MachineGroup> groups,
+        List<Placement> placements,
+        List<String> allowOutages) {
     /// @param witness none | disk | file-share | cloud
     /// @param witnessHost the machine that hosts a file-share witness; absent if it is unknown or not in the fleet
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -66,6 +70,8 @@ public record InventoryView(
                 fleet.leftOut().stream().map(LeftOut::machine).toList(),
                 fleet.conflicts(),
                 clusters,
-                fleet.groups());
+                fleet.groups(),
+                fleet.policy().allPlacements(),
+                Objects.requireNonNullElse(fleet.policy().allowOutages(), List.of()));
     }
 }
