@@ -42,5 +42,5 @@ interface Prerequisites {
     @GET
     @Path("fleet.yaml")
     @Produces("application/yaml")
-    byte[] export(@PathParam("fleet") String fleet);
+    byte[] export(@PathParam("fleet") String fleet, @QueryParam("reportedGuests") boolean reportedGuests);
 }

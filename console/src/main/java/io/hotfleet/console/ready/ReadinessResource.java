@@ -138,7 +138,7 @@ class ReadinessResource {
     @POST
     @Path("try")
     public Response trial(@PathParam("fleet") String fleet, @RestForm boolean faulty) {
-        byte[] file = prerequisites.export(fleet);
+        byte[] file = prerequisites.export(fleet, true);
         Supplier<ClientMultipartForm> files = () -> ClientMultipartForm.create()
                 .binaryFileUpload("files", "fleet.yaml", Buffer.buffer(file), MediaType.APPLICATION_OCTET_STREAM);
         return Address.seeOther("/fleets/{fleet}", practice.create(fleet, faulty, files));

@@ -140,7 +140,7 @@ public final class UnitDecider {
                                 minute,
                                 other -> readyToRestart(other, minute))
                 : Optional.empty();
-        wait = wait.or(() -> new HostTurns(rules, this::readyToRestart).turn(unit, command, minute));
+        wait = wait.or(() -> new HostTurns(rules, this::readyToRestart, this::fitsRestart).turn(unit, command, minute));
         return wait.isPresent() ? wait.get() : decision;
     }
 
@@ -187,6 +187,16 @@ public final class UnitDecider {
         return decideOutOfTurn(unit, minute) instanceof Act act && act.command().restart()
                 ? Optional.of(unit.unit().member(act.command().machine()))
                 : Optional.empty();
+    }
+
+    private boolean fitsRestart(UnitSnapshot unit, Member member, long minute) {
+        for (Pass pass : passes) {
+            Work work = work(unit, unit.indexOf(member.number()), minute, pass);
+            if (work != null && work.restart() && timing.start(unit, work, minute) instanceof Act) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Ignores related machines that are merely busy. They matter only once the unit's window is open.

@@ -1,6 +1,7 @@
 package io.hotfleet.planner.registry;
 
 import io.hotfleet.domain.cluster.Placement;
+import io.hotfleet.domain.cluster.PlacementLists;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.planner.cluster.Placements;
@@ -15,18 +16,18 @@ import io.hotfleet.planner.state.FleetTransaction;
 import io.hotfleet.planner.topology.RegisteredMachine;
 import io.hotfleet.planner.topology.ReportedHardware;
 import io.hotfleet.planner.topology.Roster;
-import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.topology.TopologyBuilder;
 import io.hotfleet.planner.unit.Unit;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Stores the virtual machines that a host reports, and an operator's decisions about them.
 public record ReportedGuests(FleetTransaction in) {
@@ -66,32 +67,59 @@ public record ReportedGuests(FleetTransaction in) {
         }
     }
 
-    /// Declares the hosts that report the machines. A guest that migrates is placed on its host's cluster.
+    /// Declares the hosts that report the machines.
     ///
     /// @throws ActionRefused if several hosts report one machine
     public void record(Collection<Member> guests) {
-        Topology topology = in.model().topology();
-        Map<String, Placement> byGuest = new TreeMap<>();
-        for (Placements.Guest guest : reported(guests)) {
-            String name = topology.machine(guest.place().machine()).name();
-            Unit unit = topology.unit(guest.host().unit());
-            String host = guest.stays() ? unit.member(guest.host().machine()).name() : unit.name();
-            boolean isPinned = guest.stays() && placements().drains(guest.host().machine());
-            Placement other =
-                    byGuest.put(name, Placement.on(host, List.of(name), isPinned ? List.of(name) : List.of()));
-            if (other != null && !host.equals(other.host())) {
+        List<Placements.Guest> reported = reported(guests);
+        Map<Integer, String> hostOf = new HashMap<>();
+        for (Placements.Guest guest : reported) {
+            String other = hostOf.put(guest.place().machine(), hostName(guest));
+            if (other != null && !other.equals(hostName(guest))) {
                 throw new ActionRefused(
                         ActionRefused.Why.MACHINE_REFUSED,
                         "Both %s and %s report %s. Wait for their next reports, or state its runsOn in a file."
-                                .formatted(other.host(), host, name));
+                                .formatted(other, hostName(guest), name(guest)));
             }
         }
-        if (!byGuest.isEmpty()) {
-            FleetDefinition before = in.model().plan().definition();
-            List<Placement> all = Stream.concat(before.policy().allPlacements().stream(), byGuest.values().stream())
-                    .toList();
-            PolicyChange.apply(in, before, before.policy().with(PolicySetting.PLACEMENTS, all));
+        FleetDefinition before = in.model().plan().definition();
+        if (!reported.isEmpty()) {
+            PolicyChange.apply(in, before, before.policy().with(PolicySetting.PLACEMENTS, declaredWith(reported)));
         }
+    }
+
+    /// The declared placements as they would be if all reported ones were recorded.
+    public List<Placement> asIfRecorded() {
+        return declaredWith(current().guests().stream()
+                .filter(guest -> guest.report() != null)
+                .toList());
+    }
+
+    private List<Placement> declaredWith(List<Placements.Guest> reported) {
+        Set<Integer> placed = new HashSet<>();
+        Map<String, List<Placements.Guest>> byHost = reported.stream()
+                .filter(guest -> placed.add(guest.place().machine()))
+                .collect(Collectors.groupingBy(this::hostName, TreeMap::new, Collectors.toList()));
+        List<Placement> stated = new ArrayList<>();
+        byHost.forEach((host, guests) -> {
+            List<String> pinned = guests.stream()
+                    .filter(guest ->
+                            guest.stays() && placements().drains(guest.host().machine()))
+                    .map(this::name)
+                    .toList();
+            stated.add(Placement.on(host, guests.stream().map(this::name).toList(), pinned));
+        });
+        return PlacementLists.merged(in.model().plan().definition().policy().allPlacements(), stated);
+    }
+
+    /// A guest that migrates is placed on its host's cluster.
+    private String hostName(Placements.Guest guest) {
+        Unit unit = in.model().topology().unit(guest.host().unit());
+        return guest.stays() ? unit.member(guest.host().machine()).name() : unit.name();
+    }
+
+    private String name(Placements.Guest guest) {
+        return in.model().topology().machine(guest.place().machine()).name();
     }
 
     /// The machines no longer count as guests of the hosts that report them now, for as long as those list them.

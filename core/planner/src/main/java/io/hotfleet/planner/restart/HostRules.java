@@ -4,6 +4,7 @@ import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.HostText;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.cluster.Dependencies.Link;
 import io.hotfleet.planner.cluster.Dependencies.Place;
@@ -213,6 +214,11 @@ public record HostRules(RestartRules rules) {
                 if (busy != null) {
                     return busy;
                 }
+            }
+            UnitSnapshot cluster = units().unit(stake.via().unit());
+            long resynchronised = cluster.state().restedFrom();
+            if (cluster.cluster() != null && cluster.cluster().quorum().mode().pool() && resynchronised > minute) {
+                return new Busy(WaitText.CLUSTER_SOAK.of(cluster.unit().name()), resynchronised, resynchronised);
             }
             Obstacle claimant = new ClaimRules(rules.related(), rules.restraints())
                     .restartingClaimant(stake.via().machine(), minute);

@@ -22,12 +22,19 @@ import org.jspecify.annotations.NullMarked;
 /// that comes earlier [RelatedMachines#BY_TURN], waits only for work that is within its expected duration, and still
 /// fits its window afterwards.
 @NullMarked
-public record HostTurns(RestartRules rules, Readiness ready) {
+public record HostTurns(RestartRules rules, Readiness ready, Timing timing) {
 
     @FunctionalInterface
     public interface Readiness {
         /// The machine that a unit would restart at a minute if it did not have to take turns.
         Optional<Member> of(UnitSnapshot unit, long minute);
+    }
+
+    @FunctionalInterface
+    public interface Timing {
+        /// Whether its window and the freezes would let a machine restart at a later minute. Other machines are
+        /// ignored, because one that is down for its own restart would look overdue by then.
+        boolean fits(UnitSnapshot unit, Member member, long minute);
     }
 
     /// The wait of a machine that could otherwise begin a command now; empty if it is its turn.
@@ -83,7 +90,7 @@ public record HostTurns(RestartRules rules, Readiness ready) {
         }
         long free = Math.max(partner == null ? 0 : partner.expected(), guest == null ? 0 : guest.expected());
         boolean delaysHost = command.expectedEnd(rules.fleet().assumptions()) > free;
-        return free > minute && delaysHost && isReady(unit, host, free) ? free : minute;
+        return free > minute && delaysHost && timing.fits(unit, host, free) ? free : minute;
     }
 
     private boolean isReady(UnitSnapshot unit, Member host, long minute) {

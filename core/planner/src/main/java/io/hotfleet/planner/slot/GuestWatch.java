@@ -1,6 +1,7 @@
 package io.hotfleet.planner.slot;
 
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.cluster.ClusterState;
 import io.hotfleet.planner.cluster.HostedMachines;
 import io.hotfleet.planner.cluster.HostedMachines.Carried;
 import io.hotfleet.planner.machine.HostOutage;
@@ -13,6 +14,7 @@ import io.hotfleet.planner.restart.Restraints;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.NearbyUnits;
 import io.hotfleet.planner.unit.UnitSnapshot;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -38,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 public final class GuestWatch {
     /// The silence of a host and that of its guests are not noticed in the same minute.
     private static final long ONSET_MINUTES = 10;
+
+    /// The next host cannot see the storage pool of its guests, so the pool gets this long to resynchronise.
+    private static final Duration POOL_RESYNC = Duration.ofHours(1);
 
     private final LiveContext in;
     private final NearbyUnits units;
@@ -188,12 +193,18 @@ public final class GuestWatch {
         if (!before.wasUp() && !guest.online()) {
             return null;
         }
-        return hasHeartbeats
-                ? before.entering(
-                        Phase.RETURNING,
-                        in.minute() + in.patience().grace(),
-                        in.real().toEpochMilli())
-                : before.entering(Phase.RETURNING, in.minute() + HostOutage.RETURN_MINUTES, 0);
+        ClusterState cluster =
+                units.unit(in.topology().unitNumberOf(guest.machine())).cluster();
+        boolean hasPool = cluster != null && cluster.quorum().mode().pool();
+        if (!hasHeartbeats) {
+            long resync = hasPool ? in.patience().assumed().storageResyncMinutes() : 0;
+            return before.entering(Phase.RETURNING, in.minute() + Math.max(resync, HostOutage.RETURN_MINUTES), 0);
+        }
+        Duration resync = hasPool ? POOL_RESYNC : Duration.ZERO;
+        long until = in.minute()
+                + in.live().clock().minutesIn(resync)
+                + in.patience().grace();
+        return before.entering(Phase.RETURNING, until, in.real().plus(resync).toEpochMilli());
     }
 
     private @Nullable HostOutage awaited(Node guest, HostOutage before) {

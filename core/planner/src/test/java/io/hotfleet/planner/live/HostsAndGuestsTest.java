@@ -240,6 +240,19 @@ class HostsAndGuestsTest extends FleetStory {
     }
 
     @Test
+    void theStoragePoolOfGuestsGetsAnHourBeforeTheNextHostRestarts() {
+        createHosts();
+        cluster("fs", 3, new Quorum.Mode(true, true));
+        lists("hv-1", "fs-1");
+        lists("hv-2", "fs-2");
+        assertThat(work()).containsExactly(FIRST_HOST);
+
+        settle(Duration.ofMinutes(59));
+        assertThat(open()).isEmpty();
+        assertThat(work()).containsExactly(SECOND_HOST);
+    }
+
+    @Test
     void theHostsOfOneServiceSoakInTurn() {
         createReported("'clusterSoakMinutes': 60");
         assertThat(work()).containsExactly(FIRST_HOST);

@@ -5,8 +5,10 @@ import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.patch.entitlement.LicensingApi;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.LiveTransaction;
+import io.hotfleet.planner.registry.ReportedGuests;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.client.CallRefused;
+import io.hotfleet.rest.openapi.ParameterOrder;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -16,9 +18,13 @@ import jakarta.ws.rs.core.Response;
 import java.util.Map;
 import java.util.TreeMap;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.extensions.Extension;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 @NullMarked
 @Path("/api/v1/fleets/{fleet}/fleet.yaml")
@@ -39,9 +45,22 @@ class ExportResource {
     @Operation(
             summary = "Export a live fleet as a fleet file",
             description = "Applying the file to this fleet changes nothing.")
-    public String export(@PathParam("fleet") FleetId fleet) {
+    public String export(
+            @PathParam("fleet") FleetId fleet,
+            @RestQuery
+                    @Parameter(
+                            description =
+                                    "Whether the placements that hosts report are written too, so that applying the file records them",
+                            extensions = @Extension(name = ParameterOrder.ADDED, value = "1"))
+                    @Nullable
+                    Boolean reportedGuests) {
         Map<String, Facts> facts = facts(fleets.read(fleet, LiveTransaction::name));
-        return fleets.scan(fleet, in -> new FleetExport(in, facts)).text();
+        return fleets.scan(
+                        fleet,
+                        in -> Boolean.TRUE.equals(reportedGuests)
+                                ? new FleetExport(in, facts, new ReportedGuests(in).asIfRecorded())
+                                : new FleetExport(in, facts))
+                .text();
     }
 
     /// An outage fails the export, because its file would make known facts unknown.

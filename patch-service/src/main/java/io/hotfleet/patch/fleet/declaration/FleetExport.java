@@ -1,6 +1,7 @@
 package io.hotfleet.patch.fleet.declaration;
 
 import io.hotfleet.domain.cluster.MachineGroup;
+import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.fleet.ClusteredRole;
@@ -37,9 +38,13 @@ final class FleetExport {
 
     /// @param facts of licensing-service, by machine
     FleetExport(FleetTransaction in, Map<String, Facts> facts) {
+        this(in, facts, in.model().plan().definition().policy().allPlacements());
+    }
+
+    FleetExport(FleetTransaction in, Map<String, Facts> facts, List<Placement> placed) {
         definition = in.model().plan().definition();
         name = in.name();
-        placements = new PlacementText(definition.policy().allPlacements());
+        placements = new PlacementText(placed);
         roster = in.members().roster();
         Map<Integer, Node> nodes = in.members()
                 .nodes(roster.machines.values().stream()
