@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Names and reasons with punctuation, quotation marks and several scripts keep their meaning.
 /// `-Dseed=N` chooses other texts.
+@Tag("thorough")
 class AwkwardTextTest {
     private static final long SEED = Long.getLong("seed", 1);
     private static final int RUNS = Integer.getInteger("runs", 20);

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The README's `check` and `rehearse` in the two years after the shipped catalogue ends.
 @Tag("seeds")
+@Tag("thorough")
 class AgelessExamplesTest {
     private static final String PRODUCT = "windows-server-2025";
     private static final VendorData SHIPPED = VendorFiles.shipped();

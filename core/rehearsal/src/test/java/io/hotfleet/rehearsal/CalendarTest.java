@@ -7,12 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// What the real releases of 2025 and 2026 mean for one machine.
+@Tag("thorough")
 class CalendarTest {
 
     private static final String SERVER_2025 = "fleet: one\nservers: [{name: a}]\n";

@@ -8,10 +8,12 @@ import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.vendor.VendorFiles;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("thorough")
 class FaultyUpdateTest {
     private static final String HOTPATCH = "KB5131077";
 

@@ -19,11 +19,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A rehearsal and a simulated live fleet install the same updates in the same minutes. The live fleet runs every round
 /// in full.
+@Tag("thorough")
 class LiveScheduleTest {
 
     private static final long DOWN = Minutes.of(Instant.parse("2025-10-10T00:00:00Z"));

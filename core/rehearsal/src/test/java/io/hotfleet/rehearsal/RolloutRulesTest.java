@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Rehearsals follow the rules of live fleets.
 class RolloutRulesTest {
     /// A failure gate makes the rehearsal run round by round, and changes nothing while no machine fails.
     @Test
+    @Tag("thorough")
     void independentUnitsGetTheScheduleOfTheRolloutEngine() {
         for (int seed = 0; seed < 12; seed++) {
             Random random = new Random(seed);

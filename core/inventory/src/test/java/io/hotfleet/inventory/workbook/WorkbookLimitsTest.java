@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A small file that would expand to more than the heap is refused with one line.
+@Tag("thorough")
 class WorkbookLimitsTest {
     private static final String SHEET = "xl/worksheets/sheet1.xml";
     private static final int CENTRAL_HEADER = 0x02014b50;

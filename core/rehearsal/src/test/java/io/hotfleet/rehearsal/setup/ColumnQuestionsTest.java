@@ -37,12 +37,14 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tables whose columns Hotfleet has no heading for. `~` separates rows, and Patch Tuesday is 12 January 2027.
+@Tag("thorough")
 class ColumnQuestionsTest {
     private static final String OS = "Windows Server 2022 Standard";
     private static final String SATURDAY = "Sat 20:00-04:00";

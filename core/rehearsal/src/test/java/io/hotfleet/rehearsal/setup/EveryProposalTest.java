@@ -15,10 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Applies every proposal for every table among the project's tests and examples.
+@Tag("thorough")
 class EveryProposalTest {
 
     private static final FleetSetup SURVEY = new FleetSetup("f", null, List.of(), List.of(), null, null, false);

@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The nights that a sheet states are those of the plan. Patch Tuesday is 12 January 2027.
+@Tag("thorough")
 class SheetScheduleTest {
     private static final String GROUPS_BY_NAME = sheet("""
             t01,Test,Wednesday after Patch Tuesday 22:00-02:00

@@ -32,11 +32,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// What all simulations in memory have in common.
+@Tag("seeds")
+@Tag("thorough")
 class OneSimulationTest {
     private static final VendorData VENDOR = VendorFiles.shipped();
     private static final int DAY = 1440;

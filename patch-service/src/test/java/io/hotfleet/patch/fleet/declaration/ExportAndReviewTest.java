@@ -42,12 +42,14 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// From files through the declaration to the engine's in-memory store, and back to a file.
+@Tag("thorough")
 class ExportAndReviewTest {
     private static final Instant NOW = Instant.parse("2026-12-01T00:00:00Z");
     private static final JsonMapper JSON =

@@ -10,6 +10,7 @@ import io.hotfleet.system.stack.Json;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,13 +22,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// `-Dhotfleet.all-seeds=true` runs 200 scenarios.
 @ExtendWith(Simulation.class)
 @BesideSharedStack
+@Tag("essential")
+@Tag("seeds")
 class GeneratedScenariosTest {
 
     @TempDir
     Path folder;
 
     static IntStream seeds() {
-        return IntStream.rangeClosed(1, Boolean.getBoolean("hotfleet.all-seeds") ? 200 : 10);
+        return IntStream.rangeClosed(1, Boolean.getBoolean("hotfleet.all-seeds") ? 200 : 3);
     }
 
     @ParameterizedTest(name = "seed {0}")

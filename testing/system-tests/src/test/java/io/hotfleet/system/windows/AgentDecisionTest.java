@@ -9,6 +9,7 @@ import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Json;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// When a cluster node's agent installs, restarts, waits or gives up. The services are
 /// `FakeService.ps1`; [AgentCommandTest] has the real ones.
 @BesideSharedStack
+@Tag("essential")
 class AgentDecisionTest {
     private static final String UPDATED = "drain install restart resume";
 

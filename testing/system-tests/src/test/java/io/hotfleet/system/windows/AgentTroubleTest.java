@@ -6,6 +6,7 @@ import io.hotfleet.system.stack.BesideSharedStack;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// What the agent does on each server version, and when Windows misbehaves. The services are `FakeService.ps1`.
 @BesideSharedStack
+@Tag("essential")
 class AgentTroubleTest {
     private static final String NODE = "Set-FakeVersion 2025; Initialize-FakeAgent INSTALL KB5050009 -InCluster\n";
     private static final String UPDATED = "drain install restart resume: RESTARTED";

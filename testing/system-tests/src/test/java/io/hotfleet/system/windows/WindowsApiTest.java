@@ -6,6 +6,7 @@ import io.hotfleet.system.stack.BesideSharedStack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The checks that stand in for Windows PowerShell 5.1.
 @BesideSharedStack
+@Tag("essential")
 class WindowsApiTest {
     private static final String LISTS = "HOTFLEET_TEST_WINDOWS_API";
 
