@@ -63,7 +63,7 @@ public final class RandomScenario {
                         pick("domain-controller", "domain-controller", ""),
                         clusters,
                         pick("web-1, web-2", "web-1, web-2", "web-2, b-1"),
-                        isCalm() ? "" : String.join(", ", placements),
+                        String.join(", ", placements),
                         pick("", "", "{first: ['web-*'], then: ['dc-*']}", "{first: ['a-*'], then: ['host-*']}"),
                         span.formatted(random.nextInt(1, 5)),
                         span.formatted(random.nextInt(15, 40)),

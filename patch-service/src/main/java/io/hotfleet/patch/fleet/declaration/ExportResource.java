@@ -24,7 +24,6 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 @NullMarked
 @Path("/api/v1/fleets/{fleet}/fleet.yaml")
@@ -52,12 +51,11 @@ class ExportResource {
                             description =
                                     "Whether the placements that hosts report are written too, so that applying the file records them",
                             extensions = @Extension(name = ParameterOrder.ADDED, value = "1"))
-                    @Nullable
-                    Boolean reportedGuests) {
+                    boolean reportedGuests) {
         Map<String, Facts> facts = facts(fleets.read(fleet, LiveTransaction::name));
         return fleets.scan(
                         fleet,
-                        in -> Boolean.TRUE.equals(reportedGuests)
+                        in -> reportedGuests
                                 ? new FleetExport(in, facts, new ReportedGuests(in).asIfRecorded())
                                 : new FleetExport(in, facts))
                 .text();

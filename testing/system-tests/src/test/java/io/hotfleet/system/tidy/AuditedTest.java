@@ -46,6 +46,7 @@ class AuditedTest {
                         "AgentResource.exchange",
                         "AgentResource.step",
                         "AgentStatusResource.condition",
+                        "AgentStatusResource.guests",
                         "AgentStatusResource.put",
                         "OfferedUpdatesResource.put",
                         "ClockSkipResource.skip",
