@@ -191,7 +191,7 @@ public sealed interface Mark
 
     /// The declared nodes of the cluster that the machine claims wait for its restart, or have done so for this update.
     ///
-    /// @param subject as [Command.Action#label]
+    /// @param subject identifies the turn, and is only compared
     record ClaimTurn(String subject, long until) implements Mark {
         @Override
         public boolean replaces(Mark earlier) {

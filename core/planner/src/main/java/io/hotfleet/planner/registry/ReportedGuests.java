@@ -180,6 +180,7 @@ public record ReportedGuests(FleetTransaction in) {
                 .state()
                 .open();
         boolean isAboutToAsk = open != null
+                && open.restart()
                 && open.machine() == host.number()
                 && in.members().updating(List.of(host.name())).isEmpty()
                 && in.context()

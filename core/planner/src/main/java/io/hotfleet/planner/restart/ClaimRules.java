@@ -26,6 +26,7 @@ record ClaimRules(RelatedMachines related, Restraints restraints) {
                     .anyMatch(mark -> mark instanceof Mark.ClaimTurn turn && minute < turn.until());
             boolean isAway = !claimant.online()
                     || claimant.isOutsideCluster()
+                    || claimant.marks().restartsWithHost()
                     || !restraints.fences(unit.unit()).isEmpty();
             if (hasTurn && (isAway || related.busy(link, minute) != null)) {
                 return new Obstacle(

@@ -166,6 +166,16 @@ public record HostRules(RestartRules rules) {
                 return missing;
             }
         }
+        // Without heartbeats, nothing but its host's report shows that a guest has stopped.
+        List<Link> stopped = partners.stream()
+                .filter(link ->
+                        rules.fleet().heartbeatSeconds() == null && placements().isReportedStopped(link.machine()))
+                .toList();
+        if (!stopped.isEmpty() && (stopped.getFirst().needed() || stopped.size() == partners.size())) {
+            return new Obstacle(
+                    WaitCode.NODE_DOWN,
+                    HostText.GUEST_STOPPED.of(member(stopped.getFirst()).name()));
+        }
         return stake.service().kind() == Service.Kind.CONTROLLERS_BY_ROLE
                 ? controllers(partners).refusal(minute).orElse(null)
                 : null;
@@ -220,8 +230,10 @@ public record HostRules(RestartRules rules) {
             if (cluster.cluster() != null && cluster.cluster().quorum().mode().pool() && resynchronised > minute) {
                 return new Busy(WaitText.CLUSTER_SOAK.of(cluster.unit().name()), resynchronised, resynchronised);
             }
-            Obstacle claimant = new ClaimRules(rules.related(), rules.restraints())
-                    .restartingClaimant(stake.via().machine(), minute);
+            Obstacle claimant = stake.service().claimants().isEmpty()
+                    ? null
+                    : new ClaimRules(rules.related(), rules.restraints())
+                            .restartingClaimant(stake.via().machine(), minute);
             if (claimant != null) {
                 return new Busy(claimant.message(), Minutes.NEVER, 0);
             }

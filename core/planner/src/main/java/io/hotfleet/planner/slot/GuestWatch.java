@@ -166,7 +166,8 @@ public final class GuestWatch {
         RestartPermission permission =
                 new RestartPermission(in, unit, unit.unit().member(host.machine()), restraints);
         HostOutage before = guest.marks().hostOutage();
-        boolean isPermitted = permission.exists();
+        boolean isPermitted =
+                permission.exists() && !(carried.declared() && host.online() && permission.needsRenewal());
         if (isPermitted || (before != null && (permission.slot().isPresent() || !host.online()))) {
             long until = before == null && isPermitted ? permission.overdueAfterGrant() : permission.overdue();
             HostOutage restarting = restarting(guest.marks(), until, carried.declared());
@@ -183,8 +184,11 @@ public final class GuestWatch {
         if (host.online() || host.marks().restartsWithHost() || !carried.declared() || showsLife) {
             return null;
         }
-        boolean wasUp = guest.marks().isExcusedByHost()
-                || guest.marks().downSince() >= host.marks().downSince() - ONSET_MINUTES;
+        // A guest that has outlived its host does not run there, or only the host's agent has failed.
+        long lag = guest.marks().downSince() - host.marks().downSince();
+        boolean wentTogether =
+                lag >= -ONSET_MINUTES && lag <= ONSET_MINUTES + in.patience().grace();
+        boolean wasUp = guest.marks().isExcusedByHost() || guest.online() || wentTogether;
         return new HostOutage(Phase.HOST_DOWN, Minutes.NEVER, 0, wasUp, true);
     }
 

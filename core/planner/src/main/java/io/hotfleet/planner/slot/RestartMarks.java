@@ -40,18 +40,22 @@ public record RestartMarks(LiveContext in, NearbyUnits units) {
         long until = permission.overdueAfterGrant();
         SortedMap<Integer, UnaryOperator<Marks>> changes = new TreeMap<>();
         for (HostedMachines.Carried carried : dependencies.hosts().guestsOf(machine)) {
-            changes.put(
-                    carried.guest().machine(),
-                    marks -> marks.with(GuestWatch.restarting(marks, until, carried.declared())));
+            boolean claims =
+                    !dependencies.claimedNodes(carried.guest().machine()).isEmpty();
+            changes.put(carried.guest().machine(), marks -> {
+                Marks away = marks.with(GuestWatch.restarting(marks, until, carried.declared()));
+                return claims ? withTurn(away, "HOST_", permission, until) : away;
+            });
         }
         if (!dependencies.claimedNodes(machine).isEmpty()) {
-            changes.put(machine, marks -> withTurn(marks, permission, until));
+            changes.put(machine, marks -> withTurn(marks, "", permission, until));
         }
         units.changeMarks(changes);
     }
 
-    /// A claimant has one turn for each update. Those from before the newest release are forgotten.
-    private Marks withTurn(Marks marks, RestartPermission permission, long until) {
+    /// A claimant has one turn for each of its own and its host's updates. The turn begins anew with the first slot,
+    /// because an agent downloads before it asks for one. Turns from before the newest release are forgotten.
+    private Marks withTurn(Marks marks, String whose, RestartPermission permission, long until) {
         long released = in.plan().offers(permission.member().product()).stream()
                 .mapToLong(Offer::appears)
                 .filter(appears -> appears <= in.minute())
@@ -59,8 +63,9 @@ public record RestartMarks(LiveContext in, NearbyUnits units) {
                 .orElse(0);
         Marks recent = marks.without(mark -> mark instanceof Mark.ClaimTurn turn && turn.until() < released);
         Command command = permission.command();
+        String update = command == null ? "" : command.action().label(command.kb());
         Mark.ClaimTurn turn =
-                new Mark.ClaimTurn(command == null ? "SLOT" : command.action().label(command.kb()), until);
+                new Mark.ClaimTurn(whose + (permission.slot().isPresent() ? "SLOT_" : "") + update, until);
         return recent.entries().stream().anyMatch(turn::replaces) ? recent : recent.with(turn);
     }
 }

@@ -46,6 +46,11 @@ record RestartPermission(LiveContext in, UnitSnapshot unit, Member member, Restr
                         .isPresent();
     }
 
+    /// Whether the agent is overdue with its slot, as after a failed check. It asks again before any further restart.
+    boolean needsRenewal() {
+        return slot().filter(slot -> slot.holder().equals(RestartSlot.AGENT)).isPresent() && overdue() <= in.minute();
+    }
+
     /// The minute in which the restart is overdue; 0 if there is none.
     long overdue() {
         Command command = command();

@@ -6,6 +6,7 @@ import io.hotfleet.domain.fleet.DeclaredPolicy;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.track.Standing;
 import io.hotfleet.planner.cluster.Quorum;
+import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.planner.registry.FleetDeclaration;
 import io.hotfleet.planner.registry.FleetDifference;
 import io.hotfleet.planner.registry.MachineConversions;
@@ -44,12 +45,22 @@ class ClaimedClustersTest extends FleetStory {
         assertThat(slot("hv-1", "cau")).isEqualTo("RELATED_MACHINE");
 
         long overdue = fleet.context().patience().deadline(command("added-1"));
-        settle(Duration.between(now, Minutes.instant(overdue - 1)));
+        settle(Duration.between(now, Minutes.instant(overdue + 1)));
         assertThat(slot("added-1", "agent")).isEqualTo("GRANTED");
         settle();
 
         assertThat(open()).contains("hv-1 " + BASELINE + " restart");
         assertThat(slot("added-1", "agent")).isEqualTo("RELATED_MACHINE");
+    }
+
+    @Test
+    void theNodesWaitForAClaimantThatGoesDownWithItsHost() {
+        createCluster();
+        servers("host", 1);
+        fleet.reportGuests(number("host-1"), List.of(new ReportedVm("added-1", null, null, true, false, false)));
+        letClaimantGoFirst();
+
+        assertThat(open()).containsExactly("host-1 " + BASELINE + " restart");
     }
 
     @Test

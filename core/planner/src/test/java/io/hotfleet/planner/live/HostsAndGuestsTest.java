@@ -15,6 +15,7 @@ import io.hotfleet.planner.ahead.RunAhead;
 import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.planner.machine.Mark;
+import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.RestartCause;
 import io.hotfleet.planner.memory.StateCopy;
 import io.hotfleet.planner.problem.Problem;
@@ -22,6 +23,7 @@ import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.problem.Problems;
 import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.registry.ReportedGuests;
+import io.hotfleet.planner.restart.RestartSlot;
 import io.hotfleet.planner.slot.SlotCandidate;
 import io.hotfleet.planner.slot.SlotGrants;
 import io.hotfleet.planner.state.LiveContext;
@@ -250,6 +252,60 @@ class HostsAndGuestsTest extends FleetStory {
         settle(Duration.ofMinutes(59));
         assertThat(open()).isEmpty();
         assertThat(work()).containsExactly(SECOND_HOST);
+    }
+
+    @Test
+    void aHostThatHasLongBeenSilentDoesNotExcuseItsGuestsLaterSilence() {
+        createHosts();
+        work();
+        place("hv-1", "dc-1");
+        switchOff("hv-1");
+        settle(Duration.ofDays(1));
+        silent.add("dc-1");
+        settle(Duration.ofMinutes(20));
+
+        assertThat(problems(ProblemKind.SILENT)).contains("dc-1");
+    }
+
+    @Test
+    void aHostThatKeepsItsCommandAfterAFailedCheckHoldsNobodyOnceItsGuestIsBack() {
+        createReported();
+        place("hv-1", "dc-1");
+        settle();
+        slot("hv-1", "agent");
+        fleet.slots().extend(List.of("hv-1"), now.plus(RestartSlot.EXTENSION));
+        settle(Duration.ofHours(3));
+        settle();
+
+        assertThat(open()).contains(SECOND_HOST);
+        assertThat(slot("hv-1", "agent")).isEqualTo("RELATED_MACHINE");
+    }
+
+    @Test
+    void withoutHeartbeatsAControllerThatIsReportedAsStoppedHoldsTheOtherHost() {
+        heartbeatSeconds = null;
+        createReported();
+        hold("hv-1");
+        fleet.reportGuests(number("hv-1"), List.of(new ReportedVm("dc-1", null, null, false, false, false)));
+
+        assertThat(work()).isEmpty();
+        assertThat(refusal("hv-2")).contains("reports it as stopped");
+    }
+
+    @Test
+    void aHotpatchAfterTheBaselineDoesNotLetTheHostWithdrawAGuestThatIsNotBack() {
+        createReported();
+        hold("hv-2");
+        settle();
+        answer("hv-1", NodeReport.Outcome.PROGRESS, "installing");
+        settle(Duration.ofDays(28));
+        silent.add("dc-1");
+        finish("hv-1");
+        settle();
+        assertThat(open()).contains("hv-1 " + HOTPATCH);
+
+        lists("hv-1");
+        assertThat(guestsOf("hv-1")).containsExactly("dc-1");
     }
 
     @Test
