@@ -283,6 +283,7 @@ public enum SourceField {
             "an availability group and its replicas; with fewer than two, every node counts as a replica"),
     CLUSTER_GROUP(CLUSTER, "GroupType IsCoreGroup", PROVES, "the roles: virtual machines, file servers and others"),
     CLUSTER_GROUP_NAME(CLUSTER, "Name", SUGGESTS, "the role `sql-fci`, if a group's name starts with SQL Server"),
+    CLUSTER_GROUP_OWNER(CLUSTER, "OwnerNode", PROVES, "the host of a virtual machine, at the time of the export"),
 
     DIRECTORY_VERSION(
             DIRECTORY,
