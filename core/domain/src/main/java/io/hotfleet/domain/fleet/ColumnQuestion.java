@@ -144,6 +144,19 @@ public record ColumnQuestion(
         return new ColumnQuestion(Topic.PARTNERS, headings, example, List.of(use.of(heading)), no, proposal);
     }
 
+    /// An answer that maps a column must not turn a tool's export into a plain table.
+    public ColumnQuestion forExport() {
+        boolean mapsColumn = yes.stream()
+                .filter(choice -> !choice.startsWith(TableChoices.KEEP) && !choice.startsWith(TableChoices.LEAVE_OUT))
+                .anyMatch(choice -> ColumnUse.in(choice).isEmpty());
+        if (!mapsColumn) {
+            return this;
+        }
+        List<String> choices = Stream.concat(yes.stream(), Stream.of(TableChoices.KEEP + TableChoices.EXPORT_FORMAT))
+                .toList();
+        return new ColumnQuestion(topic, headings, example, choices, no, proposal);
+    }
+
     boolean hasAllFields() {
         return Stream.of(topic, headings, example, yes, no, proposal).allMatch(Objects::nonNull)
                 && !headings.isEmpty()

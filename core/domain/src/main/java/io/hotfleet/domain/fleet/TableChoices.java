@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param columns mappings such as `ring=Patch group`
 /// @param leaveOut `group=NAME`, `sheet=NAME`, `cell=TEXT`, `machine=NAME`, or [#AUTO]
-/// @param keep what [#AUTO] must not leave out, [#PLAIN_2022] or [#SUGGESTED_PRODUCTS]
+/// @param keep what [#AUTO] must not leave out, or one of [#READINGS]
 /// @param rings the first entry that matches a row decides its ring
 /// @param found absent if there is nothing to remember
 @NullMarked
@@ -42,9 +42,16 @@ public record TableChoices(
     /// machine.
     public static final String SUGGESTED_PRODUCTS = "product=suggested";
 
+    /// To keep it says that a tool's export remains one if its windows, rings or clusters are mapped. Otherwise such a
+    /// mapping makes it a plain table, on whose machines and names existing fleets depend.
+    public static final String EXPORT_FORMAT = "format=export";
+
+    /// The entries of `keep` that name no rows.
+    public static final List<String> READINGS = List.of(PLAIN_2022, SUGGESTED_PRODUCTS, EXPORT_FORMAT);
+
     public static final String MACHINE = "machine=";
-    public static final Pattern ENTRY = Pattern.compile(
-            "auto|" + PLAIN_2022 + "|" + SUGGESTED_PRODUCTS + "|(group|sheet|cell|machine)=\\P{Cc}{0,255}");
+    public static final Pattern ENTRY =
+            Pattern.compile("auto|" + String.join("|", READINGS) + "|(group|sheet|cell|machine)=\\P{Cc}{0,255}");
     public static final String ENTRY_ACCEPTED = "group=NAME, sheet=NAME, cell=TEXT, machine=NAME or auto";
     public static final Pattern MAPPING = Pattern.compile("(?s)[^=]{1,100}=.{0,1000}");
     public static final TableChoices NONE = new TableChoices(List.of(), List.of(), List.of(), List.of());

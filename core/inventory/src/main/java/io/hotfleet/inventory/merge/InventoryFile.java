@@ -119,7 +119,8 @@ public final class InventoryFile {
     }
 
     public void ask(ColumnQuestion question) {
-        columns.questions.add(selection().isOfLiveFleet() ? question.forLiveFleet() : question);
+        ColumnQuestion asked = selection().isOfLiveFleet() ? question.forLiveFleet() : question;
+        columns.questions.add(isTable() ? asked : asked.forExport());
     }
 
     public Stream<String> machineNames() {

@@ -126,8 +126,7 @@ record Header(Line line, Layout layout, Kind kind) {
         }
         Optional<ToolExport> tool =
                 ToolExport.of(line.cells().stream().map(Headings::key).toList());
-        if (tool.filter(export -> layout.onlySchedules(export) && !layout.hasFactsBeyond(export))
-                .isPresent()) {
+        if (tool.isPresent() && layout.remainsExport() && !layout.hasFactsBeyond(tool.get())) {
             return Optional.of(new OfTool(tool.get()));
         }
         if (layout.isWrittenForHotfleet()) {

@@ -35,6 +35,7 @@ public final class ColumnChoices {
             "(patch(ing)?|update|wsus|deployment|rollout|wartungs)(group|grp|gruppe|ring|wave|welle|phase)|ring|wave|welle");
 
     private final List<String> mappings;
+    private final boolean keepsExports;
     private final Set<Column> required;
     private final Map<Column, String> headings;
     private final Map<ColumnUse, List<String>> uses = new EnumMap<>(ColumnUse.class);
@@ -50,7 +51,7 @@ public final class ColumnChoices {
     /// @throws InvalidInput if one is not of the form `COLUMN=HEADING`
     public static ColumnChoices of(List<Source> sources) {
         List<String> given = TableSelection.mappings(Source.choices(sources));
-        return new ColumnChoices(given, given);
+        return new ColumnChoices(given, given, false);
     }
 
     /// The given mappings, and the remembered ones whose column and heading they do not mention.
@@ -63,7 +64,8 @@ public final class ColumnChoices {
                                 && given.stream().noneMatch(later -> replaces(later, earlier)));
         return new ColumnChoices(
                 Stream.concat(remembered, given.stream()).distinct().sorted().toList(),
-                selection.given().contains(TableChoices.OPTIONAL) ? List.of() : given);
+                selection.given().contains(TableChoices.OPTIONAL) ? List.of() : given,
+                selection.keeps(TableChoices.EXPORT_FORMAT));
     }
 
     private static boolean replaces(String later, String earlier) {
@@ -78,7 +80,7 @@ public final class ColumnChoices {
         Stream<String> others = mappings.stream()
                 .filter(one ->
                         Collections.disjoint(replaced, parse(List.of(one)).keySet()));
-        return new ColumnChoices(Stream.concat(others, more.stream()).toList(), List.of());
+        return new ColumnChoices(Stream.concat(others, more.stream()).toList(), List.of(), keepsExports);
     }
 
     private static String heading(String mapping) {
@@ -91,6 +93,11 @@ public final class ColumnChoices {
 
     public List<String> mappings() {
         return mappings;
+    }
+
+    /// Whether the user has chosen [TableChoices#EXPORT_FORMAT].
+    boolean keepsExports() {
+        return keepsExports;
     }
 
     /// Whether the column is mapped or switched off.
@@ -113,7 +120,8 @@ public final class ColumnChoices {
         }
     }
 
-    private ColumnChoices(List<String> mappings, List<String> required) {
+    private ColumnChoices(List<String> mappings, List<String> required, boolean keepsExports) {
+        this.keepsExports = keepsExports;
         this.mappings = mappings;
         this.required = parse(required).keySet();
         this.headings = parse(mappings);

@@ -55,6 +55,7 @@ public final class Layout {
     private final List<String> keys;
     private final Map<Column, Integer> indexes = new LinkedHashMap<>();
     private final boolean factsChosen;
+    private final boolean keepsExports;
     private final Set<Column> chosen;
     private final Sample sample;
     private final WindowHeadings windowHeadings;
@@ -68,6 +69,7 @@ public final class Layout {
     /// @param rows the first ones, which decide what a column with a vague heading contains
     public Layout(List<String> header, List<Cells.Line> rows, ColumnChoices choices) {
         this.header = header;
+        this.keepsExports = choices.keepsExports();
         this.keys = header.stream()
                 .map(heading -> choices.overrides(heading) ? "" : Headings.key(heading))
                 .toList();
@@ -341,22 +343,13 @@ public final class Layout {
                 || ONLY_OURS.stream().anyMatch(fact -> indexes.containsKey(new Column.OfFact(fact)));
     }
 
-    /// Whether an export remains the tool's although the user has mapped columns, because these only schedule its
-    /// machines. If reading it as a plain table gives more facts or other names, fleets may depend on that reading.
-    public boolean onlySchedules(ToolExport export) {
-        List<Column> mapped = indexes.keySet().stream().filter(chosen::contains).toList();
-        if (mapped.isEmpty()
-                || export == ToolExport.WSUS
-                || !mapped.stream().allMatch(Layout::schedules)
-                || hasOurFacts()) {
-            return false;
-        }
-        boolean hasMore = indexes.entrySet().stream()
-                .anyMatch(read -> !mapped.contains(read.getKey())
-                        && !WindowHeadings.isPart(read.getKey())
-                        && !export.reads(keys.get(read.getValue())));
-        boolean hasDomains = sample.values(index(Column.Other.NAME)).anyMatch(name -> name.contains("."));
-        return export == ToolExport.RVTOOLS || !(hasMore || hasDomains);
+    /// Whether an export remains the tool's although columns are mapped: the user has chosen that, and they only
+    /// schedule its machines.
+    public boolean remainsExport() {
+        boolean onlySchedules = indexes.keySet().stream()
+                .filter(column -> chosen.contains(column) && column != Column.Other.NAME)
+                .allMatch(Layout::schedules);
+        return keepsExports && factsChosen && onlySchedules && !hasOurFacts();
     }
 
     private static boolean schedules(Column column) {

@@ -18,6 +18,7 @@ import io.hotfleet.inventory.merge.RingCells;
 import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -192,19 +193,34 @@ public final class PlacementColumn {
 
     private List<PlacementRecord> placements(InventoryFile inventory) {
         List<PlacementRecord> placements = new ArrayList<>();
+        Map<String, Set<String>> fellowNodes = fellowNodes(inventory);
         rows.forEach((cells, same) -> {
             Location place = new Location(inventory.name(), same.firstLine(), heading());
             if (!namesPlace(cells.getFirst()) || !isValid(name(cells))) {
                 return;
             }
             if (kind == Placement.Kind.RUNS_ON) {
-                GuestRows.placement(name(cells), same.machines(), cells.get(1), cells.get(2), cells.get(3), place)
+                List<String> guests = new ArrayList<>(same.machines());
+                guests.removeAll(fellowNodes.getOrDefault(HostName.stem(name(cells)), Set.of()));
+                GuestRows.placement(name(cells), guests, cells.get(1), cells.get(2), cells.get(3), place)
                         .ifPresent(placements::add);
             } else {
                 placements.add(new PlacementRecord(kind, name(cells), same.machines(), null, true, place));
             }
         });
         return placements;
+    }
+
+    /// Beside the nodes of a cluster, "Owner node" is the active one, and the others do not run on it. Returns each
+    /// cluster's nodes by the stems of their names; empty for any other column.
+    private Map<String, Set<String>> fellowNodes(InventoryFile inventory) {
+        Map<String, Set<String>> byNode = new HashMap<>();
+        if (!answered && Headings.key(heading()).equals("ownernode")) {
+            for (Set<String> nodes : inventory.nodesByCluster().values()) {
+                nodes.forEach(node -> byNode.put(HostName.stem(node), nodes));
+            }
+        }
+        return byNode;
     }
 
     /// Each site numbers its own racks.

@@ -55,7 +55,8 @@ record Sample(List<String> keys, List<String> writtenKeys, List<Line> lines) {
         if (other < 0) {
             return !hasFacts && (otherThings || (prose && keys.size() > 1)) ? -1 : name;
         }
-        if (!otherThings && !Collections.disjoint(writtenKeys, OF_VIRTUAL_MACHINES)) {
+        // Beside facts, an answer about "State" matters here only if "Name" has no usable names.
+        if (!otherThings && !Collections.disjoint(hasFacts ? keys : writtenKeys, OF_VIRTUAL_MACHINES)) {
             return name;
         }
         boolean same = lines.stream().anyMatch(line -> HostName.mayBeOne(line.cell(name), line.cell(other)));

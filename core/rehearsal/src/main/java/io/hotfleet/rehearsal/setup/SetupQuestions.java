@@ -87,7 +87,8 @@ final class SetupQuestions {
                         default -> Column.Other.RING;
                     };
             if (!choices.isChosen(meaning) && taken.add(meaning.label())) {
-                questions.add(question(topic, column, meaning));
+                ColumnQuestion question = question(topic, column, meaning);
+                questions.add(column.ofExport() ? question.forExport() : question);
             }
         }
         return questions;

@@ -83,6 +83,10 @@ final class TableReading {
     List<TableSurvey.Found> survey(
             Function<TableSurvey.Found, Boolean> readsGroups, List<String> rings, boolean isNew) {
         columns = TableSurvey.of(files, selection());
+        if (choices.contains(TableChoices.OPTIONAL) && mappingsHideExport()) {
+            choices.add(KEEP + TableChoices.EXPORT_FORMAT);
+            columns = TableSurvey.of(files, selection());
+        }
         if (columns.isEmpty() && !isNew) {
             return columns;
         }
@@ -109,6 +113,30 @@ final class TableReading {
                     columns, ColumnChoices.of(selection()), readsGroups.apply(columns.getFirst()));
         }
         return columns;
+    }
+
+    /// Whether a meaning that was picked for an earlier upload, as in the console, has made an export a plain table.
+    /// The mappings that the fleet remembers do not count, because its machines come from that plain table.
+    private boolean mappingsHideExport() {
+        List<String> picked = TableSelection.mappings(choices).stream()
+                .filter(mapping ->
+                        ColumnUse.in(mapping).isEmpty() && !mapping.startsWith(Column.Other.NAME.label() + "="))
+                .toList();
+        if (picked.isEmpty() || columns.stream().allMatch(TableSurvey.Found::ofExport)) {
+            return false;
+        }
+        List<String> others =
+                choices.stream().filter(choice -> !picked.contains(choice)).toList();
+        try {
+            List<TableSurvey.Found> before = TableSurvey.of(files, FleetReader.selection(with(others), vendor, live));
+            return countOfExports(before) > countOfExports(columns);
+        } catch (FleetInvalid unreadableWithoutMappings) {
+            return false;
+        }
+    }
+
+    private static long countOfExports(List<TableSurvey.Found> columns) {
+        return columns.stream().filter(TableSurvey.Found::ofExport).count();
     }
 
     /// The patch groups that are not left out, each with the number of its rows.
@@ -264,8 +292,7 @@ final class TableReading {
         }
         (fleet == null ? List.<String>of() : selection().with(List.of()).keep())
                 .stream()
-                        .filter(kept ->
-                                !kept.equals(TableChoices.PLAIN_2022) && !kept.equals(TableChoices.SUGGESTED_PRODUCTS))
+                        .filter(kept -> !TableChoices.READINGS.contains(kept))
                         .forEach(kept -> all.putIfAbsent(kept, new Omission(kept, false, null, List.of())));
         return List.copyOf(all.values());
     }

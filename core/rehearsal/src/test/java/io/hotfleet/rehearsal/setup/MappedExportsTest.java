@@ -1,0 +1,103 @@
+package io.hotfleet.rehearsal.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hotfleet.domain.apply.SetupProposal;
+import io.hotfleet.domain.cluster.Placement;
+import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.TableChoices;
+import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.Machine;
+import io.hotfleet.inventory.Source;
+import io.hotfleet.inventory.reader.FleetReader;
+import io.hotfleet.inventory.vendor.VendorFiles;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A mapping gives the machines that it gave in 0.6.0, and an answer to a question changes no machine.
+class MappedExportsTest {
+
+    private static final String VINFO = """
+            VM,Template,DNS Name,OS according to the VMware Tools,Slot,Team
+            App1,False,a1.example.test,Win2019,Sat 22:00-04:00,blue
+            Gold,True,gold.example.test,Win2019,Sat 22:00-04:00,blue
+            """;
+    private static final String ACCOUNTS = """
+            Name,DNSHostName,Enabled,OperatingSystem,Slot,Team
+            a1,a1.example.test,True,Windows Server 2019 Standard,Sat 22:00-04:00,blue
+            a2,a2.example.test,False,Windows Server 2019 Standard,Sat 22:00-04:00,blue
+            """;
+    private static final List<String> PLAIN_NAMES = List.of("a1.example.test", "gold.example.test");
+
+    @ParameterizedTest
+    @ValueSource(strings = {"window=Slot", "ring=Team", "cluster=Team"})
+    void aMappingAloneMakesAPlainTable(String mapping) {
+        Source rings = Setups.source("fleet.yaml", "policy: {rings: [{name: blue, share: 100%}]}");
+
+        assertThat(names(FleetReader.read(List.of(rings, table(VINFO, mapping)))))
+                .isEqualTo(PLAIN_NAMES);
+        assertThat(names(FleetReader.read(List.of(rings, table(ACCOUNTS, mapping)))))
+                .containsExactly("a1", "a2");
+    }
+
+    @Test
+    void aFleetThatRemembersAMappingKeepsItsMachines() {
+        Policy live = ProposalsTest.accepted(table(VINFO, "window=Slot"))
+                .statedPolicy()
+                .ofNewFleet();
+        SetupProposal inConsole = Setups.in("UTC")
+                .propose(
+                        List.of(table(VINFO, "cluster=Team", TableChoices.OPTIONAL)),
+                        Setups.context(Optional.of(live)));
+
+        assertThat(names(applied(table(VINFO), live))).isEqualTo(PLAIN_NAMES);
+        assertThat(names(applied(table(VINFO).with(inConsole.mappings()), live)))
+                .isEqualTo(PLAIN_NAMES);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {VINFO, ACCOUNTS})
+    void anAnswerKeepsTheMachinesOfTheExport(String export) {
+        Fleet proposed = ProposalsTest.accepted(table(export));
+        Fleet inConsole = ProposalsTest.accepted(table(export, "window=Slot", TableChoices.OPTIONAL));
+        Fleet withOptions = applied(table(export, "window=Slot", "keep=format=export"), Policy.DEFAULT);
+
+        for (Fleet fleet : List.of(proposed, inConsole, withOptions)) {
+            assertThat(names(fleet)).containsExactly("a1");
+            assertThat(names(applied(
+                            table(export, "window=Slot"), fleet.statedPolicy().ofNewFleet())))
+                    .containsExactly("a1");
+        }
+    }
+
+    @Test
+    void labelsGiveWayToComputerNamesOnceTheStateIsAnswered() {
+        Source table = table("Name,ComputerName,OS,State\nPayroll server,pay1,Win2019,Live", "state=State");
+
+        assertThat(names(applied(table, Policy.DEFAULT))).containsExactly("pay1");
+    }
+
+    @Test
+    void aNodeDoesNotRunOnTheActiveNodeOfItsCluster() {
+        Source table = table("Name,OS,Cluster,Owner node\nn1,Win2019,c,n1\nn2,Win2019,c,n1\nvm1,Win2019,,n1");
+
+        assertThat(applied(table, Policy.DEFAULT).policy().allPlacements())
+                .flatMap(Placement::machines)
+                .containsExactly("vm1");
+    }
+
+    private static Source table(String text, String... choices) {
+        return Setups.source("servers.csv", text, choices);
+    }
+
+    private static Fleet applied(Source table, Policy live) {
+        return FleetReader.forLiveFleet(List.of(table), VendorFiles.shipped(), name -> live, true);
+    }
+
+    private static List<String> names(Fleet fleet) {
+        return fleet.machines().stream().map(Machine::name).toList();
+    }
+}
