@@ -26,6 +26,7 @@ class PlacementReadingTest {
             Name,State,ComputerName,IsClustered~a1,Running,HV-1,True~a2,Running,HV-1,False | runsOn hv-1 [a1, a2] stay [a2]
             [{"Name": "App 1", "GuestName": "a1.example.test", "ComputerName": "HV-2", "State": "Running", "IsClustered": false}, {"Name": "a1", "ComputerName": "HV-1", "State": "Off", "IsClustered": false}, {"Name": "linux", "ComputerName": "HV-1", "State": "Running", "IsClustered": true}] | runsOn hv-2 [a1] stay [a1]
             Cluster,Name,GroupType,OwnerNode~hv,SCVMM a1 Resources,VirtualMachine,hv-2~hv,a2,FileServer,hv-1 | runsOn hv-2 [a1]
+            Name,Host,IsClustered~a1,ACME\\HV-2,False | runsOn hv-2 [a1] stay [a1]
             Name,Runs on,Cluster~hv-1,Physical,hv~hv-2,,hv~a1,HV,~a2,Azure, | runsOn hv [a1]
             """)
     void placementsAreReadWithoutAQuestion(String file, String expected) {

@@ -150,7 +150,7 @@ final class ColumnReview {
         for (PlacementColumn placement : placements) {
             if (placement.isRead(this::knownHosts)) {
                 placement.read(inventory);
-                read.add(placement.index());
+                read.addAll(placement.usedColumns());
             }
         }
         if (!ofObjects) {

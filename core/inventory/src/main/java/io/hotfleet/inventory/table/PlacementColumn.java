@@ -44,6 +44,8 @@ public final class PlacementColumn {
             Pattern.compile("isclustered|memoryassigned.*|cpuusage|automaticstartaction");
     private static final Pattern OF_VSPHERE = Pattern.compile("osaccordingtothe.*|powerstate|vmhost");
 
+    private static final Pattern WITH_DOMAIN = Pattern.compile("[\\w.-]+\\\\[^\\\\]+");
+
     /// A kind of platform, which does not fail as a whole.
     private static final Pattern NO_HOST = Pattern.compile(
             "physical|physisch|baremetal|hardware|virtu[ae]ll?|vm|localhost|cloud|onprem.*|aws|gcp|kvm|xen|proxmox|nutanix|ahv|esxi?|(microsoft)?(azure|hyperv)|(vmware)?(vsphere|esxi)?|yes|ja|true");
@@ -125,8 +127,13 @@ public final class PlacementColumn {
         return index;
     }
 
+    /// This column and, for hosts, `IsClustered`.
+    List<Integer> usedColumns() {
+        return kind == Placement.Kind.RUNS_ON && further[0] >= 0 ? List.of(index, further[0]) : List.of(index);
+    }
+
     public void row(String machine, Line line) {
-        String cell = line.cell(index);
+        String cell = kind == Placement.Kind.RUNS_ON ? host(line.cell(index)) : line.cell(index);
         if (cell.isEmpty() || (kind == Placement.Kind.RUNS_ON && HostName.mayBeOne(cell, machine))) {
             return;
         }
@@ -135,6 +142,11 @@ public final class PlacementColumn {
         rows.computeIfAbsent(Arrays.asList(cells), absent -> new Rows(line.number(), new ArrayList<>()))
                 .machines()
                 .add(machine);
+    }
+
+    /// Without its domain, unless the cell lists several hosts.
+    private static String host(String cell) {
+        return WITH_DOMAIN.matcher(cell).matches() ? NameCell.of(cell) : cell;
     }
 
     /// @param knownHosts the table's machines and clusters, and the hosts that the fleet already has
