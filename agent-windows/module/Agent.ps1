@@ -29,6 +29,7 @@ function Invoke-NextCommand($State, [string] $Restore) {
     if (Test-MachineChanged $State) {
         try { Invoke-Survey $State } catch { Write-AgentLog WARN "Listing the installed updates failed and will be retried: $_" }
     }
+    Invoke-Optional 'Checking the witness' { Watch-Witness $State }
     # A command stays in the feed until its report is in; it must not be taken for a new one.
     Send-Outbox $State
     Sync-PresentState $State $Restore

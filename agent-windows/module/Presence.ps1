@@ -67,6 +67,17 @@ function Watch-ClusterMembership([pscustomobject] $State) {
     Set-StateValue $State mustProbe $true
 }
 
+# The host of a virtual node cannot see the witness. A disk witness is briefly offline while its group moves.
+function Watch-Witness([pscustomobject] $State) {
+    if ($State.isOutside -or -not (Test-Clustered) -or -not (Test-Settled $State)) { return }
+    $hasFailed = [bool] (Get-FailedWitness)
+    if ($hasFailed -eq [bool] $State.lacksWitness -or ($hasFailed -and (Get-MovingRole))) { return }
+    $code, $text = if ($hasFailed) { 'WITNESS_OFFLINE', 'witness offline' } else { 'WITNESS_ONLINE', 'witness online' }
+    Add-Report $State @{ outcome = 'PROGRESS'; code = $code; state = $text } (Get-NowMs)
+    Set-StateValue $State lacksWitness $hasFailed
+    Save-State $State
+}
+
 # Before the first heartbeat after a start or a saved state. patch-service would take that heartbeat for the return of a
 # guest that went down with its host, and let the host of the next node restart.
 function Send-ClusterAbsence {

@@ -12,6 +12,9 @@ public enum HostText implements MessageCode {
     GUEST_NOT_BACK("{0} is not back from its host's restart", "{0} ist vom Neustart seines Hosts nicht zurück"),
     GUEST_IS_UPDATED("its guest {0} is being updated", "sein Gast {0} wird gerade aktualisiert"),
     GUEST_STOPPED("the host of {0} reports it as stopped", "der Host von {0} meldet ihn als angehalten"),
+    GUEST_LACKS_WITNESS(
+            "the witness of {0} is not online, and its node {1} runs on this host",
+            "der Zeuge von {0} ist nicht online, und der Knoten {1} läuft auf diesem Host"),
     RUNS_ON_THIS_HOST("it runs on this host", "er läuft auf diesem Host"),
     IS_THE_HOST("it is the host of this machine", "er ist der Host dieses Computers"),
     SHARES_SERVICE("both restarts affect {0}", "beide Neustarts betreffen {0}"),

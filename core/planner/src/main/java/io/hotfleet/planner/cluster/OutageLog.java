@@ -66,6 +66,11 @@ public record OutageLog(OutageCount earlier, List<Outage> recent) {
         return recent.stream().anyMatch(one -> one.keepsOutside(node));
     }
 
+    /// Whether a node has reported that the witness itself is not online, whatever the state of its server.
+    public boolean hasFailedWitness() {
+        return recent.stream().anyMatch(one -> one.part() == Part.WITNESS && one.lasts());
+    }
+
     public boolean hasWitnessDown() {
         return recent.stream().anyMatch(one -> one.part() != Part.MACHINE && one.lasts());
     }

@@ -178,7 +178,23 @@ public record HostRules(RestartRules rules) {
         }
         return stake.service().kind() == Service.Kind.CONTROLLERS_BY_ROLE
                 ? controllers(partners).refusal(minute).orElse(null)
-                : null;
+                : failedWitness(stake, partners);
+    }
+
+    /// A node's agent checks the witness before its own restart, but a host's agent cannot see it.
+    private @Nullable Obstacle failedWitness(Stake stake, List<Link> partners) {
+        if (stake.service().kind() != Service.Kind.CLUSTER
+                || !stake.service().members().contains(stake.via())
+                || partners.isEmpty()) {
+            return null;
+        }
+        UnitSnapshot unit = units().unit(stake.via().unit());
+        if (!unit.cluster().quorum().witness() || !unit.cluster().outages().hasFailedWitness()) {
+            return null;
+        }
+        String guest = unit.unit().member(stake.via().machine()).name();
+        return new Obstacle(
+                WaitCode.QUORUM, HostText.GUEST_LACKS_WITNESS.of(stake.service().name(), guest));
     }
 
     /// A guest without an agent counts as up while its host is, unless that reports it as stopped.

@@ -10,12 +10,14 @@ import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.UpdatePlan;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.ahead.PlanScope;
 import io.hotfleet.planner.ahead.RunAhead;
 import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.NodeReport;
+import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.machine.RestartCause;
 import io.hotfleet.planner.memory.StateCopy;
 import io.hotfleet.planner.problem.Problem;
@@ -178,6 +180,23 @@ class HostsAndGuestsTest extends FleetStory {
 
         assertThat(node("dc-1").online()).isFalse();
         assertThat(Problems.of(fleet.context())).isEmpty();
+    }
+
+    @Test
+    void aHostWaitsWhileTheWitnessOfItsGuestHasFailed() {
+        createHosts();
+        fleet.register(new ClusterSpec("sql", true, null, null, names("sql", 2), List.of(), null, Quorum.Mode.DEFAULT));
+        register("sql", names("sql", 2));
+        place("hv-1", "sql-1");
+        notice("sql-2", ReportMeaning.ReportCode.WITNESS_OFFLINE);
+        settle();
+        assertThat(open()).containsExactly(SECOND_HOST);
+        assertThat(Problems.of(fleet.context())).singleElement().asString().contains("hv-1", "witness");
+
+        settle(Duration.ofMinutes(2));
+        notice("sql-1", ReportMeaning.ReportCode.WITNESS_ONLINE);
+        settle();
+        assertThat(open()).containsExactlyInAnyOrder(FIRST_HOST, SECOND_HOST);
     }
 
     @Test
@@ -424,6 +443,13 @@ class HostsAndGuestsTest extends FleetStory {
         assertThat(new ReportedGuests(fleet).current().hostsOf(number("dc-1")))
                 .extracting(guest -> guest.host().machine())
                 .containsExactly(number("node-2"));
+    }
+
+    private void notice(String machine, ReportMeaning.ReportCode code) {
+        NodeReport.Outcome progress = NodeReport.Outcome.PROGRESS;
+        NodeReport report = new NodeReport(
+                number(machine), node(machine).seq() + 1, Minutes.of(now), 0, null, progress, null, 0, 0, 0, null);
+        fleet.report(report.restated(0, progress, null, new ReportMeaning(code, null, null)), true);
     }
 
     private void createHosts(String... settings) {

@@ -14,6 +14,7 @@ import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.planner.entitlement.Entitlement;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
+import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.machine.RestartCause;
 import io.hotfleet.planner.model.VirtualEstate.Server;
 import io.hotfleet.planner.problem.Problems;
@@ -182,7 +183,8 @@ public final class HostHistory {
         }
         if (step < EVENTFUL_STEPS) {
             happen(dice.pick(estate.servers));
-        } else if (step == EVENTFUL_STEPS) {
+        } else {
+            estate.services.stream().filter(estate.withoutWitness::contains).forEach(this::toggleWitness);
             estate.servers.stream().filter(server -> server.isHeld).forEach(this::toggleHold);
         }
         if (step % 15 == 0) {
@@ -222,7 +224,25 @@ public final class HostHistory {
             log(server, "fails");
             goDown(server, true);
             server.upAt = now + dice.of(4, 12, 60);
+        } else if (hasFaults && server.up && dice.oneIn(3)) {
+            estate.services.stream()
+                    .filter(service -> service.name().equals(server.cluster)
+                            && service.members().size() == 2
+                            && service.witness() == null)
+                    .forEach(this::toggleWitness);
         }
+    }
+
+    private void toggleWitness(VirtualEstate.Redundancy cluster) {
+        cluster.members().stream().filter(node -> node.up).findFirst().ifPresent(node -> {
+            boolean fails = !estate.withoutWitness.remove(cluster) && estate.withoutWitness.add(cluster);
+            ReportMeaning.ReportCode code =
+                    fails ? ReportMeaning.ReportCode.WITNESS_OFFLINE : ReportMeaning.ReportCode.WITNESS_ONLINE;
+            log(node, code);
+            NodeReport progress =
+                    new NodeReport(node.number, ++node.seq, now, 0, null, Outcome.PROGRESS, null, 0, 0, 0, null);
+            fleet.report(progress.restated(0, Outcome.PROGRESS, null, new ReportMeaning(code, null, null)), true);
+        });
     }
 
     private void toggleHold(Server server) {
@@ -272,6 +292,10 @@ public final class HostHistory {
     }
 
     private boolean takeSlot(Server server) {
+        // A node's agent checks its own witness.
+        if (estate.withoutWitness.stream().anyMatch(cluster -> cluster.members().contains(server))) {
+            return false;
+        }
         listGuests(server);
         Optional<WaitCode> refusal = fleet.requestSlot(server.number, isExternal ? "cau" : "agent");
         if (refusal.isPresent() && !isExternal) {

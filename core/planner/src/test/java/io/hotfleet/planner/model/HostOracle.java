@@ -25,6 +25,12 @@ record HostOracle(VirtualEstate estate) {
                     && !service.servesWithout(isKnownDown.or(down::contains));
             boolean isAccepted = estate.mayStop(service, machine) && estate.cannotSpare(service, machine);
             check(!stops || isAccepted, "no ordered restart stops a service", machine, service.name());
+            boolean needsEveryNode = estate.withoutWitness.contains(service)
+                    && service.members().stream().allMatch(node -> node.up);
+            check(
+                    !needsEveryNode || isAccepted || service.members().stream().noneMatch(down::contains),
+                    "no node goes down while its witness has failed",
+                    machine);
         }
         for (Server guest : down.subList(1, down.size())) {
             check(!guest.up || !isInstalling.test(guest), "a host waits for its guests", machine, guest);

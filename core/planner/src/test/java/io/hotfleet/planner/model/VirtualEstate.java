@@ -2,7 +2,9 @@ package io.hotfleet.planner.model;
 
 import io.hotfleet.domain.cluster.Placement;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -12,6 +14,10 @@ final class VirtualEstate {
     final List<Server> hosts = new ArrayList<>();
     final List<Redundancy> services = new ArrayList<>();
     final List<String> allowedOutages = new ArrayList<>();
+
+    /// The clusters whose cloud witness has failed.
+    final Set<Redundancy> withoutWitness = new HashSet<>();
+
     private final Dice dice;
 
     static final class Server {

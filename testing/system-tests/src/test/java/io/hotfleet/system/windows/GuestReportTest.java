@@ -73,6 +73,14 @@ class GuestReportTest {
                 .containsExactly("PROGRESS reporting; outside its cluster", "False");
     }
 
+    @Test
+    void aNodeReportsEachChangeOfItsWitnessOnce() throws IOException {
+        assertThat(onHost("""
+                Initialize-FakeAgent -InCluster
+                foreach ($state in 2, 4, 4, 2, 2) { $Fake.witness = $state; Invoke-FakeRun 11 }
+                $Fake.service.reports -like '*witness*'""").lines()).containsExactly("PROGRESS witness offline", "PROGRESS witness online");
+    }
+
     /// `Look` lets each of its numbers of minutes pass, and does a run's regular look after each.
     private String onHost(String script) throws IOException {
         return Server.create(SHELL, folder, "hv-1").inModule("""
