@@ -78,7 +78,8 @@ class GuestReportTest {
         assertThat(onHost("""
                 Initialize-FakeAgent -InCluster
                 foreach ($state in 2, 4, 4, 2, 2) { $Fake.witness = $state; Invoke-FakeRun 11 }
-                $Fake.service.reports -like '*witness*'""").lines()).containsExactly("PROGRESS witness offline", "PROGRESS witness online");
+                $Fake.service.reports -like '*witness*'""").lines())
+                .containsExactly("PROGRESS WITNESS_OFFLINE witness offline", "PROGRESS WITNESS_ONLINE witness online");
     }
 
     /// `Look` lets each of its numbers of minutes pass, and does a run's regular look after each.
