@@ -83,6 +83,7 @@ final class PlannedWork implements Conditions {
         for (RestartSlot slot : slots) {
             int machine = in.topology().find(slot.machine()).map(Member::number).orElse(0);
             long end = busyUntil.getOrDefault(machine, Minutes.notBefore(slot.until()));
+            busyUntil.put(machine, end > in.minute() ? end : Minutes.NEVER);
             if (end > in.minute()) {
                 time.changeAt(end, () -> {
                     if (machine != 0 && !isLost(fleet.node(machine))) {
@@ -91,6 +92,23 @@ final class PlannedWork implements Conditions {
                     in.state().slots().remove(slot.machine(), null, end);
                 });
             }
+        }
+        if (!in.topology().dependencies().hosts().isEmpty()) {
+            in.topology().machines().forEach(member -> expectWithHost(member.number(), busyUntil, site, in));
+        }
+    }
+
+    /// A guest that went down with its host before the plan began comes back with it.
+    private void expectWithHost(int guest, Map<Integer, Long> busyUntil, SimulatedSite site, LiveContext in) {
+        Node node = fleet.node(guest);
+        if (node.online() || !node.marks().restartsWithHost()) {
+            return;
+        }
+        long back = in.topology().dependencies().hosts().hostsOf(guest).stream()
+                .mapToLong(carried -> busyUntil.getOrDefault(carried.host().machine(), 0L))
+                .reduce(in.minute() + 1, Math::max);
+        if (back < Minutes.NEVER) {
+            time.changeAt(back, () -> site.machine(guest).link().update());
         }
     }
 

@@ -36,6 +36,8 @@ import java.time.YearMonth;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Unless a test says otherwise, the hosts `hv-1` and `hv-2` lack January's baseline, and the controllers have it.
 class HostsAndGuestsTest extends FleetStory {
@@ -180,6 +182,22 @@ class HostsAndGuestsTest extends FleetStory {
 
         assertThat(node("dc-1").online()).isFalse();
         assertThat(Problems.of(fleet.context())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPlanExpectsAGuestBackThatIsDownWithItsHost(boolean hostIsBack) {
+        createReported();
+        settle();
+        silent.add("dc-1");
+        settle(Duration.ofMinutes(12));
+        if (hostIsBack) {
+            finish("hv-1");
+            settle();
+        }
+
+        assertThat(node("dc-1").online()).isFalse();
+        assertThat(plan().timed()).hasSize(hostIsBack ? 1 : 2);
     }
 
     @Test
