@@ -60,7 +60,7 @@ public record ReportedGuests(FleetTransaction in) {
                         .hosts()
                         .hostsOf(host.number())
                         .isEmpty();
-        if (drains && staying(now).equals(staying(before))) {
+        if (drains && stayingOrStopped(now).equals(stayingOrStopped(before))) {
             in.members().noteHardware(with(host, now));
         } else {
             save(List.of(with(host, now)));
@@ -206,8 +206,9 @@ public record ReportedGuests(FleetTransaction in) {
         return kept;
     }
 
-    private static Set<ReportedVm> staying(List<ReportedVm> vms) {
-        return vms.stream().filter(vm -> !vm.clustered()).collect(Collectors.toSet());
+    /// A stopped guest can hold the hosts of its partners, also if it migrates.
+    private static Set<ReportedVm> stayingOrStopped(List<ReportedVm> vms) {
+        return vms.stream().filter(vm -> !vm.clustered() || !vm.running()).collect(Collectors.toSet());
     }
 
     private static RegisteredMachine with(RegisteredMachine host, List<ReportedVm> vms) {

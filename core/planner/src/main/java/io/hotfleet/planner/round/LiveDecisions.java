@@ -37,9 +37,11 @@ import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -220,7 +222,7 @@ final class LiveDecisions {
     private List<Unit> loadNeighbours() {
         List<Unit> neighbours = new ArrayList<>();
         if (!hosts().isEmpty()) {
-            for (int number : hosts().withNeighbours(units.numbers())) {
+            for (int number : withClustersOfHosts(hosts().withNeighbours(units.numbers()))) {
                 if (!units.has(number)) {
                     neighbours.add(in.topology().unit(number));
                 }
@@ -228,6 +230,23 @@ final class LiveDecisions {
             units.load(neighbours);
         }
         return neighbours;
+    }
+
+    /// If a neighbouring host begins its restart, a cluster of hosts beside it may go on with another node.
+    private Set<Integer> withClustersOfHosts(Collection<Integer> near) {
+        Set<Integer> all = new LinkedHashSet<>(near);
+        List<Integer> nearHosts = near.stream()
+                .filter(number -> !units.has(number) && hasHost(number))
+                .toList();
+        hosts().withNeighbours(nearHosts).stream()
+                .filter(number -> in.topology().unit(number).cluster() && hasHost(number))
+                .forEach(all::add);
+        return all;
+    }
+
+    private boolean hasHost(int unit) {
+        return in.topology().unit(unit).members().stream()
+                .anyMatch(member -> hosts().hosts().contains(member.number()));
     }
 
     /// A unit that was only a neighbour has not brought its own neighbours, who may wait for its command or yield to
@@ -245,9 +264,7 @@ final class LiveDecisions {
     private Set<Integer> hostsOutOfTurn() {
         List<Integer> idle = new ArrayList<>();
         for (UnitSnapshot unit : hosts().isEmpty() ? List.<UnitSnapshot>of() : units.snapshots()) {
-            boolean isHost =
-                    unit.nodes().stream().anyMatch(node -> hosts().hosts().contains(node.machine()));
-            if (isHost
+            if (hasHost(unit.unit().number())
                     && unit.state().open() == null
                     && holds.containsKey(unit.unit().number())) {
                 idle.add(unit.unit().number());

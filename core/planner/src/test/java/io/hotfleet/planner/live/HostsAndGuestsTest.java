@@ -463,6 +463,22 @@ class HostsAndGuestsTest extends FleetStory {
                 .containsExactly(number("node-2"));
     }
 
+    @Test
+    void theStartOfAClusteredGuestIsNoticedAtOnce() {
+        createHosts();
+        cluster("node", 3);
+        fleet.reportGuests(number("node-1"), List.of(new ReportedVm("dc-1", null, null, false, true, false)));
+        fleet.reportGuests(number("node-1"), List.of(new ReportedVm("dc-1", null, null, true, true, false)));
+
+        assertThat(fleet.model()
+                        .topology()
+                        .dependencies()
+                        .serviceMap()
+                        .placements()
+                        .isReportedStopped(number("dc-1")))
+                .isFalse();
+    }
+
     private void notice(String machine, ReportMeaning.ReportCode code) {
         NodeReport.Outcome progress = NodeReport.Outcome.PROGRESS;
         NodeReport report = new NodeReport(

@@ -274,9 +274,20 @@ public final class HostHistory {
                     host.number,
                     estate.guestsOf(host).stream()
                             .map(guest -> new ReportedVm(
-                                    guest.name.toUpperCase(Locale.ROOT), null, null, guest.up, guest.migrates(), false))
+                                    guest.name.toUpperCase(Locale.ROOT),
+                                    null,
+                                    null,
+                                    isRunning(guest),
+                                    guest.migrates(),
+                                    false))
                             .toList());
         }
+    }
+
+    /// For Hyper-V, a virtual machine keeps running while Windows restarts inside it.
+    private boolean isRunning(Server guest) {
+        Job job = jobs.get(guest);
+        return guest.up || (job != null && job.isRestarting() && guest.failedAt < job.restartAt());
     }
 
     private void begin(Server server, long command) {

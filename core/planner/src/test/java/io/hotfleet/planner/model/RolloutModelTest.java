@@ -41,6 +41,12 @@ class RolloutModelTest {
     }
 
     @Test
+    void aClusterOfHostsGoesOnWithAnotherNodeWhenANestedHostBeginsItsRestart() {
+        assertThat(new HostHistory(16352).trace(MemoryFleetUnderTest::new))
+                .contains("1104 nested-1 installs", "1104 node-2 installs");
+    }
+
+    @Test
     void aSeedRepeatsItsHistory() {
         assertThat(History.of(1).trace(MemoryFleetUnderTest::new))
                 .anyMatch(line -> line.contains("command for"))
