@@ -47,6 +47,11 @@ class RolloutModelTest {
     }
 
     @Test
+    void claimantsThatUseTwoNamesOfOneClusterNeedEachOther() {
+        assertThat(History.of(10958).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
     void aSeedRepeatsItsHistory() {
         assertThat(History.of(1).trace(MemoryFleetUnderTest::new))
                 .anyMatch(line -> line.contains("command for"))

@@ -154,13 +154,19 @@ final class World {
                         || (machine.cluster == null
                                 && other.cluster == null
                                 && machine.claim != null
-                                && machine.claim.equals(other.claim))
+                                && claimTheSameCluster(machine, other))
                         || hostsWitness(machine, other)
                         || hostsWitness(other, machine)
                         || groups.stream()
                                 .anyMatch(group -> group.machines().contains(machine.name)
                                         && group.machines().contains(other.name)))
                 .toList();
+    }
+
+    /// A declared cluster has its own name, and the one that its nodes report.
+    private boolean claimTheSameCluster(Machine one, Machine other) {
+        List<Machine> nodes = claimedNodes(one);
+        return one.claim.equals(other.claim) || (!nodes.isEmpty() && nodes.equals(claimedNodes(other)));
     }
 
     /// The machines that must be up while this one restarts.
