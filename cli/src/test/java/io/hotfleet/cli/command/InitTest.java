@@ -28,6 +28,25 @@ class InitTest {
     }
 
     @Test
+    void theExampleSpreadsheetGivesThreeAnswers() {
+        String table = InProcess.example("patch-list.csv");
+        String file = folder.resolve("fleet.yaml").toString();
+
+        Result written =
+                run("init", file, "--zone=Europe/Berlin", "--hotpatching=yes", "--accept-proposals", "--from", table);
+        Result stress = run("stress", file, table, "--fail", "--json=-");
+
+        assertThat(written.exitCode()).isZero();
+        assertThat(written.err()).noneMatch(line -> line.contains("question"));
+        assertThat(run("rehearse", file, table, "--next").out())
+                .contains("Hotpatching saves", "14 of 15 servers can be hotpatched");
+        assertThat(stress.exitCode()).isOne();
+        assertThat(stress.out()).contains("SQLCL01 stops if esx01 fails");
+        assertThat(run("plan", file, table, "--month=2027-01").out().replaceAll(" +", " "))
+                .contains("Test Wed 13 Jan 2027 3 3", "1 Sat 16 Jan 2027 5 5", "2 Sun 17 Jan 2027 7 7");
+    }
+
+    @Test
     void promptExampleNamesItsPilotsAndIsProtectedInDays() {
         String file = folder.resolve("fleet.yaml").toString();
 
