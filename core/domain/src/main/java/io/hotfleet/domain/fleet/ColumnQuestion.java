@@ -146,14 +146,11 @@ public record ColumnQuestion(
 
     /// An answer that maps a column must not turn a tool's export into a plain table.
     public ColumnQuestion forExport() {
-        boolean mapsColumn = yes.stream()
+        Stream<String> keeping = yes.stream()
                 .filter(choice -> !choice.startsWith(TableChoices.KEEP) && !choice.startsWith(TableChoices.LEAVE_OUT))
-                .anyMatch(choice -> ColumnUse.in(choice).isEmpty());
-        if (!mapsColumn) {
-            return this;
-        }
-        List<String> choices = Stream.concat(yes.stream(), Stream.of(TableChoices.KEEP + TableChoices.EXPORT_FORMAT))
-                .toList();
+                .filter(choice -> ColumnUse.in(choice).isEmpty() && !choice.endsWith("="))
+                .map(TableChoices::keepingExport);
+        List<String> choices = Stream.concat(yes.stream(), keeping).distinct().toList();
         return new ColumnQuestion(topic, headings, example, choices, no, proposal);
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param columns mappings such as `ring=Patch group`
 /// @param leaveOut `group=NAME`, `sheet=NAME`, `cell=TEXT`, `machine=NAME`, or [#AUTO]
-/// @param keep what [#AUTO] must not leave out, or one of [#READINGS]
+/// @param keep what [#AUTO] must not leave out, or an entry that [#isReading]
 /// @param rings the first entry that matches a row decides its ring
 /// @param found absent if there is nothing to remember
 @NullMarked
@@ -42,16 +42,16 @@ public record TableChoices(
     /// machine.
     public static final String SUGGESTED_PRODUCTS = "product=suggested";
 
-    /// To keep it says that a tool's export remains one if its windows, rings or clusters are mapped. Otherwise such a
-    /// mapping makes it a plain table, on whose machines and names existing fleets depend.
-    public static final String EXPORT_FORMAT = "format=export";
+    /// Precedes a heading. To keep it says that a tool's export remains one if that heading is mapped as a window, ring
+    /// or cluster. Any other mapping makes it a plain table, on whose machines and names existing fleets depend.
+    public static final String EXPORT = "export=";
 
-    /// The entries of `keep` that name no rows.
-    public static final List<String> READINGS = List.of(PLAIN_2022, SUGGESTED_PRODUCTS, EXPORT_FORMAT);
+    /// Precedes a heading whose mapping has given way to that of an [#EXPORT]. Its table remains a plain one.
+    public static final String PLAIN_TABLE = "table=";
 
     public static final String MACHINE = "machine=";
-    public static final Pattern ENTRY =
-            Pattern.compile("auto|" + String.join("|", READINGS) + "|(group|sheet|cell|machine)=\\P{Cc}{0,255}");
+    public static final Pattern ENTRY = Pattern.compile("auto|" + PLAIN_2022 + "|" + SUGGESTED_PRODUCTS
+            + "|(group|sheet|cell|machine|export|table)=\\P{Cc}{0,255}");
     public static final String ENTRY_ACCEPTED = "group=NAME, sheet=NAME, cell=TEXT, machine=NAME or auto";
     public static final Pattern MAPPING = Pattern.compile("(?s)[^=]{1,100}=.{0,1000}");
     public static final TableChoices NONE = new TableChoices(List.of(), List.of(), List.of(), List.of());
@@ -85,6 +85,16 @@ public record TableChoices(
 
     public TableChoices(List<String> columns, List<String> leaveOut, List<String> keep, List<OtherRing> rings) {
         this(columns, leaveOut, keep, rings, null);
+    }
+
+    /// Whether an entry of `keep` says how to read a table, and names no rows.
+    public static boolean isReading(String entry) {
+        return Stream.of(PLAIN_2022, SUGGESTED_PRODUCTS, EXPORT, PLAIN_TABLE).anyMatch(entry::startsWith);
+    }
+
+    /// The choice that keeps an export the tool's despite this mapping.
+    public static String keepingExport(String mapping) {
+        return KEEP + EXPORT + mapping.substring(mapping.indexOf('=') + 1).replaceAll("\\s+", " ");
     }
 
     /// Whether the fleet is made from tables. An open question alone does not make it one.

@@ -18,6 +18,7 @@ import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.windows.HostName;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -69,9 +70,34 @@ public final class TableSelection {
                 ? TableChoices.NONE
                 : Objects.requireNonNullElse(policy.tables(), stated == null ? implied(live) : TableChoices.NONE);
         this.leaveOut = merged(remembered.leaveOut(), entries(given, KEEP), entries(given, LEAVE_OUT));
-        this.keep = merged(remembered.keep(), entries(given, LEAVE_OUT), entries(given, KEEP));
+        this.keep = merged(
+                remembered.keep(),
+                entries(given, LEAVE_OUT),
+                Stream.concat(entries(given, KEEP).stream(), displacedTables(given, remembered).stream())
+                        .toList());
         this.machinesByStem =
                 entries(leaveOut, TableChoices.MACHINE).stream().collect(Collectors.groupingBy(HostName::stem));
+    }
+
+    /// A column has one mapping, so an answer about an export can replace the one that made an earlier export a plain
+    /// table. That must not change the machines of the earlier one.
+    private static List<String> displacedTables(List<String> given, TableChoices remembered) {
+        List<String> tables = new ArrayList<>();
+        for (String mapping : given) {
+            if (mapping.startsWith(KEEP) || !given.contains(TableChoices.keepingExport(mapping))) {
+                continue;
+            }
+            String column = mapping.substring(0, mapping.indexOf('=') + 1);
+            for (String heading : entries(remembered.columns(), column)) {
+                String oneLine = heading.replaceAll("\\s+", " ");
+                boolean ofExport = remembered.keep().contains(TableChoices.EXPORT + oneLine)
+                        || given.contains(KEEP + TableChoices.EXPORT + oneLine);
+                if (!heading.isEmpty() && !ofExport) {
+                    tables.add(TableChoices.PLAIN_TABLE + oneLine);
+                }
+            }
+        }
+        return tables;
     }
 
     public static TableSelection none() {
@@ -198,6 +224,11 @@ public final class TableSelection {
         return Stream.of(HotpatchAnswer.values())
                 .filter(answer -> given.contains(answer.choice()))
                 .findFirst();
+    }
+
+    /// @param kind such as [TableChoices#EXPORT]
+    public List<String> kept(String kind) {
+        return entries(keep, kind);
     }
 
     public boolean keeps(String entry) {

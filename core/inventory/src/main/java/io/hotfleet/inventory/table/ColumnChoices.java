@@ -35,7 +35,7 @@ public final class ColumnChoices {
             "(patch(ing)?|update|wsus|deployment|rollout|wartungs)(group|grp|gruppe|ring|wave|welle|phase)|ring|wave|welle");
 
     private final List<String> mappings;
-    private final boolean keepsExports;
+    private final TableSelection selection;
     private final Set<Column> required;
     private final Map<Column, String> headings;
     private final Map<ColumnUse, List<String>> uses = new EnumMap<>(ColumnUse.class);
@@ -51,7 +51,7 @@ public final class ColumnChoices {
     /// @throws InvalidInput if one is not of the form `COLUMN=HEADING`
     public static ColumnChoices of(List<Source> sources) {
         List<String> given = TableSelection.mappings(Source.choices(sources));
-        return new ColumnChoices(given, given, false);
+        return new ColumnChoices(given, given, TableSelection.none());
     }
 
     /// The given mappings, and the remembered ones whose column and heading they do not mention.
@@ -65,7 +65,7 @@ public final class ColumnChoices {
         return new ColumnChoices(
                 Stream.concat(remembered, given.stream()).distinct().sorted().toList(),
                 selection.given().contains(TableChoices.OPTIONAL) ? List.of() : given,
-                selection.keeps(TableChoices.EXPORT_FORMAT));
+                selection);
     }
 
     private static boolean replaces(String later, String earlier) {
@@ -80,7 +80,7 @@ public final class ColumnChoices {
         Stream<String> others = mappings.stream()
                 .filter(one ->
                         Collections.disjoint(replaced, parse(List.of(one)).keySet()));
-        return new ColumnChoices(Stream.concat(others, more.stream()).toList(), List.of(), keepsExports);
+        return new ColumnChoices(Stream.concat(others, more.stream()).toList(), List.of(), selection);
     }
 
     private static String heading(String mapping) {
@@ -95,9 +95,15 @@ public final class ColumnChoices {
         return mappings;
     }
 
-    /// Whether the user has chosen [TableChoices#EXPORT_FORMAT].
-    boolean keepsExports() {
-        return keepsExports;
+    /// Whether the column's mapping is one of a [TableChoices#EXPORT].
+    boolean keepsExport(Column column) {
+        return selection.kept(TableChoices.EXPORT).stream()
+                .anyMatch(kept -> same(kept, headings.getOrDefault(column, "")));
+    }
+
+    /// Whether the heading is one of a [TableChoices#PLAIN_TABLE].
+    boolean keepsPlainTable(String heading) {
+        return selection.kept(TableChoices.PLAIN_TABLE).stream().anyMatch(kept -> same(kept, heading));
     }
 
     /// Whether the column is mapped or switched off.
@@ -120,8 +126,8 @@ public final class ColumnChoices {
         }
     }
 
-    private ColumnChoices(List<String> mappings, List<String> required, boolean keepsExports) {
-        this.keepsExports = keepsExports;
+    private ColumnChoices(List<String> mappings, List<String> required, TableSelection selection) {
+        this.selection = selection;
         this.mappings = mappings;
         this.required = parse(required).keySet();
         this.headings = parse(mappings);

@@ -55,7 +55,7 @@ public final class Layout {
     private final List<String> keys;
     private final Map<Column, Integer> indexes = new LinkedHashMap<>();
     private final boolean factsChosen;
-    private final boolean keepsExports;
+    private final boolean keepsExport;
     private final Set<Column> chosen;
     private final Sample sample;
     private final WindowHeadings windowHeadings;
@@ -69,7 +69,6 @@ public final class Layout {
     /// @param rows the first ones, which decide what a column with a vague heading contains
     public Layout(List<String> header, List<Cells.Line> rows, ColumnChoices choices) {
         this.header = header;
-        this.keepsExports = choices.keepsExports();
         this.keys = header.stream()
                 .map(heading -> choices.overrides(heading) ? "" : Headings.key(heading))
                 .toList();
@@ -83,7 +82,13 @@ public final class Layout {
                 .filter(column -> indexes.containsKey(column) || choices.isOff(column))
                 .collect(Collectors.toSet());
         sample = new Sample(keys, header.stream().map(Headings::key).toList(), rows);
-        factsChosen = indexes.keySet().stream().anyMatch(column -> column != Column.Other.NAME);
+        boolean keptPlain = header.stream().anyMatch(choices::keepsPlainTable);
+        List<Column> mapped = indexes.keySet().stream()
+                .filter(column -> column != Column.Other.NAME)
+                .toList();
+        factsChosen = keptPlain || !mapped.isEmpty();
+        keepsExport =
+                !keptPlain && mapped.stream().allMatch(column -> schedules(column) && choices.keepsExport(column));
         boolean ofHosts = GuestClusters.isOfHosts(sample.writtenKeys(), choices);
         Column.BY_HEADING.forEach((key, column) -> {
             int index = keys.indexOf(key);
@@ -346,10 +351,7 @@ public final class Layout {
     /// Whether an export remains the tool's although columns are mapped: the user has chosen that, and they only
     /// schedule its machines.
     public boolean remainsExport() {
-        boolean onlySchedules = indexes.keySet().stream()
-                .filter(column -> chosen.contains(column) && column != Column.Other.NAME)
-                .allMatch(Layout::schedules);
-        return keepsExports && factsChosen && onlySchedules && !hasOurFacts();
+        return keepsExport && factsChosen && !hasOurFacts();
     }
 
     private static boolean schedules(Column column) {

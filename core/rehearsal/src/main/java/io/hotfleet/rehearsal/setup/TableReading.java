@@ -37,6 +37,7 @@ import io.hotfleet.windows.HostName;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -83,8 +85,9 @@ final class TableReading {
     List<TableSurvey.Found> survey(
             Function<TableSurvey.Found, Boolean> readsGroups, List<String> rings, boolean isNew) {
         columns = TableSurvey.of(files, selection());
-        if (choices.contains(TableChoices.OPTIONAL) && mappingsHideExport()) {
-            choices.add(KEEP + TableChoices.EXPORT_FORMAT);
+        List<String> hiding = choices.contains(TableChoices.OPTIONAL) ? mappingsThatHideAnExport() : List.of();
+        if (!hiding.isEmpty()) {
+            hiding.forEach(mapping -> choices.add(TableChoices.keepingExport(mapping)));
             columns = TableSurvey.of(files, selection());
         }
         if (columns.isEmpty() && !isNew) {
@@ -115,28 +118,35 @@ final class TableReading {
         return columns;
     }
 
-    /// Whether a meaning that was picked for an earlier upload, as in the console, has made an export a plain table.
+    /// The meanings that were picked for an earlier upload, as in the console, and have made an export a plain table.
     /// The mappings that the fleet remembers do not count, because its machines come from that plain table.
-    private boolean mappingsHideExport() {
+    private List<String> mappingsThatHideAnExport() {
         List<String> picked = TableSelection.mappings(choices).stream()
                 .filter(mapping ->
                         ColumnUse.in(mapping).isEmpty() && !mapping.startsWith(Column.Other.NAME.label() + "="))
                 .toList();
         if (picked.isEmpty() || columns.stream().allMatch(TableSurvey.Found::ofExport)) {
-            return false;
+            return List.of();
         }
         List<String> others =
                 choices.stream().filter(choice -> !picked.contains(choice)).toList();
         try {
             List<TableSurvey.Found> before = TableSurvey.of(files, FleetReader.selection(with(others), vendor, live));
-            return countOfExports(before) > countOfExports(columns);
+            Set<String> hidden = headingsOfExports(before);
+            hidden.removeAll(headingsOfExports(columns));
+            return picked.stream()
+                    .filter(mapping -> hidden.contains(mapping.substring(mapping.indexOf('=') + 1)))
+                    .toList();
         } catch (FleetInvalid unreadableWithoutMappings) {
-            return false;
+            return List.of();
         }
     }
 
-    private static long countOfExports(List<TableSurvey.Found> columns) {
-        return columns.stream().filter(TableSurvey.Found::ofExport).count();
+    private static Set<String> headingsOfExports(List<TableSurvey.Found> columns) {
+        return columns.stream()
+                .filter(TableSurvey.Found::ofExport)
+                .map(TableSurvey.Found::heading)
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     /// The patch groups that are not left out, each with the number of its rows.
@@ -292,7 +302,7 @@ final class TableReading {
         }
         (fleet == null ? List.<String>of() : selection().with(List.of()).keep())
                 .stream()
-                        .filter(kept -> !TableChoices.READINGS.contains(kept))
+                        .filter(kept -> !TableChoices.isReading(kept))
                         .forEach(kept -> all.putIfAbsent(kept, new Omission(kept, false, null, List.of())));
         return List.copyOf(all.values());
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hotfleet.domain.apply.SetupProposal;
 import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
@@ -63,7 +64,7 @@ class MappedExportsTest {
     void anAnswerKeepsTheMachinesOfTheExport(String export) {
         Fleet proposed = ProposalsTest.accepted(table(export));
         Fleet inConsole = ProposalsTest.accepted(table(export, "window=Slot", TableChoices.OPTIONAL));
-        Fleet withOptions = applied(table(export, "window=Slot", "keep=format=export"), Policy.DEFAULT);
+        Fleet withOptions = applied(table(export, "window=Slot", "keep=export=Slot"), Policy.DEFAULT);
 
         for (Fleet fleet : List.of(proposed, inConsole, withOptions)) {
             assertThat(names(fleet)).containsExactly("a1");
@@ -71,6 +72,27 @@ class MappedExportsTest {
                             table(export, "window=Slot"), fleet.statedPolicy().ofNewFleet())))
                     .containsExactly("a1");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"window=Slot", "cluster=Team"})
+    void anAnswerAboutASecondExportKeepsTheMachinesOfTheFirst(String mapping) {
+        Policy first = ProposalsTest.accepted(
+                        table(VINFO, mapping, "ignore=" + (mapping.endsWith("Slot") ? "Team" : "Slot")))
+                .statedPolicy()
+                .ofNewFleet();
+        Source second = table(ACCOUNTS.replace("Slot,Team", "Agreed,Owner"));
+        SetupProposal answered =
+                Setups.in("UTC").propose(List.of(second), Setups.context(Optional.of(first)), question -> true);
+        Fleet added = applied(second.with(answered.mappings()), first);
+        Policy both = first.with(PolicySetting.TABLES, added.statedPolicy().tables());
+
+        assertThat(answered.mappings()).contains("window=Agreed");
+        assertThat(names(applied(second, both))).containsExactly("a1");
+        SetupProposal again =
+                Setups.in("UTC").propose(List.of(table(VINFO)), Setups.context(Optional.of(both)), question -> true);
+        assertThat(names(applied(table(VINFO).with(again.mappings()), both))).isEqualTo(PLAIN_NAMES);
+        assertThat(names(applied(table(VINFO, mapping), both))).isEqualTo(PLAIN_NAMES);
     }
 
     @Test
