@@ -132,6 +132,36 @@ collect_results() {
   grep -aE '^\[ERROR\] |^\[INFO\] .* (SUCCESS \[.*\]|SKIPPED)$' "$test_log" || true
 }
 
+# Surefire ignores a name that matches nothing, because it may belong to another module.
+unmatched_tests() { # the file of results, then the user's options; prints each name in -Dtest for which no test ran
+  local option name names=() class methods method ran
+  for option in "${@:2}"; do
+    # Regular expressions may contain commas, and are not checked.
+    [[ $option != -Dtest=* || $option == *%regex* ]] || IFS=', ' read -r -a names <<<"${option#-Dtest=}"
+  done
+  [ ${#names[@]} -gt 0 ] || return 0
+  ran=$(sed -nE 's/^  <testcase name="([[:alnum:]_]*)[^"]*" classname="([^"]*)".*/.\2#\1/p' "$1")
+  for name in "${names[@]}"; do
+    [[ -n $name && $name != '!'* ]] || continue
+    class=${name%%#*}
+    class=${class%.java}
+    class=${class%.class}
+    class=${class//'**/'/*}
+    methods=('*')
+    [[ $name != *'#'?* ]] || IFS=+ read -r -a methods <<<"${name#*#}"
+    for method in "${methods[@]}"; do
+      if ! grep -qE "\.$(glob_to_regex "${class:-*}")([$].*)?#$(glob_to_regex "${method%%[[(]*}")$" <<<"$ran"; then
+        printf '%s ' "$name"
+        break
+      fi
+    done
+  done
+}
+
+glob_to_regex() {
+  sed 's/[?/$]/./g; s/\*/.*/g' <<<"$1"
+}
+
 other_tiers() { # tier, then the user's options
   [[ $1 != unit && $1 != default || " $* " == *" -Dthorough "* ]] || printf '%s, ' -Dthorough
   case $1 in
@@ -144,7 +174,7 @@ other_tiers() { # tier, then the user's options
 }
 
 run_tier() { # arguments of the command
-  local status=0 tier=default omitted logs=$checkout/target/test-logs test_log results
+  local status=0 tier=default omitted logs=$checkout/target/test-logs test_log results unmatched=''
   case ${1:-} in
     -h | --help)
       print_usage
@@ -182,6 +212,8 @@ run_tier() { # arguments of the command
     [ -n "${HOTFLEET_TEST_STAGE:-}" ] || omitted="Not part of this tier: $(other_tiers "$tier" "$@") (docs/testing.md)"
     DURATIONS=$logs/durations.txt NOTES=${omitted:-} awk -f "$checkout/testing/summary.awk" "$results" ||
       [ "$status" != 0 ] || status=1
+    unmatched=$(unmatched_tests "$results" "$@")
   fi
   [ "$status" = 0 ] || fail "the build or a test failed; see $test_log" "$status"
+  [ -z "$unmatched" ] || fail "no test ran for: ${unmatched% }; check the spelling in -Dtest, the tier and the modules" 2
 }

@@ -107,6 +107,18 @@ class TestScriptsTest {
         assertThat(run("./hotfleet test -Dquick").status()).isZero();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ATets", "Test", "ATest#god", "ATest#good+bad", "B*"})
+    void aNameThatMatchesNoTestFailsTheRun(String name) throws IOException {
+        mavenReports(PASSED, "");
+
+        Ended ended = run("./hotfleet test '-Dtest=ATest,A*,io.hotfleet.ATest#go*,**/ATest.java,#good,!BTest,%s'"
+                .formatted(name));
+
+        assertThat(ended.status()).isEqualTo(2);
+        assertThat(ended.output()).contains("no test ran for: " + name + ";");
+    }
+
     @Test
     void formatViolationFailsTheLint() throws IOException {
         mavenReports("", "");
