@@ -17,10 +17,8 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /// Runs the demo fleet on a stack, and prints what happens to it.
 public record Demo(Connection connection) {
@@ -64,29 +62,13 @@ public record Demo(Connection connection) {
     /// Prints each rollout when it begins and whenever its state changes, until the last one has ended.
     public void watch() {
         JsonApi patch = connection.api(Service.PATCH);
-        Map<String, String> states = new HashMap<>();
+        DemoTranscript transcript = new DemoTranscript();
         long start = System.nanoTime();
         while (Duration.ofNanos(System.nanoTime() - start).compareTo(WATCH_MAX) < 0) {
             List<RolloutView> rollouts = patch.client()
                     .patiently(
                             () -> new FleetApi(patch, DemoFleet.NAME).rollouts().items());
-            for (RolloutView rollout : rollouts) {
-                // A rollout is held for moments, such as before the fleet is resumed.
-                String state = rollout.state().replace("HELD", "RUNNING");
-                String before = states.put(rollout.id(), state);
-                if (before == null) {
-                    Terminal.line("");
-                    Terminal.line("%s: %s".formatted(rollout.id(), updates(rollout)));
-                }
-                if (!state.equals(before) && !state.equals("RUNNING")) {
-                    Terminal.line("  %s  %s"
-                            .formatted(
-                                    Terminal.time(rollout.changed()),
-                                    Terminal.explained(
-                                            Terminal.word(rollout.state()) + ", " + RolloutText.progress(rollout),
-                                            rollout.reason())));
-                }
-            }
+            transcript.newLines(rollouts).forEach(Terminal::line);
             if (rollouts.stream()
                     .anyMatch(one -> one.id().equals(DemoFleet.LAST_ROLLOUT) && !RolloutText.isActive(one))) {
                 DemoStory.of(rollouts, Responses.read(patch.get(FLEET + "/map?brief=true"), FleetMap.class))
@@ -105,12 +87,5 @@ public record Demo(Connection connection) {
         Terminal.line(
                 "Restarts saved: %d. There were %d, including the crash and the undo, instead of %d without hotpatching."
                         .formatted(story.saved(), story.restarts(), story.usualRestarts()));
-    }
-
-    private static String updates(RolloutView rollout) {
-        return rollout.updates().stream()
-                .map(update ->
-                        "%s %s (%s)".formatted(Terminal.word(update.kind()), update.kb(), RolloutText.restart(update)))
-                .collect(Collectors.joining(" or "));
     }
 }
