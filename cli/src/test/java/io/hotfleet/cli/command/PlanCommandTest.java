@@ -40,6 +40,22 @@ class PlanCommandTest {
     }
 
     @Test
+    void anEarlyStartIsShownWithThePreviousEveningButKeepsItsNight() throws IOException {
+        Path file = Files.writeString(folder.resolve("early.yaml"), """
+                servers:
+                  - {name: early, window: "sunday 01:00-05:00 Europe/Berlin"}
+                  - {name: late, window: "sunday 22:00-04:00 Europe/Berlin"}
+                """);
+
+        assertThat(InProcess.run("plan", file.toString(), "--month=2026-10").out())
+                .contains("Planned for Sat 17 Oct 2026 to Sun 18 Oct 2026", "\nSat 17/Sun 18 Oct ", "\nSun 18 Oct ");
+        assertThat(InProcess.json(InProcess.run("plan", file.toString(), "--month=2026-10", "--json=-")
+                                .out())
+                        .findValuesAsText("night"))
+                .containsExactly("2026-10-18", "2026-10-18");
+    }
+
+    @Test
     void jsonAndCsvHaveUtc() throws IOException {
         JsonNode machines =
                 InProcess.json(plan("--month=2026-10", "--json=-").out()).get("machines");

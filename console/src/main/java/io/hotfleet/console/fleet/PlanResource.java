@@ -91,7 +91,9 @@ class PlanResource {
         List<UpdatePlan.Entry> rows = plan.machines().stream()
                 .filter(entry -> entry.name().toLowerCase(Locale.ROOT).contains(wanted)
                         || wanted.equalsIgnoreCase(entry.cluster()))
-                .filter(entry -> night.isEmpty() || night.equals(String.valueOf(entry.night())))
+                .filter(entry -> night.isEmpty()
+                        || (entry.start() != null
+                                && night.equals(entry.evening().toString())))
                 .sorted(Comparator.comparing(entry -> entry.held() == null))
                 .toList();
         int from = Math.clamp(after, 0, rows.size());

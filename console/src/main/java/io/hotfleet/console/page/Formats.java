@@ -1,5 +1,7 @@
 package io.hotfleet.console.page;
 
+import io.hotfleet.domain.fleet.PatchNight;
+import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.message.TimeText;
 import io.quarkus.qute.TemplateExtension;
 import io.quarkus.qute.TemplateExtension.TemplateAttribute;
@@ -28,9 +30,13 @@ final class Formats {
         return TimeText.of(date, (Locale) locale);
     }
 
-    /// Such as `Sat 14 Nov`.
-    static String asNight(LocalDate date, @TemplateAttribute("locale") Object locale) {
-        return DateTimeFormatter.ofPattern("EEE ", (Locale) locale).format(date) + inYear(date, locale);
+    /// Such as `Sat 14 Nov`, or `Sat 14/Sun 15 Nov` if work starts after midnight.
+    static String asNight(PatchNight night, @TemplateAttribute("locale") Object locale) {
+        return TimeText.night(night.date(), night.afterMidnight(), (Locale) locale);
+    }
+
+    static String asNight(UpdatePlan.Entry entry, @TemplateAttribute("locale") Object locale) {
+        return TimeText.night(entry.evening(), entry.afterMidnight(), (Locale) locale);
     }
 
     static LocalDate asDate(String isoDate) {

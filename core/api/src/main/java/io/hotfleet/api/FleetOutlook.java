@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// @param month that of the coming release, which is the last in the plan
 /// @param restartsSaved one for each server and month of this year in which it was hotpatched and did not restart
 /// @param restartsSavedByMachine of the 5,000 present servers that have saved the most
+/// @param nextEvening like `nextNight`, but a start before 06:00 belongs to the previous evening
+/// @param nextRestartEvening the same for `nextRestart`
 public record FleetOutlook(
         boolean planned,
         boolean paused,
@@ -24,4 +26,12 @@ public record FleetOutlook(
         int held,
         YearMonth month,
         long restartsSaved,
-        Map<String, Integer> restartsSavedByMachine) {}
+        Map<String, Integer> restartsSavedByMachine,
+        @Nullable PatchNight nextEvening,
+        @Nullable PatchNight nextRestartEvening) {
+    /// patch-service 0.6.0 sends no evenings.
+    public FleetOutlook {
+        nextEvening = nextEvening == null ? nextNight : nextEvening;
+        nextRestartEvening = nextRestartEvening == null ? nextRestart : nextRestartEvening;
+    }
+}

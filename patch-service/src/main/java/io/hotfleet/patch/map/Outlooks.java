@@ -54,14 +54,14 @@ record Outlooks(LiveFleets fleets, LivePlans plans) {
             TableFindings tables =
                     TableFindings.of(settings.definition().policy().tables());
             Optional<UpdatePlan> grouped = plan.map(found -> found.withPatchGroups(tables));
-            Optional<PatchNight> restart = grouped.flatMap(
-                    found -> PatchNight.ofRestarts(found).stream().findFirst());
+            Optional<PatchNight> restart =
+                    grouped.flatMap(found -> PatchNight.firstByWindowDate(found, UpdatePlan.Entry::restart));
             List<Saving> savings = savings(in, settings);
             boolean paused = new PauseTables(in.sql(), in.fleet()).find().isPresent();
             return new FleetOutlook(
                     held.isPresent(),
                     paused,
-                    grouped.flatMap(found -> PatchNight.of(found).stream().findFirst())
+                    grouped.flatMap(found -> PatchNight.firstByWindowDate(found, _ -> true))
                             .orElse(null),
                     restart.orElse(null),
                     restart.flatMap(night -> plan.map(night::restartsAfterMidnight))
@@ -69,7 +69,12 @@ record Outlooks(LiveFleets fleets, LivePlans plans) {
                     held.orElse(0),
                     month,
                     savings.stream().mapToLong(Saving::restarts).sum(),
-                    byName(savings, in.known().topology()));
+                    byName(savings, in.known().topology()),
+                    grouped.flatMap(found -> PatchNight.of(found).stream().findFirst())
+                            .orElse(null),
+                    grouped.flatMap(found ->
+                                    PatchNight.ofRestarts(found).stream().findFirst())
+                            .orElse(null));
         });
     }
 

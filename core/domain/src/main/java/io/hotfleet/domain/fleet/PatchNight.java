@@ -9,8 +9,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -21,6 +24,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param groups the patch groups of its machines, or else their rings
 /// @param names the first few machines, those that restart before the others
 /// @param awaitsApproval whether some of its updates have yet to be approved
+/// @param afterMidnight whether some of its work starts on the day after `date`
 @NullMarked
 public record PatchNight(
         @JsonFormat(shape = JsonFormat.Shape.STRING) LocalDate date,
@@ -28,24 +32,31 @@ public record PatchNight(
         int restarting,
         List<String> groups,
         List<String> names,
-        boolean awaitsApproval) {
+        boolean awaitsApproval,
+        boolean afterMidnight) {
     private static final LocalTime MORNING = LocalTime.of(8, 0);
 
     private static final int NAMES_MAX = 3;
 
-    /// The earliest first.
+    /// By [Entry#evening], the earliest first.
     public static List<PatchNight> of(UpdatePlan plan) {
-        return of(plan, plan.timed().stream());
+        return of(plan, plan.timed().stream(), Entry::evening);
     }
 
     /// The same with only the machines that restart.
     public static List<PatchNight> ofRestarts(UpdatePlan plan) {
-        return of(plan, plan.timed().stream().filter(Entry::restart));
+        return of(plan, plan.timed().stream().filter(Entry::restart), Entry::evening);
     }
 
-    private static List<PatchNight> of(UpdatePlan plan, Stream<Entry> timed) {
-        Map<LocalDate, List<Entry>> nights = timed.collect(Collectors.groupingBy(
-                entry -> Objects.requireNonNull(entry.night()), TreeMap::new, Collectors.toList()));
+    /// The first by [Entry#night], for the fields that programs already read with that meaning.
+    public static Optional<PatchNight> firstByWindowDate(UpdatePlan plan, Predicate<Entry> which) {
+        return of(plan, plan.timed().stream().filter(which), entry -> Objects.requireNonNull(entry.night())).stream()
+                .findFirst();
+    }
+
+    private static List<PatchNight> of(UpdatePlan plan, Stream<Entry> timed, Function<Entry, LocalDate> date) {
+        Map<LocalDate, List<Entry>> nights =
+                timed.collect(Collectors.groupingBy(date, TreeMap::new, Collectors.toList()));
         // A ring is named after its group, with hyphens. Only machines in another ring have the group's own spelling.
         Map<String, String> spellings = new HashMap<>();
         new TreeSet<>(plan.patchGroups().values())
@@ -67,10 +78,13 @@ public record PatchNight(
                 distinctNames(entries.stream().filter(Entry::restart)).size(),
                 groups.distinct().toList(),
                 names.stream().limit(NAMES_MAX).toList(),
-                entries.stream().anyMatch(Entry::awaitsApproval));
+                entries.stream().anyMatch(Entry::awaitsApproval),
+                entries.stream()
+                        .anyMatch(entry -> entry.localStart().toLocalDate().isAfter(date)));
     }
 
-    /// How many machines restart before the next morning, in windows that open after midnight.
+    /// How many machines restart before the next morning, in windows that open after midnight. Only for a result of
+    /// [#firstByWindowDate].
     public int restartsAfterMidnight(UpdatePlan plan) {
         LocalDate next = date.plusDays(1);
         return distinctNames(plan.timed().stream()

@@ -52,6 +52,8 @@ public record UpdatePlan(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Diagnostic> furtherDiagnostics,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ProtectionDays> days,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> patchGroups) {
+    private static final int MORNING_HOUR = 6;
+
     public UpdatePlan {
         patchGroups = patchGroups == null ? Map.of() : patchGroups;
         furtherDiagnostics = furtherDiagnostics == null ? List.of() : furtherDiagnostics;
@@ -158,6 +160,18 @@ public record UpdatePlan(
         /// Only for an entry that has a time.
         public ZonedDateTime localEnd() {
             return Objects.requireNonNull(end).atZone(ZoneId.of(zone));
+        }
+
+        /// The evening with which pages show it. Unlike `night`, it is the day before for every start before 06:00.
+        /// Only for an entry that has a time.
+        public LocalDate evening() {
+            ZonedDateTime local = localStart();
+            return local.getHour() < MORNING_HOUR ? local.toLocalDate().minusDays(1) : Objects.requireNonNull(night);
+        }
+
+        /// Whether it starts on the day after its [#evening].
+        public boolean afterMidnight() {
+            return localStart().toLocalDate().isAfter(evening());
         }
     }
 

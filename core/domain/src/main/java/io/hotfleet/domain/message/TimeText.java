@@ -40,6 +40,19 @@ public final class TimeText {
         return weekday(LocalDate.ofInstant(time, zone), locale) + of(time, locale, zone);
     }
 
+    /// Such as `Sat 14 Nov`, or with both dates `Sat 14/Sun 15 Nov` and `Sat 31 Oct/Sun 1 Nov`.
+    public static String night(LocalDate evening, boolean bothDates, Locale locale) {
+        String dayPattern = isGerman(locale) ? "EEE d." : "EEE d";
+        DateTimeFormatter withMonth = DateTimeFormatter.ofPattern(dayPattern + " MMM", locale);
+        if (!bothDates) {
+            return withMonth.format(evening);
+        }
+        LocalDate morning = evening.plusDays(1);
+        DateTimeFormatter first =
+                morning.getDayOfMonth() == 1 ? withMonth : DateTimeFormatter.ofPattern(dayPattern, locale);
+        return first.format(evening) + "/" + withMonth.format(morning);
+    }
+
     /// The two largest units, such as `2 days 3 hours` or `1 hour 5 minutes`. The rest and the sign are dropped.
     public static String of(Duration duration, Locale locale) {
         Duration length = duration.abs();

@@ -62,11 +62,15 @@ class PlanTest extends FleetStory {
         settle();
 
         UpdatePlan plan = plan();
-        PatchNight first = PatchNight.ofRestarts(plan).getFirst();
+        PatchNight first = PatchNight.firstByWindowDate(plan, Entry::restart).orElseThrow();
 
         assertThat(first.names()).containsExactly("evening-1");
         assertThat(first.awaitsApproval()).isTrue();
         assertThat(first.restartsAfterMidnight(plan)).isEqualTo(2);
+        assertThat(PatchNight.ofRestarts(plan))
+                .extracting(PatchNight::date, PatchNight::machines, PatchNight::afterMidnight)
+                .containsExactly(
+                        tuple(first.date(), 3, true), tuple(first.date().plusDays(1), 1, false));
     }
 
     @Test

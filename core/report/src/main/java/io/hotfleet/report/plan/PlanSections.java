@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -52,13 +53,12 @@ record PlanSections(UpdatePlan plan) {
     List<String> verdict() {
         UpdatePlan.Totals totals = plan.totals();
         List<String> sentences = new ArrayList<>();
-        NavigableSet<LocalDate> nights = PlanTimeline.nights(plan);
         sentences.add(
-                nights.isEmpty()
+                plan.timed().isEmpty()
                         ? tr("No update is planned.")
                         : tr(
                                 "Planned for %s: %s of %s, with %s.",
-                                Words.range(day(nights.first()), day(nights.last())),
+                                nights(plan.timed()),
                                 Words.count(plan.timed().stream()
                                         .map(Entry::name)
                                         .distinct()
@@ -149,14 +149,17 @@ record PlanSections(UpdatePlan plan) {
                 grouped(
                         entry -> entry.start() != null,
                         entry -> Arrays.asList(
-                                entry.night(),
+                                entry.evening(),
                                 entry.ring(),
                                 entry.product(),
                                 entry.action(),
                                 entry.kb(),
                                 entry.others())),
                 group -> Row.of(
-                        day(Objects.requireNonNull(group.getFirst().night())),
+                        TimeText.night(
+                                group.getFirst().evening(),
+                                group.stream().anyMatch(Entry::afterMidnight),
+                                Language.locale()),
                         group.getFirst().ring(),
                         group.getFirst().product(),
                         update(group.getFirst()),
@@ -238,7 +241,15 @@ record PlanSections(UpdatePlan plan) {
         return day(start.toLocalDate()) + ", " + CLOCK.format(start) + "-" + CLOCK.format(end);
     }
 
-    static String day(LocalDate date) {
+    /// From the first evening to the date of the last start.
+    static String nights(List<Entry> timed) {
+        NavigableSet<LocalDate> dates = new TreeSet<>();
+        timed.forEach(entry ->
+                dates.addAll(List.of(entry.evening(), entry.localStart().toLocalDate())));
+        return Words.range(day(dates.first()), day(dates.last()));
+    }
+
+    private static String day(LocalDate date) {
         return TimeText.withWeekday(date, Language.locale());
     }
 

@@ -12,12 +12,10 @@ import io.hotfleet.report.section.Section.Column;
 import io.hotfleet.report.section.Section.Row;
 import io.hotfleet.report.section.WarningDigest;
 import io.hotfleet.report.wording.Words;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /// A plan as text: one screen with what is wrong and the days of each ring, and then the tables of [PlanSections].
@@ -99,18 +97,11 @@ record PlanText(PlanSections words) {
         List<Row> rows = words.grouped(entry -> entry.start() != null, Entry::ring).stream()
                 .sorted(Comparator.comparingInt(
                         ring -> words.plan().rings().indexOf(ring.getFirst().ring())))
-                .map(ring -> {
-                    List<LocalDate> nights = ring.stream()
-                            .map(entry -> Objects.requireNonNull(entry.night()))
-                            .sorted()
-                            .toList();
-                    return Row.of(
-                            ring.getFirst().ring(),
-                            Words.range(PlanSections.day(nights.getFirst()), PlanSections.day(nights.getLast())),
-                            Words.count(
-                                    ring.stream().map(Entry::name).distinct().count()),
-                            Words.count(ring.stream().filter(Entry::restart).count()));
-                })
+                .map(ring -> Row.of(
+                        ring.getFirst().ring(),
+                        PlanSections.nights(ring),
+                        Words.count(ring.stream().map(Entry::name).distinct().count()),
+                        Words.count(ring.stream().filter(Entry::restart).count())))
                 .toList();
         List<Column> columns = List.of(
                 Column.text(tr("Ring")),

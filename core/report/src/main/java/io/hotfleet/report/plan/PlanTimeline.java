@@ -15,7 +15,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -52,8 +51,8 @@ final class PlanTimeline {
         this.bottom = TOP + rows * ROW;
     }
 
-    static NavigableSet<LocalDate> nights(UpdatePlan plan) {
-        return plan.timed().stream().map(Entry::night).collect(Collectors.toCollection(TreeSet::new));
+    private static NavigableSet<LocalDate> nights(UpdatePlan plan) {
+        return plan.timed().stream().map(Entry::evening).collect(Collectors.toCollection(TreeSet::new));
     }
 
     static String svg(UpdatePlan plan) {
@@ -87,10 +86,7 @@ final class PlanTimeline {
         Map<Cell, Integer> cells = new LinkedHashMap<>();
         for (Entry entry : plan.timed()) {
             cells.merge(
-                    new Cell(
-                            plan.rings().indexOf(entry.ring()),
-                            column(Objects.requireNonNull(entry.night())),
-                            entry.restart()),
+                    new Cell(plan.rings().indexOf(entry.ring()), column(entry.evening()), entry.restart()),
                     1,
                     Integer::sum);
         }
