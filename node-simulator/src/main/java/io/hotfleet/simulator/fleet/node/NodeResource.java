@@ -182,7 +182,7 @@ class NodeResource {
     @Path("{id}/timeline")
     @Operation(summary = "List a node's events, oldest first", description = "Only the latest 1,000 events are kept.")
     public ItemPage<EventView> timeline(@BeanParam Question question) {
-        return nodes.part(question.part(), NodeHistory::timeline, EventView::number);
+        return nodes.timedPart(question.part(), NodeHistory::timeline, EventView::number);
     }
 
     @GET

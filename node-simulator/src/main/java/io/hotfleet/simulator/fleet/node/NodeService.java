@@ -71,13 +71,18 @@ class NodeService {
 
     /// @param list in the order of `key`
     <T> ItemPage<T> part(Part part, Function<Node, List<T>> list, Function<T, String> key) {
+        return timedPart(part, (node, _) -> list.apply(node), key);
+    }
+
+    /// @param list is also given the second at which the node is viewed
+    <T> ItemPage<T> timedPart(Part part, BiFunction<Node, Long, List<T>> list, Function<T, String> key) {
         Present present = fleets.require(part.fleet());
         Place place = require(present, part.node());
         return look(
                 present,
                 place,
                 part.at(),
-                (found, atSeconds) -> ItemPage.page(part, atSeconds, list.apply(found), key));
+                (found, atSeconds) -> ItemPage.page(part, atSeconds, list.apply(found, atSeconds), key));
     }
 
     private <T> T look(Present present, Place place, Instant at, BiFunction<Node, Long, T> view) {

@@ -2,6 +2,8 @@ package io.hotfleet.simulator.fleet.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.fleet.UpdateFault;
 import io.hotfleet.hotpatch.manifest.Manifest;
 import io.hotfleet.hotpatch.manifest.Manifest.Image;
 import io.hotfleet.node.memory.Installation;
@@ -9,6 +11,7 @@ import io.hotfleet.node.memory.Samples;
 import io.hotfleet.node.view.MemoryForm;
 import io.hotfleet.node.view.MemoryForm.HookView;
 import io.hotfleet.node.view.NodeHistory;
+import io.hotfleet.node.view.NodeHistory.EventView;
 import io.hotfleet.node.view.NodeHistory.UpdateView;
 import io.hotfleet.node.view.NodeView;
 import io.hotfleet.node.workflow.Journal;
@@ -21,6 +24,7 @@ import io.hotfleet.node.workflow.Offer;
 import io.hotfleet.node.workflow.Offer.SignatureCheck;
 import io.hotfleet.node.workflow.Vbs;
 import io.hotfleet.simulator.fleet.SimulatedFleet.Place;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +91,28 @@ class ShownTest {
         assertThat(NodeView.of(NodeService.identity(PLACE), node(Samples.fresh().register(FIRST)), 0)
                         .notApplied())
                 .isNull();
+    }
+
+    @Test
+    void theTimelineShowsAStoppedClusterServiceFromItsTimeOn() {
+        UpdateFault fault = new UpdateFault(FIRST.kb(), UpdateFault.Kind.CLUSTER_SERVICE, null, Duration.ofHours(30));
+        NodeSettings settings =
+                new NodeSettings(Samples.setup(1), Withdrawal.UNINSTALL, Assumptions.DEFAULTS, List.of(fault));
+        Node node = new Node(settings, Samples.fresh(), new Vbs(Set.of(Vbs.Enabler.HVCI), true), 0);
+        node.accept(new NodeInput.Entitled(NodeState.NEVER), 0);
+        offer(node, FIRST, 0);
+        node.advance(DAY);
+        assertThat(NodeHistory.timeline(node, DAY))
+                .noneMatch(event -> event.text().contains("Cluster service"));
+
+        node.advance(2 * DAY);
+        List<EventView> stopped = NodeHistory.timeline(node, 2 * DAY);
+        node.accept(new NodeInput.WithdrawalAsked(), 3 * DAY);
+
+        assertThat(stopped.getLast().text()).isEqualTo("the Cluster service stopped");
+        assertThat(NodeHistory.timeline(node, 3 * DAY))
+                .containsSequence(stopped)
+                .anyMatch(event -> event.text().equals("the Cluster service can run again"));
     }
 
     private static Image otherFile(Image image) {

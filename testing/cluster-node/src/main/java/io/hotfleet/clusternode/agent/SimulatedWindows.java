@@ -99,7 +99,7 @@ public final class SimulatedWindows {
     public synchronized Past past() {
         Instant now = Instant.ofEpochSecond(atSeconds);
         return keptAll()
-                ? new Past(Instant.ofEpochSecond(bootSeconds), now, NodeHistory.timeline(node))
+                ? new Past(Instant.ofEpochSecond(bootSeconds), now, NodeHistory.timeline(node, atSeconds))
                 : new Past(now, now, List.of());
     }
 
