@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// 3. It checks again, asks the engine about related machines, and restarts.
 /// 4. It reports the result when the machine is up.
 ///
-/// `testing/contract/agent-decisions.csv` holds it, node-simulator and the Windows agent to the same decisions.
+/// `testing/contract/agent-decisions.csv` holds it, node-simulator's scenarios and the Windows agent to the same
+/// decisions.
 public final class SimulatedAgent {
     private final SimulatedSite site;
     private final int number;

@@ -69,8 +69,7 @@ import org.jspecify.annotations.NullMarked;
 ///   assignment of rings.
 /// - The number of units that a step loads is bounded, whatever the size of the fleet, apart from related units.
 ///
-/// Rehearsals use this class only for fleets whose units cannot affect each other, where it gives the schedule of the
-/// rollout engine in less time. Its rings and related machines serve only the deprecated route `/steps`.
+/// This class serves only the deprecated route `/steps`.
 @NullMarked
 public final class Scheduler {
 
