@@ -107,6 +107,13 @@ public final class TextReport {
         return page.text.toString();
     }
 
+    /// The number of lines that a table takes, with its heading.
+    public static long height(Table table) {
+        TextReport page = new TextReport();
+        page.block(table);
+        return page.text.toString().strip().lines().count();
+    }
+
     private void section(Section section) {
         line("");
         heading(section.title(), '-');

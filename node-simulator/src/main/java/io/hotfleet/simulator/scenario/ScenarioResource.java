@@ -100,7 +100,8 @@ class ScenarioResource {
                         .map(fleets -> fleets.contains(entry.fleet()))
                         .orElse(true))
                 .toList();
-        return Page.within(visible, page, ScenarioEntry::fleet);
+        Page<ScenarioEntry> found = Page.within(visible, page, ScenarioEntry::fleet);
+        return new Page<>(found.items().stream().map(verdicts::withResult).toList(), found.next());
     }
 
     @DELETE

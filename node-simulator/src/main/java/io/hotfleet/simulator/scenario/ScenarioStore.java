@@ -1,5 +1,6 @@
 package io.hotfleet.simulator.scenario;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotfleet.postgres.Statements;
@@ -10,6 +11,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The runs and verdicts of scenarios, by the number of their fleet. They are deleted with that fleet.
 @ApplicationScoped
@@ -22,12 +24,17 @@ class ScenarioStore {
         this.json = json.copy().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     }
 
-    record ScenarioEntry(String fleet, long run) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record ScenarioEntry(
+            String fleet,
+            long run,
+            boolean finished,
+            @Nullable Boolean passed) {}
 
-    /// In the order of their names. The limit of simulated fleets bounds their number.
+    /// In the order of their names, and without `passed`. The limit of simulated fleets bounds their number.
     List<ScenarioEntry> all() {
-        return sql.query("select name, number from live_fleet join scenario on scenario.fleet = number").stream()
-                .map(row -> new ScenarioEntry(row.getString(0), row.getLong(1)))
+        return sql.query("select name, number, ended from live_fleet join scenario on scenario.fleet = number").stream()
+                .map(row -> new ScenarioEntry(row.getString(0), row.getLong(1), row.getBoolean(2), null))
                 .sorted(Comparator.comparing(ScenarioEntry::fleet))
                 .toList();
     }

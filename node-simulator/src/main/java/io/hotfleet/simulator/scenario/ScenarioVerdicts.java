@@ -1,13 +1,20 @@
 package io.hotfleet.simulator.scenario;
 
+import io.hotfleet.node.memory.MemoryView;
+import io.hotfleet.node.memory.MemoryView.Counters;
+import io.hotfleet.node.workflow.Node;
+import io.hotfleet.node.workflow.NodeState;
 import io.hotfleet.rehearsal.scenario.EndedScenario;
 import io.hotfleet.rehearsal.scenario.MachineLog;
 import io.hotfleet.rehearsal.scenario.ScenarioJudge.Judgement;
+import io.hotfleet.rehearsal.scenario.ScenarioStory;
 import io.hotfleet.rehearsal.scenario.ScenarioTerms;
+import io.hotfleet.report.scenario.NodeAtEnd;
 import io.hotfleet.report.scenario.ScenarioVerdict;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
+import io.hotfleet.rest.client.CallRefused;
 import io.hotfleet.simulator.fleet.AttachedFleets;
 import io.hotfleet.simulator.fleet.FleetService.Present;
 import io.hotfleet.simulator.fleet.ScenarioProgress;
@@ -15,6 +22,7 @@ import io.hotfleet.simulator.fleet.SimulatedFleet.Place;
 import io.hotfleet.simulator.fleet.node.InputForm;
 import io.hotfleet.simulator.fleet.node.InputLog;
 import io.hotfleet.simulator.fleet.node.NodeCache;
+import io.hotfleet.simulator.scenario.ScenarioStore.ScenarioEntry;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -61,7 +69,8 @@ class ScenarioVerdicts {
         return store.verdict(number).orElseGet(() -> {
             ScenarioRun run = store.run(number).orElseThrow(() -> noScenario(id));
             if (!progress.hasEnded(present)) {
-                return verdict(present, run.terms(), new Judgement(Map.of(), List.of(), List.of(), List.of()));
+                Judgement none = new Judgement(Map.of(), List.of(), List.of(), List.of());
+                return run.terms().verdict(id.value(), number, present.now(), none, List.of(), List.of());
             }
             // The clock may have moved to the end since it was read.
             Present end = new Present(
@@ -70,6 +79,19 @@ class ScenarioVerdicts {
             store.finish(number, judge(end, run));
             return store.verdict(number).orElseThrow(() -> noScenario(id));
         });
+    }
+
+    /// A scenario is judged when its result is first requested, which may be in a list.
+    ScenarioEntry withResult(ScenarioEntry entry) {
+        if (!entry.finished()) {
+            return entry;
+        }
+        try {
+            ScenarioVerdict verdict = of(new FleetId(entry.fleet()));
+            return new ScenarioEntry(entry.fleet(), verdict.run(), verdict.finished(), verdict.passed());
+        } catch (ProblemException | CallRefused beingDeleted) {
+            return entry;
+        }
     }
 
     private ScenarioVerdict judge(Present end, ScenarioRun run) {
@@ -110,16 +132,32 @@ class ScenarioVerdicts {
                 (machine, fault) -> nodes.now(end, end.fleet().find(machine).orElseThrow(), node -> node.faults()
                         .containsKey(fault)));
         FleetId id = end.fleet().id();
-        return verdict(
-                end,
-                run.terms(),
-                ended.judgement(
-                        run.eventPlaces(), run.warnings(), notes.of(id, run, touched), notes.missingUpdates(id)));
+        Judgement judgement = ended.judgement(
+                run.eventPlaces(), run.warnings(), notes.of(id, run, touched), notes.missingUpdates(id));
+        return run.terms()
+                .verdict(
+                        id.value(),
+                        end.fleet().number(),
+                        end.now(),
+                        judgement,
+                        ScenarioStory.of(ended),
+                        nodesAtEnd(end, run.terms()));
     }
 
-    /// @param judgement without figures while the scenario runs
-    private static ScenarioVerdict verdict(Present present, ScenarioTerms terms, Judgement judgement) {
-        return terms.verdict(present.fleet().id().value(), present.fleet().number(), present.now(), judgement);
+    private List<NodeAtEnd> nodesAtEnd(Present end, ScenarioTerms terms) {
+        if (!ScenarioStory.fits(terms)) {
+            return List.of();
+        }
+        return terms.machines().stream()
+                .map(ScenarioTerms.Member::name)
+                .map(name -> nodes.now(end, end.fleet().find(name).orElseThrow(), node -> stateOf(name, node)))
+                .toList();
+    }
+
+    private static NodeAtEnd stateOf(String name, Node node) {
+        Counters memory = MemoryView.counters(node.memory());
+        boolean isUp = !(node.state() instanceof NodeState.Restarting);
+        return new NodeAtEnd(name, isUp, node.running().newest(), node.vbs().fact(), memory.hooks(), memory.patchKib());
     }
 
     private static ProblemException noScenario(FleetId id) {

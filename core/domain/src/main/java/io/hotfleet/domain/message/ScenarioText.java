@@ -31,6 +31,7 @@ public enum ScenarioText implements MessageCode {
     SCENARIO_MORE("{0} more are listed in the JSON.", "{0} weitere stehen im JSON."),
 
     SCENARIO_EXCEEDED("{0} is {1}, but the limit is {2}: {3}.", "{0} ist {1}, die Grenze ist aber {2}: {3}."),
+    SCENARIO_SAME_OUTAGE("the same outage as for {0}", "derselbe Ausfall wie bei {0}"),
     SCENARIO_GROUP_DOWN(
             "all members of the group {1} were down at {0}: {2}",
             "Am {0} waren alle Mitglieder der Gruppe {1} ausgefallen: {2}"),
@@ -118,7 +119,45 @@ public enum ScenarioText implements MessageCode {
             "the hotpatch is installed, but not in effect, because VBS does not run",
             "der Hotpatch ist installiert, aber unwirksam, weil VBS nicht läuft"),
     SCENARIO_ROLLOUT_SINCE("Rollout {0}: {1} ({2} since {3})", "Rollout {0}: {1} ({2} seit dem {3})"),
-    SCENARIO_ROLLOUT("Rollout {0}: {1}", "Rollout {0}: {1}");
+    SCENARIO_ROLLOUT("Rollout {0}: {1}", "Rollout {0}: {1}"),
+
+    STORY_TITLE("What happened", "Was geschah"),
+    STORY_EVENT("Event", "Ereignis"),
+    STORY_VOTES("Votes", "Stimmen"),
+    STORY_VOTES_OF_NODES("{0} of {1}", "{0} von {1}"),
+    STORY_VOTES_WITH_WITNESS("{0} of {1} with witness", "{0} von {1} mit Zeuge"),
+    STORY_MORE(
+            "The JSON lists {0} more {0|event|events}.",
+            "Das JSON enthält {0} {0|weiteres Ereignis|weitere Ereignisse}."),
+    STORY_LASTED("{0} ({1})", "{0} ({1})"),
+    STORY_UNTIL_END("{0} (until the end)", "{0} (bis zum Ende)"),
+    STORY_HOTPATCHED("{1} hotpatched {0} without a restart", "Hotpatch {1} ohne Neustart auf {0}"),
+    STORY_HOTPATCHED_AND_RESTARTED(
+            "{0} got the hotpatch {1}, and restarted for other updates",
+            "{0} erhielt den Hotpatch {1} und startete für andere Updates neu"),
+    STORY_RESTARTED("{0} restarted", "{0} startete neu"),
+    STORY_RESTARTED_FOR("{0} restarted for {1}", "{0} startete für {1} neu"),
+    STORY_REMOVED("{0} restarted to remove {1}", "{0} startete neu, um {1} zu entfernen"),
+    STORY_NOT_INSTALLED("{0} did not finish installing {1}", "{0} brach die Installation von {1} ab"),
+    STORY_CRASHED("{0} crashed with a stop error", "{0} stürzte mit einem Stoppfehler ab"),
+    STORY_LOST_POWER("{0} lost power", "{0} verlor die Stromversorgung"),
+    STORY_OFFLINE("{0} went offline", "{0} fiel aus"),
+    STORY_BOOT_LOOP("{0} entered a boot loop", "{0} startete nicht mehr"),
+    STORY_LEFT_CLUSTER("the Cluster service of {0} stopped", "der Clusterdienst von {0} fiel aus"),
+    STORY_WITH_HOST("{0} went down with its host", "{0} fiel mit seinem Host aus"),
+    STORY_HARMED("the faulty update began to harm {0}", "das fehlerhafte Update beeinträchtigte {0}"),
+    STORY_FAULT("{0} got the fault {1}", "{0} erhielt den Fehler {1}"),
+    STORY_FACTS("{0} was set to {1}", "{0} wurde geändert ({1})"),
+    STORY_WITNESS_DOWN("the witness of {0} went down", "der Zeuge von {0} fiel aus"),
+    STORY_QUORUM_LOST("{0} LOST ITS QUORUM", "{0} VERLOR DAS QUORUM"),
+    STORY_POOL_LOST("{0} LOST ITS STORAGE POOL", "{0} VERLOR DEN SPEICHERPOOL"),
+    STORY_GROUP_DOWN("the group {0} WAS DOWN", "die Gruppe {0} FIEL AUS"),
+    STORY_AT_END("At the end", "Am Ende"),
+    STORY_PATCH_MEMORY("Patch memory", "Patch-Speicher"),
+    STORY_IS_DOWN("{0} is down", "{0} ist ausgefallen"),
+    STORY_VBS_RUNNING("running", "läuft"),
+    STORY_VBS_CONFIGURED("not running", "läuft nicht"),
+    STORY_VBS_OFF("off", "aus");
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of strings.
     private final Wording wording;

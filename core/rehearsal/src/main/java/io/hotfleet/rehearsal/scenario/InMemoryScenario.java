@@ -130,6 +130,7 @@ public final class InMemoryScenario implements Conditions, VirtualTime.Observer 
                     machine(name)
                             .log(
                                     harm.periods(site.machine(name)),
+                                    harm.updates(site.machine(name)),
                                     checked.terms().end()));
         }
         return new EndedScenario(checked.terms(), checked.script(), begun, logs, (name, fault) -> machine(name)
@@ -150,7 +151,9 @@ public final class InMemoryScenario implements Conditions, VirtualTime.Observer 
                         input.fleet().name(),
                         0,
                         checked.terms().end(),
-                        ended.judgement(checked.eventPlaces(), checked.warnings(), rollouts, missingUpdates()));
+                        ended.judgement(checked.eventPlaces(), checked.warnings(), rollouts, missingUpdates()),
+                        ScenarioStory.of(ended),
+                        List.of());
     }
 
     /// After the run.

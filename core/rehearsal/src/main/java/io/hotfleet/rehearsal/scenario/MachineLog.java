@@ -22,12 +22,14 @@ import org.jspecify.annotations.Nullable;
 /// @param ordered those of its downtimes that are restarts which Hotfleet ordered
 /// @param running the updates that are in effect at the end: that of its files, and its hotpatch
 /// @param harmedSince when a faulty update first had an effect on it
+/// @param updates the releases of Windows that it installed or removed, oldest first
 public record MachineLog(
         List<Downtime> downtimes,
         List<Downtime> ordered,
         List<Period> periods,
         List<String> running,
-        Optional<Instant> harmedSince) {
+        Optional<Instant> harmedSince,
+        List<Journal.Update> updates) {
     /// Work that can make a machine install, remove or restart.
     ///
     /// @param endSeconds when the update was installed or given up, or the machine went down
@@ -67,13 +69,26 @@ public record MachineLog(
     /// @param node at the scenario's end
     public static MachineLog of(Node node, List<Request> requests, Instant end) {
         Installation has = node.state() instanceof NodeState.Restarting ? node.installation() : node.running();
+        List<Journal.Update> updates = node.journal().updates().stream()
+                .filter(update -> update.how() != Journal.How.OTHER)
+                .toList();
         return of(
-                FaultPeriod.absences(node), requests, List.of(has.release(), has.newest()), FaultPeriod.of(node), end);
+                FaultPeriod.absences(node),
+                requests,
+                List.of(has.release(), has.newest()),
+                FaultPeriod.of(node),
+                updates,
+                end);
     }
 
     /// @param requests in order of time
     static MachineLog of(
-            List<Downtime> all, List<Request> requests, List<String> running, List<FaultPeriod> faults, Instant end) {
+            List<Downtime> all,
+            List<Request> requests,
+            List<String> running,
+            List<FaultPeriod> faults,
+            List<Journal.Update> updates,
+            Instant end) {
         long endSeconds = end.getEpochSecond();
         List<Downtime> downtimes = all.stream()
                 .filter(down -> down.fromSeconds() < endSeconds)
@@ -107,7 +122,8 @@ public record MachineLog(
                 ordered,
                 periods,
                 isUnfinished(downtimes) ? List.of() : running,
-                firstHarm(faults, downtimes, endSeconds));
+                firstHarm(faults, downtimes, endSeconds),
+                updates);
     }
 
     /// The downtime that the count of outages sees in a minute.

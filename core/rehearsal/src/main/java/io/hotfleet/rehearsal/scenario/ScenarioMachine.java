@@ -9,6 +9,7 @@ import io.hotfleet.health.Hours;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.node.signal.FaultPeriod;
 import io.hotfleet.node.workflow.Fault;
+import io.hotfleet.node.workflow.Journal;
 import io.hotfleet.node.workflow.NodeInput;
 import io.hotfleet.node.workflow.Step;
 import io.hotfleet.node.workflow.Vbs;
@@ -85,9 +86,9 @@ final class ScenarioMachine {
         return releases;
     }
 
-    MachineLog log(List<FaultPeriod> harm, Instant end) {
+    MachineLog log(List<FaultPeriod> harm, List<Journal.Update> updates, Instant end) {
         return MachineLog.of(
-                machine.downtimes(), requests, releases.running(vbs.running() || machine.isDown()), harm, end);
+                machine.downtimes(), requests, releases.running(vbs.running() || machine.isDown()), harm, updates, end);
     }
 
     void begin(ScenarioScript.Event event) {

@@ -127,6 +127,10 @@ public final class ScenarioOutages {
                 .map(reason -> text(reason).of(machine));
     }
 
+    Quorum votes(String cluster, Instant at) {
+        return Objects.requireNonNull(counted.logs().get(cluster)).votesAt(Minutes.of(at));
+    }
+
     /// The machine itself, and the other nodes of its cluster.
     List<String> withPeers(String machine) {
         return Stream.concat(
@@ -143,7 +147,7 @@ public final class ScenarioOutages {
         List<Message> causes =
                 causes(loss.down().isEmpty() ? List.of() : withPeers(loss.down().getFirst()), loss.from());
         if (isQuorum) {
-            Quorum votes = Objects.requireNonNull(counted.logs().get(cluster)).votesAt(Minutes.of(loss.from()));
+            Quorum votes = votes(cluster, loss.from());
             causes.add(ScenarioText.SCENARIO_VOTES.of(votes.present(), votes.basisTotal(), votes.basisTotal() / 2 + 1));
         }
         Instant to = loss.to() == null || loss.to().isAfter(terms.end()) ? terms.end() : loss.to();

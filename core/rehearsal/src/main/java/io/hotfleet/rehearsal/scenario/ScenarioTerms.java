@@ -21,7 +21,9 @@ import io.hotfleet.planner.simulation.Hosting;
 import io.hotfleet.planner.topology.ServingGroups;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.rehearsal.simulation.PlannerInput;
+import io.hotfleet.report.scenario.NodeAtEnd;
 import io.hotfleet.report.scenario.ScenarioVerdict;
+import io.hotfleet.report.scenario.StoryEvent;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.ArrayList;
@@ -130,7 +132,13 @@ public record ScenarioTerms(
     /// The verdict of a run.
     ///
     /// @param judgement without figures while the scenario runs
-    public ScenarioVerdict verdict(String fleet, long run, Instant reached, ScenarioJudge.Judgement judgement) {
+    public ScenarioVerdict verdict(
+            String fleet,
+            long run,
+            Instant reached,
+            ScenarioJudge.Judgement judgement,
+            List<StoryEvent> story,
+            List<NodeAtEnd> nodes) {
         boolean finished = !judgement.figures().isEmpty();
         Map<String, Long> limits = new TreeMap<>();
         expect.forEach((figure, limit) -> limits.put(figure.key(), limit));
@@ -149,7 +157,9 @@ public record ScenarioTerms(
                 limits,
                 judgement.failures(),
                 judgement.notes(),
-                judgement.clusters());
+                judgement.clusters(),
+                story,
+                nodes);
     }
 
     /// Null for any time.

@@ -45,10 +45,11 @@ public final class UpdateHarm {
         if (kb == null || (job.release().isEmpty() && !job.removes())) {
             return;
         }
+        Journal.How installed = job.work().isHotpatch() ? Journal.How.HOTPATCH : Journal.How.FILES;
         Journal.Update update = new Journal.Update(
                 Minutes.seconds(time.minute()),
                 kb,
-                job.removes() ? Journal.How.UNINSTALLED : Journal.How.FILES,
+                job.removes() ? Journal.How.UNINSTALLED : installed,
                 job.work().restarts(),
                 Minutes.seconds(job.end()));
         history(machine).add(update);
@@ -71,6 +72,11 @@ public final class UpdateHarm {
         if (postponed != null) {
             time.at(time.minute() + Minutes.notBefore(Node.CRASH_AFTER_BOOT_SECONDS), Turn.HARM, postponed);
         }
+    }
+
+    /// The releases of Windows that the machine has installed or removed, oldest first.
+    public List<Journal.Update> updates(SimulatedMachine machine) {
+        return List.copyOf(history(machine));
     }
 
     public List<FaultPeriod> periods(SimulatedMachine machine) {

@@ -111,8 +111,12 @@ class ScenarioJudgeTest {
 
     @Test
     void anEarlierUpdateLacksTheFixesAndALaterOneHasThem() {
-        logs.put("dc-1", new MachineLog(List.of(), List.of(), List.of(), List.of("KB5122871"), Optional.empty()));
-        logs.put("dc-2", new MachineLog(List.of(), List.of(), List.of(), List.of("KB5134137"), Optional.empty()));
+        logs.put(
+                "dc-1",
+                new MachineLog(List.of(), List.of(), List.of(), List.of("KB5122871"), Optional.empty(), List.of()));
+        logs.put(
+                "dc-2",
+                new MachineLog(List.of(), List.of(), List.of(), List.of("KB5134137"), Optional.empty(), List.of()));
 
         assertThat(judge().figures()).containsEntry("notUpdated", 1L);
         assertThat(failure("notUpdated").machines()).containsExactly("dc-1");
@@ -122,7 +126,8 @@ class ScenarioJudgeTest {
     void harmIsCountedByMachine() {
         logs.put(
                 "dc-2",
-                new MachineLog(List.of(), List.of(), List.of(), List.of(BASELINE), Optional.of(time("18T01:00"))));
+                new MachineLog(
+                        List.of(), List.of(), List.of(), List.of(BASELINE), Optional.of(time("18T01:00")), List.of()));
 
         assertFails("harmed", 1, "18T01:00", "dc-2");
         assertThat(judge().notes()).isEmpty();
@@ -186,7 +191,12 @@ class ScenarioJudgeTest {
         return logs.computeIfAbsent(
                 machine,
                 absent -> new MachineLog(
-                        new ArrayList<>(), new ArrayList<>(), List.of(), List.of(BASELINE), Optional.empty()));
+                        new ArrayList<>(),
+                        new ArrayList<>(),
+                        List.of(),
+                        List.of(BASELINE),
+                        Optional.empty(),
+                        List.of()));
     }
 
     private Judgement judge() {

@@ -14,7 +14,9 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /// A verdict in words and tables that fit on one screen, in the language that is being rendered.
@@ -53,6 +55,7 @@ public record ScenarioSections(ScenarioVerdict result) {
         if (!result.failures().isEmpty()) {
             sections.add(findings("failures", ScenarioText.SCENARIO_FAILURES, result.failures(), FAILURES_SHOWN_MAX));
         }
+        new StorySection(result).section().ifPresent(sections::add);
         if (result.finished()) {
             sections.add(Section.of("figures", text(ScenarioText.SCENARIO_FIGURES.of()), figures()));
         }
@@ -102,15 +105,29 @@ public record ScenarioSections(ScenarioVerdict result) {
     }
 
     private Section findings(String id, ScenarioText title, List<ScenarioVerdict.Finding> findings, int shownMax) {
-        List<String> items = new ArrayList<>(findings.stream()
-                .limit(shownMax)
-                .map(finding -> text(Message.beside(
-                        finding.text(), Objects.requireNonNullElse(finding.explanation(), finding.message()))))
-                .toList());
+        List<String> items = new ArrayList<>();
+        Map<Object, Object> figureByIncident = new HashMap<>();
+        for (ScenarioVerdict.Finding finding : findings.subList(0, Math.min(findings.size(), shownMax))) {
+            Message sentence = Message.beside(
+                    finding.text(), Objects.requireNonNullElse(finding.explanation(), finding.message()));
+            items.add(text(withoutRepetition(sentence, figureByIncident)));
+        }
         if (findings.size() > shownMax) {
             items.add(text(ScenarioText.SCENARIO_MORE.of(findings.size() - shownMax)));
         }
         return Section.of(id, text(title.of()), Section.Bullets.of(items));
+    }
+
+    /// An outage that exceeds several limits is explained only for the first of them.
+    private static Message withoutRepetition(Message sentence, Map<Object, Object> figureByIncident) {
+        if (!sentence.is(ScenarioText.SCENARIO_EXCEEDED)) {
+            return sentence;
+        }
+        List<Object> arguments = new ArrayList<>(sentence.arguments());
+        Object incident = arguments.removeLast();
+        Object earlierFigure = figureByIncident.putIfAbsent(incident, arguments.getFirst());
+        arguments.add(earlierFigure == null ? incident : ScenarioText.SCENARIO_SAME_OUTAGE.of(earlierFigure));
+        return new Message(sentence.code(), arguments);
     }
 
     private String day(Instant time) {

@@ -5,6 +5,7 @@ import io.hotfleet.domain.message.Message;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +55,21 @@ public record ScenarioVerdict(
         List<Finding> notes,
 
         @Schema(description = "What each cluster went through. Empty until the end.")
-        List<ClusterTimeline> clusters) {
+        List<ClusterTimeline> clusters,
+
+        @Schema(description = "What happened, in order of time. Empty until the end, and for more than 12 machines.")
+        List<StoryEvent> story,
+
+        @Schema(
+                description =
+                        "Each machine's final state. Empty until the end, in memory, and for more than 12 machines.")
+        List<NodeAtEnd> nodes) {
+
+    /// The verdicts of 0.6.0 and earlier have neither a story nor nodes.
+    public ScenarioVerdict {
+        story = Objects.requireNonNullElse(story, List.of());
+        nodes = Objects.requireNonNullElse(nodes, List.of());
+    }
 
     /// A failure or a note.
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -129,7 +129,9 @@ class TimelineSectionsTest {
                 Map.of(),
                 List.of(),
                 List.of(),
-                clusters);
+                clusters,
+                List.of(),
+                List.of());
         return HtmlReport.page("f", List.of(), List.of(), List.of(), TimelineSections.of(verdict));
     }
 

@@ -103,7 +103,7 @@ class GeneratedScenariosTest {
         JsonNode verdict = Simulation.verdict(written);
         JsonNode inMemory =
                 Json.parse(Simulation.run(written, "--in-memory", "--json", "-").out());
-        for (String part : List.of("passed", "figures", "clusters")) {
+        for (String part : List.of("passed", "figures", "clusters", "story")) {
             assertThat(inMemory.path(part)).as(file).isEqualTo(verdict.path(part));
         }
         if (file.contains("partition")) {

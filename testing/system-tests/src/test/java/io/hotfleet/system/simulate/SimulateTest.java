@@ -39,8 +39,9 @@ class SimulateTest {
         assertThat(first.exitCode()).as("%s", first).isEqualTo(1);
         assertThat(first.out().replaceAll("\\s+", " "))
                 .contains("FAILED", "quorumLosses is 1, but the limit is 0", "17 Oct 2026", "nodes down: sql-1, sql-2");
-        assertThat(first.out().lines()).hasSizeLessThan(25);
+        assertThat(first.out().lines()).hasSizeLessThan(45);
         assertThat(html).content().contains("<svg");
+        assertThat(listed("sql-night").toString()).contains("\"finished\":true", "\"passed\":false");
         long run = api("node-simulator").get("scenarios/sql-night").path("run").asLong();
 
         JsonNode second = Simulation.verdict(file(example.replace("witness: none", "witness: cloud")));
@@ -58,6 +59,7 @@ class SimulateTest {
                 .isEqualTo(409);
 
         assertThat(scenarios()).containsOnlyOnce("sql-night");
+        assertThat(listed("sql-night").path("passed").asBoolean()).isTrue();
         assertThat(deleteScenario("sql-night")).isEqualTo(204);
         assertThat(scenarios()).doesNotContain("sql-night");
         assertThat(List.of("licensing-service", "patch-service", "node-simulator"))
@@ -200,6 +202,16 @@ class SimulateTest {
 
     private static List<String> scenarios() {
         return api("node-simulator").get("scenarios").findValuesAsText("fleet");
+    }
+
+    private static JsonNode listed(String name) {
+        return api("node-simulator")
+                .get("scenarios")
+                .path("items")
+                .valueStream()
+                .filter(entry -> entry.path("fleet").asText().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static int deleteScenario(String name) {

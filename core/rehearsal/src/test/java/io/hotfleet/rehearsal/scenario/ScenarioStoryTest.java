@@ -1,0 +1,113 @@
+package io.hotfleet.rehearsal.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hotfleet.inventory.Sources;
+import io.hotfleet.inventory.vendor.VendorFiles;
+import io.hotfleet.report.TextReport;
+import io.hotfleet.report.scenario.ScenarioSections;
+import io.hotfleet.report.scenario.ScenarioVerdict;
+import io.hotfleet.report.scenario.StoryEvent;
+import io.hotfleet.report.scenario.StoryEvent.Votes;
+import io.hotfleet.report.wording.Language;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ScenarioStoryTest {
+    private static final String DEFAULTS = """
+            defaults: {kb: up-to-date, window: "saturday 20:00-02:00 UTC"}
+            assumptions: {restart: {fixed: 8m}}
+            """;
+    private static final String POWER_LOSS = """
+            clusters: [{name: db, nodes: 3, witness: %s}]
+            policy: {outOfBand: none}
+            events: [{whenRestarting: db-1, machine: db-2, fault: power-loss}]
+            scenario: {from: 2026-10, to: 2026-11}
+            """;
+
+    @Test
+    void itListsRestartsFailuresVotesAndHotpatches() {
+        ScenarioVerdict verdict = run(POWER_LOSS.formatted("cloud"));
+
+        assertThat(text(verdict))
+                .containsSubsequence(
+                        "db-1 restarted for KB5126646 (8 minutes)",
+                        "db-2 lost power (8 minutes)",
+                        "db-2 restarted",
+                        "db-3 restarted",
+                        "KB5131077 hotpatched db-1, db-2, db-3 without a restart");
+        Votes all = new Votes(3, 3, true);
+        assertThat(verdict.story())
+                .extracting(StoryEvent::votes)
+                .containsExactly(all, new Votes(2, 3, true), all, all, null);
+    }
+
+    @Test
+    void anOutageThatBreaksTwoLimitsIsExplainedOnce() {
+        ScenarioVerdict verdict = run(POWER_LOSS.formatted("none"));
+
+        assertThat(text(verdict).replaceAll("\\s+", " "))
+                .containsOnlyOnce("db-2 had lost power")
+                .contains("the same outage as for quorumLosses")
+                .containsSubsequence("db-2 lost power (8 minutes) 1 of 2", "db LOST ITS QUORUM");
+        assertThat(verdict.failures()).hasSize(2).allMatch(failure -> failure.text()
+                .contains("db-2 had lost power"));
+    }
+
+    @Test
+    void anInterruptedHotpatchIsNotShownAsInstalled() {
+        ScenarioVerdict verdict = run("""
+                servers: [app]
+                events: [{whenInstalling: app, machine: app, offline: true}]
+                scenario: {from: 2026-11}
+                """);
+
+        assertThat(verdict.story())
+                .extracting(StoryEvent::text)
+                .containsExactly("app went offline (until the end)", "app did not finish installing KB5131077");
+    }
+
+    @Test
+    void aGuestGoesDownWithItsHost() {
+        ScenarioVerdict verdict = run("""
+                servers: [{name: app, runsOn: hv}, hv]
+                scenario: {from: 2026-10}
+                """);
+
+        assertThat(text(verdict)).containsSubsequence("hv restarted for KB5126646", "app went down with its host");
+    }
+
+    @Test
+    void aLongStoryKeepsItsLateOutageWithinFifteenLines() {
+        ScenarioVerdict verdict = run("""
+                clusters: [{name: a-cluster-with-a-very-long-name, nodes: 2, witness: cloud}]
+                events:
+                  - {from: 2026-12-20, for: 3d, cluster: a-cluster-with-a-very-long-name, witness: offline}
+                  - {at: 2026-12-21, machine: a-cluster-with-a-very-long-name-1, fault: power-loss}
+                scenario: {from: 2026-01, to: 2026-12}
+                """);
+
+        String table = text(verdict).split("What happened\n-+\n\n", -1)[1].split("\n\n", -1)[0];
+        assertThat(table.lines()).hasSizeBetween(14, 15);
+        assertThat(table)
+                .containsSubsequence(
+                        "hotpatched", "the witness of", "lost power", "1 of 3", "LOST ITS QUORUM", "more events");
+        assertThat(verdict.story()).hasSizeGreaterThan(15);
+    }
+
+    @Test
+    void aLargeScenarioHasNoStory() {
+        assertThat(text(run("clusters: [{name: db, nodes: 13, witness: cloud}]\nscenario: {from: 2026-11}")))
+                .contains("Figures")
+                .doesNotContain("What happened");
+    }
+
+    private static ScenarioVerdict run(String file) {
+        return InMemoryScenario.verdict(
+                Sources.read(DEFAULTS + file), VendorFiles.shipped().catalogue());
+    }
+
+    private static String text(ScenarioVerdict verdict) {
+        return Language.EN.render(() -> TextReport.page("", List.of(), new ScenarioSections(verdict).sections()));
+    }
+}
