@@ -39,11 +39,11 @@ has_terminal() { # on standard error
   [ -t 2 ] && [ "${TERM:-dumb}" != dumb ]
 }
 
-is_short_run() { # arguments of the command; true if it only calls the services, or reads files of less than 1 MiB in all
+is_short_run() { # arguments of the command; true if it calls the services, runs many short trials, or reads small files
   case ${1:-} in
-    apply | fleet | machine | rollout | hold | release) return 0 ;;
+    apply | fleet | machine | rollout | hold | release | stress) return 0 ;;
     check | explain | compliance | lint | actuals | plan) reads_less_than 1048576 "${@:2}" ;;
-    simulate | stress) reads_less_than 16384 "${@:2}" ;;
+    simulate) reads_less_than 16384 "${@:2}" ;;
     *) return 1 ;;
   esac
 }

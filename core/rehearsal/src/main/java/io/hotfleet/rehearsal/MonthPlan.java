@@ -8,9 +8,11 @@ import io.hotfleet.domain.fleet.TableFindings;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.domain.vendor.VendorData;
+import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.planner.ahead.PlanScope;
 import io.hotfleet.planner.ahead.RunAhead;
+import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.rehearsal.simulation.PlannerInput;
 import io.hotfleet.report.rehearsal.Caveats;
@@ -66,6 +68,15 @@ public final class MonthPlan {
             // The files do not say what is missing, so the machines begin with every earlier .NET update.
             fleet.context().topology().machines().forEach(member -> fleet.offer(member.number(), List.of()));
         }
+        prepared.input().fleet().clusters().stream().flatMap(Cluster::down).forEach(node -> reportDown(fleet, node));
         return fleet;
+    }
+
+    /// A node that an export shows as down stays down, as in every other simulation.
+    private static void reportDown(InMemoryLiveFleet fleet, String node) {
+        int number = fleet.model().topology().find(node).orElseThrow().number();
+        fleet.report(
+                new NodeReport(number, 1, fleet.minute(), 0, null, NodeReport.Outcome.OFFLINE, null, 0, 0, 0, null),
+                true);
     }
 }

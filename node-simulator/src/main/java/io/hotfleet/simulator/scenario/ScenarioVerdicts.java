@@ -19,27 +19,23 @@ import io.hotfleet.simulator.fleet.AttachedFleets;
 import io.hotfleet.simulator.fleet.FleetService.Present;
 import io.hotfleet.simulator.fleet.ScenarioProgress;
 import io.hotfleet.simulator.fleet.SimulatedFleet.Place;
-import io.hotfleet.simulator.fleet.node.InputForm;
 import io.hotfleet.simulator.fleet.node.InputLog;
 import io.hotfleet.simulator.fleet.node.NodeCache;
+import io.hotfleet.simulator.fleet.node.NodeRequests;
 import io.hotfleet.simulator.scenario.ScenarioStore.ScenarioEntry;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// Reads the verdict of a scenario from the logs of its nodes. All methods block.
 @ApplicationScoped
 class ScenarioVerdicts {
-    private static final String COMMAND_KEY = "patch-service command ";
+
     private static final String EVENT_KEY = "scenario event ";
-    private static final Set<InputForm.Type> REQUESTS =
-            Set.of(InputForm.Type.OFFER, InputForm.Type.RESTART, InputForm.Type.WITHDRAWAL);
 
     private final AttachedFleets fleets;
     private final ScenarioProgress progress;
@@ -99,22 +95,13 @@ class ScenarioVerdicts {
         SortedMap<String, Instant> touched = new TreeMap<>();
         for (int position = 0; position < end.fleet().size(); position++) {
             Place place = end.fleet().place(position);
-            List<MachineLog.Request> requests = new ArrayList<>();
-            for (InputLog.Entry entry :
-                    inputs.entries(new InputLog.Key(end.fleet().number(), place.node()))) {
-                InputForm input = entry.logged().input();
-                long atSeconds = entry.logged().atSeconds();
-                boolean ordered = entry.key() != null && entry.key().startsWith(COMMAND_KEY);
-                if (!ordered && (entry.key() == null || !entry.key().startsWith(EVENT_KEY))) {
-                    touched.putIfAbsent(place.node(), Instant.ofEpochSecond(atSeconds));
-                }
-                if (REQUESTS.contains(input.type())) {
-                    String kb = input.type() == InputForm.Type.OFFER ? input.kb() : null;
-                    requests.add(nodes.now(
-                            end,
-                            place,
-                            node -> MachineLog.Request.of(
-                                    node, atSeconds, entry.logged().drainedSeconds(), kb, ordered)));
+            List<InputLog.Entry> entries =
+                    inputs.entries(new InputLog.Key(end.fleet().number(), place.node()));
+            for (InputLog.Entry entry : entries) {
+                if (!NodeRequests.isCommand(entry)
+                        && (entry.key() == null || !entry.key().startsWith(EVENT_KEY))) {
+                    touched.putIfAbsent(
+                            place.node(), Instant.ofEpochSecond(entry.logged().atSeconds()));
                 }
             }
             logs.put(
@@ -122,7 +109,10 @@ class ScenarioVerdicts {
                     nodes.now(
                             end,
                             place,
-                            node -> MachineLog.of(node, requests, run.terms().end())));
+                            node -> MachineLog.of(
+                                    node,
+                                    NodeRequests.of(node, entries),
+                                    run.terms().end())));
         }
         EndedScenario ended = new EndedScenario(
                 run.terms(),

@@ -8,11 +8,6 @@ public enum StressText implements MessageCode {
             "Die Dateien nennen weder Cluster noch Gruppen, daher gibt es nichts zu testen. Nennen Sie Cluster unter `clusters` oder in der Spalte Cluster einer Tabelle, und Server, die einander vertreten, unter `neverTogether`."),
     STRESS_PATCHING_STOPS(
             "Patching alone stops {0}, without any failure.", "Schon das Patchen ohne jeden Ausfall stoppt {0}."),
-    STRESS_SUMMARY(
-            "{0} of {1} {1|cluster or group|clusters and groups} {0|survives|survive} every single failure on patch night ({2} cases).",
-            "{0} von {1} {1|Cluster oder Gruppe|Clustern und Gruppen} {0|übersteht|überstehen} jeden einzelnen Ausfall in der Patchnacht ({2} Fälle)."),
-    STRESS_FAILURES("What stops", "Was ausfällt"),
-    STRESS_LINE("{0} stops {1}. {2}", "{0} fällt aus, {1}. {2}"),
     STRESS_ALONE("through patching alone, {0}", "allein durch das Patchen, {0}"),
     STRESS_AT_ANY_TIME("if {0}, even without patching", "wenn {0}, auch ohne Patchen"),
     STRESS_CASE("if {0} {1}", "wenn {0}, {1}"),
@@ -28,11 +23,7 @@ public enum StressText implements MessageCode {
     STRESS_IS_DOWN("{0} is down with its host", "{0} mit dem Host aus ist"),
     STRESS_RESYNCHRONISES("{0} resynchronises", "{0} synchronisiert"),
     STRESS_FIRST_MINUTE("{0} (first minute)", "{0} (erste Minute)"),
-    STRESS_AT_RISK("{0} {0|minute|minutes} at risk.", "{0} {0|Minute|Minuten} gefährdet."),
     STRESS_REMEDY("Remedy: {0}.", "Abhilfe: {0}."),
-    STRESS_NO_REMEDY(
-            "No setting, witness or further member that was tried helps.",
-            "Keine der erprobten Einstellungen, Zeugen und weiteren Mitglieder hilft."),
     STRESS_NO_SOAK_HELPS(
             "No soak or gate that was tried helps.", "Keine der erprobten Einstellungen der Richtlinie hilft."),
     STRESS_REMAINS("It then still stops {0}.", "Ein Ausfall bleibt möglich, {0}."),
@@ -43,19 +34,15 @@ public enum StressText implements MessageCode {
     STRESS_MOVE_WITNESS(
             "move the witness to an independent place, such as the cloud",
             "den Zeugen an einen unabhängigen Ort wie die Cloud verlegen"),
+    /// Only node-simulator 0.6.0 sends it.
     STRESS_OTHER_HOST(
             "move {0} to {1|another host|other hosts} ({2}) in another place",
             "{0} auf {1|einen anderen Host|andere Hosts} ({2}) an einem anderen Ort verschieben"),
     STRESS_ADD_NODES("add {0} {0|node|nodes}", "{0} Knoten hinzufügen"),
     STRESS_ADD_MEMBERS("add {0} {0|member|members}", "{0} {0|Mitglied|Mitglieder} hinzufügen"),
-    STRESS_ADD_REPLICAS("add {0} {0|replica|replicas}", "{0} {0|Replikat|Replikate} hinzufügen"),
+    STRESS_ADD_REPLICAS(
+            "add {0} synchronous {0|replica|replicas}", "{0} {0|synchrones Replikat|synchrone Replikate} hinzufügen"),
     STRESS_ELSEWHERE("{0} in another place", "{0}, an einem anderen Ort"),
-    STRESS_PAIRS(
-            "Pairs stop only if something fails while the partner restarts, which is the price of having two: {0}.",
-            "Paare fallen nur aus, wenn während des Neustarts des Partners etwas versagt; das ist der Preis von zwei Mitgliedern: {0}."),
-    STRESS_PAIR("{0} ({1} {1|minute|minutes})", "{0} ({1} {1|Minute|Minuten})"),
-    STRESS_NOT_TESTED(
-            "The patch night of {0} was not tested: {1}.", "Die Patchnacht von {0} wurde nicht getestet: {1}."),
     STRESS_TOO_LARGE("it depends on more than {0} machines", "es hängt von mehr als {0} Computern ab"),
     STRESS_ONE_NODE(
             "a cluster of one node stops with every restart",
@@ -64,7 +51,6 @@ public enum StressText implements MessageCode {
     STRESS_NOT_UPDATED("{0} cannot be updated: {1}", "{0} lässt sich nicht aktualisieren: {1}"),
     STRESS_NOT_OFFERED("no update is offered", "es wird kein Update angeboten"),
     STRESS_FAULTY("Faulty updates", "Fehlerhafte Updates"),
-    STRESS_FAULTY_LINE("{0} {1|stops|stop} {2}. {3}", "{0} {1|fällt|fallen} aus, {2}. {3}"),
     STRESS_FAULTY_CASE("if {0} causes {1}", "wenn {0} {1} verursacht"),
     STRESS_A_HOTPATCH("a hotpatch", "ein Hotpatch"),
     STRESS_A_BASELINE("an update with a restart", "ein Update mit Neustart"),
@@ -72,23 +58,101 @@ public enum StressText implements MessageCode {
     STRESS_BOOT_LOOP("a boot loop", "eine Startschleife"),
     STRESS_CLUSTER_SERVICE("the Cluster service to stop", "das Ende des Clusterdienstes"),
     STRESS_YEAR("A year of patching", "Ein Jahr Patchen"),
-    STRESS_YEAR_FAULTY(
-            "A faulty update that passed the pilots could stop {0} {0|cluster or group|clusters or groups} with hotpatching, and {1} without.",
-            "Ein fehlerhaftes Update, das die Piloten passiert hat, könnte mit Hotpatching {0} und ohne {1} der Cluster und Gruppen stoppen."),
     STRESS_YEAR_MINUTES(
             "Minutes at risk in a year: {0} with hotpatching, {1} without.",
             "Gefährdete Minuten im Jahr: {0} mit Hotpatching, {1} ohne."),
     STRESS_YEAR_OMITS(
             "The minutes omit what was not tested, or what one node stops at any time: {0}.",
             "Die Minuten enthalten nicht, was ungetestet ist oder jederzeit durch einen Knoten ausfällt: {0}."),
-    STRESS_LIMITS(
-            "Not simulated: forced quorum, quarantine, capacity, two independent failures, cuts between running sites, the nodes to which guests migrate.",
-            "Nicht simuliert: erzwungenes Quorum, Quarantäne, Kapazität, zwei unabhängige Ausfälle, Trennung laufender Standorte, die Zielknoten migrierter Gäste."),
     STRESS_IF("If …", "Wenn …"),
     STRESS_CELL_STOPS("stops", "Ausfall"),
     STRESS_CELL_SERVES("serves", "läuft"),
     STRESS_WORST("Worst case: it stops {0}.", "Schlimmster Fall: Ausfall, {0}."),
-    STRESS_GRID_PART("The grid shows {0} of {1} cases.", "Das Raster zeigt {0} von {1} Fällen.");
+    STRESS_SUMMARY("{0} {0|service|services}: {1}.", "{0} {0|Dienst|Dienste}: {1}."),
+    STRESS_COUNT_ENDANGERED(
+            "{0} can be stopped by one failure", "{0} {0|kann|können} durch einen einzigen Fehler ausfallen"),
+    STRESS_COUNT_UNTESTED("{0} could not be tested", "{0} {0|ließ|ließen} sich nicht testen"),
+    STRESS_COUNT_PAIRS(
+            "{0} {0|is a pair|are pairs}, at risk only during a restart",
+            "{0} {0|ist als Paar|sind als Paare} nur während eines Neustarts gefährdet"),
+    STRESS_COUNT_SAFE("{0} {0|survives|survive} any one failure", "{0} {0|übersteht|überstehen} jeden Einzelausfall"),
+    STRESS_FAILURES("One failure on patch night", "Ein Ausfall in der Patchnacht"),
+    STRESS_SERVICE("Service", "Dienst"),
+    STRESS_WHAT_STOPS("What stops it", "Was ihn stoppt"),
+    STRESS_FREE_REMEDY("Free remedy", "Kostenlose Abhilfe"),
+    STRESS_RISK_LEFT("Risk that remains", "Restrisiko"),
+    STRESS_IS_OUTAGE("Certain outage", "Sicherer Ausfall"),
+    STRESS_IS_SINGLE_POINT("In danger", "Ständig gefährdet"),
+    STRESS_IS_AT_RISK("At risk", "Gefährdet"),
+    STRESS_IS_NOT_TESTED("Not tested", "Nicht getestet"),
+    STRESS_IS_PAIR("Pair", "Paar"),
+    STRESS_IS_SAFE("Survives", "Hält stand"),
+    STRESS_SENTENCE("{0}.", "{0}."),
+    STRESS_STOPS("It stops {0}.", "Er fällt aus, {0}."),
+    STRESS_STOPS_FOR("It stops for {0} {0|minute|minutes} {1}.", "Er fällt {0} {0|Minute|Minuten} aus, {1}."),
+    STRESS_AS_PAIR(
+            "It stops only if something fails while a member, the witness or their host is patched.",
+            "Er fällt nur aus, wenn etwas versagt, während ein Mitglied, der Zeuge oder deren Host gepatcht wird."),
+    STRESS_NOT_NEEDED("not needed", "nicht nötig"),
+    STRESS_NONE_FOUND("none found", "keine gefunden"),
+    STRESS_NO_RISK("none", "keines"),
+    STRESS_UNKNOWN("unknown", "unbekannt"),
+    STRESS_ALWAYS("at all times", "jederzeit"),
+    STRESS_OUTAGE_STAYS("the outage is certain", "der Ausfall ist sicher"),
+    STRESS_MINUTES("{0} {0|minute|minutes} of the month", "{0} {0|Minute|Minuten} des Monats"),
+    STRESS_INSTEAD_OF("{0}, instead of {1}", "{0} statt {1}"),
+    STRESS_THEN_PAIR("{0}, as a pair", "{0}, als Paar"),
+    STRESS_STILL("it still stops {0}", "er fällt noch aus, {0}"),
+    STRESS_ASSUMES("Assumes {0}.", "Annahme: {0}."),
+    STRESS_SEPARATE_HOSTS("separate hosts", "getrennte Hosts"),
+    STRESS_OWN_HOSTS("{1|a separate host|separate hosts} for {0}", "{1|ein eigener Host|eigene Hosts} für {0}"),
+    STRESS_ANTI_AFFINITY("anti-affinity when a host is drained", "Antiaffinität beim Leeren eines Hosts"),
+    STRESS_WITNESS_UNKNOWN("no witness for {0}, because none is stated", "kein Zeuge für {0}, da keiner angegeben ist"),
+    STRESS_WITNESS_FAILED("no witness for {0}, because it has failed", "kein Zeuge für {0}, da er ausgefallen ist"),
+    STRESS_INDEPENDENT_WITNESS("an independent witness for {0}", "ein unabhängiger Zeuge für {0}"),
+    STRESS_UNSEEN_RUN("that machines without an agent are up", "Computer ohne Agent laufen"),
+    STRESS_IS_DRAINED("{0} is drained", "{0} geleert ist"),
+    STRESS_MAY_OVERLAP("{0}, which nothing keeps apart", "{0}, was zugleich geschehen kann"),
+    STRESS_DURING_RESTART("during a restart", "während eines Neustarts"),
+    STRESS_ALREADY_DOWN(
+            "{0} {1|is|are} down, so the service cannot be patched",
+            "{0} {1|ist|sind} ausgefallen, daher lässt sich der Dienst nicht patchen"),
+    STRESS_BRING_BACK("bring {0} back", "{0} wieder in Betrieb nehmen"),
+    STRESS_MOVE_TO("move {0} to {1}", "{0} auf {1} verschieben"),
+    STRESS_MOVE_OUT("move {0} out of {1}", "{0} von {1} wegverschieben"),
+    STRESS_MOVE_APART(
+            "move {0} out of {1}, and away from the other members",
+            "{0} von {1} wegverschieben, getrennt von den anderen Mitgliedern"),
+    STRESS_ORDER("add an order with {0} first, and then {1}", "eine Reihenfolge festlegen: erst {0}, dann {1}"),
+    STRESS_ADD_HOSTS("add {0} {0|host|hosts} for {1}", "{0} {0|Host|Hosts} für {1} hinzufügen"),
+    STRESS_ADD_HOST_NODE("add a node to {0}", "einen Knoten zu {0} hinzufügen"),
+    STRESS_MORE_MACHINES("With more machines", "Mit weiteren Computern"),
+    STRESS_ALSO("after the free remedy, {0}", "nach der kostenlosen Abhilfe {0}"),
+    STRESS_THEN_SURVIVES("{0} to survive any one failure.", "{0}, um jeden Einzelausfall zu überstehen."),
+    STRESS_FAULTY_LINE("stops {0}. {1}", "fällt aus, {0}. {1}"),
+    STRESS_FAULTY_LIMIT(
+            "survives if the fault shows within {0}.",
+            "hält stand, wenn sich der Fehler früh genug zeigt (Grenze: {0})."),
+    STRESS_FAULTY_NO_TIME(
+            "survives only if the fault shows on another machine first.",
+            "hält nur stand, wenn sich der Fehler zuerst auf einem anderen Computer zeigt."),
+    STRESS_YEAR_FAULTY(
+            "A faulty update that passed the pilots and shows after 15 minutes could stop {0} {0|service|services} with hotpatching, and {1} without.",
+            "Ein fehlerhaftes Update, das die Piloten passiert hat und sich nach 15 Minuten zeigt, könnte mit Hotpatching {0} und ohne {1} der Dienste stoppen."),
+    STRESS_HOSTS("Where the services run", "Wo die Dienste laufen"),
+    STRESS_A_HOST("host", "Host"),
+    STRESS_A_PLACE("place", "Ort"),
+    STRESS_A_WITNESS("witness", "Zeuge"),
+    STRESS_STOPS_WITH_IT("{0} {1|stops|stop} with it", "{0} {1|fällt|fallen} mit aus"),
+    STRESS_CASES("Cases and timelines", "Fälle und Zeitleisten"),
+    STRESS_CASES_MEAN(
+            "Each failure is tried as if the update had already passed the earlier rings, so your plan can have later dates.",
+            "Jeder Ausfall wird so erprobt, als hätte das Update die früheren Ringe schon passiert; Ihr Plan kann daher spätere Termine haben."),
+    STRESS_FAILED_CASES("It stops in {0} of {1} {1|case|cases}.", "Er fällt in {0} von {1} {1|Fall|Fällen} aus."),
+    STRESS_LIMITS(
+            "Not simulated: forced quorum, quarantine, capacity, asynchronous replicas, storage pools that know about racks, two independent failures, cuts between running sites.",
+            "Nicht simuliert: erzwungenes Quorum, Quarantäne, Kapazität, asynchrone Replikate, Speicherpools mit Rack-Fehlerdomänen, zwei unabhängige Ausfälle, Trennung laufender Standorte."),
+    STRESS_GRID_PART("The grid shows {0} of these {1} cases.", "Das Raster zeigt {0} dieser {1} Fälle.");
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of strings.
     private final Wording wording;

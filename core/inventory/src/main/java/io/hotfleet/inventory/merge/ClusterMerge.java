@@ -1,6 +1,7 @@
 package io.hotfleet.inventory.merge;
 
 import io.hotfleet.domain.Assumptions;
+import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
@@ -248,12 +249,12 @@ final class ClusterMerge {
         for (String host : quorum.hosts().subList(hosted ? 1 : 0, quorum.hosts().size())) {
             List<String> members = new ArrayList<>(nodes);
             members.add(host);
-            groups.add(GroupMerge.name(entry.name, "witness." + host), MachineGroup.Kind.GENERAL, members);
+            groups.add(GroupNames.of(entry.name, "witness." + host), MachineGroup.Kind.GENERAL, members);
         }
         for (String other : quorum.hostClusters()) {
             List<String> members = new ArrayList<>(nodes);
             members.addAll(nodesOfCluster.get(other));
-            groups.add(GroupMerge.name(entry.name, "witness." + other), MachineGroup.Kind.GENERAL, members);
+            groups.add(GroupNames.of(entry.name, "witness." + other), MachineGroup.Kind.GENERAL, members);
         }
         Cluster cluster = new Cluster(
                 entry.name,

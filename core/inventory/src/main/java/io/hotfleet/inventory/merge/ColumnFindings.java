@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.message.WindowText;
 import io.hotfleet.inventory.FleetInvalid;
@@ -53,7 +54,7 @@ public final class ColumnFindings {
 
     /// @param label empty if the machines only name each other
     public void partners(String label, boolean cluster, Set<String> machines) {
-        String name = GroupMerge.name("partners", label.isEmpty() ? String.join("_", machines) : label);
+        String name = GroupNames.of("partners", label.isEmpty() ? String.join("_", machines) : label);
         groups.computeIfAbsent(name, unused -> new TreeSet<>()).addAll(machines);
         if (cluster && HostName.isValid(label)) {
             clusters.put(name, label);

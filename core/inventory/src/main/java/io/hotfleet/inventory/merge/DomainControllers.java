@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.cluster.MachineGroup.Kind;
 import io.hotfleet.domain.diagnostic.Diagnostic;
@@ -94,7 +95,7 @@ final class DomainControllers {
                 return;
             }
             String kind = Kind.DOMAIN_CONTROLLERS.word();
-            String name = domain.isEmpty() ? kind : GroupMerge.name(kind, domain);
+            String name = domain.isEmpty() ? kind : GroupNames.of(kind, domain);
             groups.add(name, Kind.DOMAIN_CONTROLLERS, members);
             if (!excluded.isEmpty()) {
                 conflicts.add(Diagnostic.of(DiagnosticCode.GROUP_MEMBERS_EXCLUDED, name)

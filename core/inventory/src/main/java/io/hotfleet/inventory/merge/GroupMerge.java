@@ -1,5 +1,6 @@
 package io.hotfleet.inventory.merge;
 
+import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.cluster.MachineGroup.Kind;
 import io.hotfleet.domain.diagnostic.Diagnostic;
@@ -7,9 +8,9 @@ import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.document.Location;
-import io.hotfleet.windows.HostName;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// Merges the groups of all files. Groups of the same name are united, because a larger group is the safer reading.
 @NullMarked
 final class GroupMerge {
-    private static final int NAME_CHARS_MAX = 255;
+    private final Map<String, Map<String, String>> writtenAs = new HashMap<>();
 
     private final Map<String, MachineGroup> groups = new LinkedHashMap<>();
     private final MachineLookup lookup;
@@ -91,14 +92,12 @@ final class GroupMerge {
                 .toList();
     }
 
-    /// A valid name for a group that belongs to something else, such as `sql.Sales-DB` for "Sales DB" of `sql`.
-    static String name(String owner, String part) {
-        String name = owner + "."
-                + part.codePoints()
-                        .mapToObj(Character::toString)
-                        .map(letter -> HostName.isValid("a" + letter) ? letter : "-")
-                        .collect(Collectors.joining());
-        return name.substring(0, Math.min(name.length(), NAME_CHARS_MAX));
+    /// Names that differ only in punctuation, such as "A+B" and "A&B", are numbered.
+    private String distinctName(Cluster cluster, String written) {
+        String name = GroupNames.of(cluster.name(), written);
+        Map<String, String> variants = writtenAs.computeIfAbsent(NameIndex.lower(name), absent -> new HashMap<>());
+        String own = variants.isEmpty() ? name : GroupNames.of(cluster.name(), written + "." + (variants.size() + 1));
+        return variants.computeIfAbsent(NameIndex.lower(written), absent -> own);
     }
 
     private void availabilityGroup(GroupRecord group, Cluster cluster, boolean declared) {
@@ -114,7 +113,7 @@ final class GroupMerge {
         // The cluster lists only the replicas that it may fail over to, so a short list proves nothing.
         boolean unknown = declared ? group.members().isEmpty() : replicas.size() < MachineGroup.MACHINES_MIN;
         MachineGroup merged =
-                add(name(cluster.name(), group.name()), group.kind(), unknown ? cluster.nodes() : replicas);
+                add(distinctName(cluster, group.name()), group.kind(), unknown ? cluster.nodes() : replicas);
         if (!unknown) {
             requireSize(group, merged, replicas);
         }

@@ -198,6 +198,15 @@ public final class HostedMachines {
         return stakes.getOrDefault(machine, List.of());
     }
 
+    /// A service from which the restart of either machine takes a participant.
+    public Optional<Service> sharedService(int machine, int other) {
+        List<Service> theirs = stakes(other).stream().map(Stake::service).toList();
+        return stakes(machine).stream()
+                .map(Stake::service)
+                .filter(theirs::contains)
+                .findFirst();
+    }
+
     /// The services that the host's restart stops even if everything else is up.
     public List<Service> stoppedBy(int host) {
         return stopped.getOrDefault(host, List.of());

@@ -303,12 +303,7 @@ public record HostRules(RestartRules rules) {
         if (hosts().carries(other.number(), member.number())) {
             return Optional.of(HostText.IS_THE_HOST.of());
         }
-        List<Service> theirs =
-                hosts().stakes(other.number()).stream().map(Stake::service).toList();
-        return hosts().stakes(member.number()).stream()
-                .map(Stake::service)
-                .filter(theirs::contains)
-                .findFirst()
+        return hosts().sharedService(member.number(), other.number())
                 .map(service -> HostText.SHARES_SERVICE.of(service.name()));
     }
 

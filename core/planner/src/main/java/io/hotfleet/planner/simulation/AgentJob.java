@@ -16,6 +16,11 @@ public record AgentJob(@Nullable Command command, UpdateWork work, UpdateCycle c
         return end - Minutes.notBefore(cycle.downSeconds());
     }
 
+    /// Whether a cluster node moves its guests away first.
+    public boolean drains() {
+        return command != null && cycle.downSeconds() > 0;
+    }
+
     public boolean removes() {
         return command != null && command.action() == Command.Action.UNINSTALL;
     }

@@ -22,16 +22,20 @@ import java.util.function.Function;
 /// count of outages. Downtimes have seconds, and the count has minutes.
 public final class FleetDowntimes {
     private final Function<String, List<Downtime>> downtimes;
+    private final Function<String, List<Downtime>> drains;
     private final Function<String, List<Outage>> witnessFailures;
     private final Map<String, List<Hosting>> witnessHostsOf = new HashMap<>();
 
     /// @param downtimes by the name of a machine; it is called only for those that a result depends on
+    /// @param drains the same for each [#drain]
     /// @param witnessFailures by the name of a node, those that events have caused in its cluster
     public FleetDowntimes(
             List<Hosting> hosts,
             Function<String, List<Downtime>> downtimes,
+            Function<String, List<Downtime>> drains,
             Function<String, List<Outage>> witnessFailures) {
         this.downtimes = downtimes;
+        this.drains = drains;
         this.witnessFailures = witnessFailures;
         for (Hosting hosting : hosts) {
             for (List<String> nodes : hosting.witnessed()) {
@@ -42,6 +46,15 @@ public final class FleetDowntimes {
         }
     }
 
+    /// The time in which a node runs without its guests, because an agent drains it before an installation that needs a
+    /// restart.
+    ///
+    /// @param beganSeconds when the agent took the command
+    /// @param endSeconds when the node went down, or the agent gave up
+    public static Downtime drain(long beganSeconds, long endSeconds) {
+        return new Downtime(Minutes.seconds(Minutes.notBefore(beganSeconds) + 1), endSeconds, Downtime.Reason.UPDATE);
+    }
+
     public FleetOutages.Result count(List<ClusterLayout> clusters, List<MachineGroup> groups, long end) {
         return count(clusters, groups, end, Set.of());
     }
@@ -49,6 +62,15 @@ public final class FleetDowntimes {
     /// The times in which the guests do not run. They may overlap, and one that a pool ends may reach into the future.
     public List<Downtime> stops(Hosting hosting) {
         return stops(hosting, Set.of());
+    }
+
+    /// The host or cluster that caused one of those stops.
+    public String causeOf(Hosting hosting, Downtime stop) {
+        DrainedGuests guests = new DrainedGuests(hosting, downtimes, drains);
+        return hosting.refuges().stream()
+                .filter(node -> of(node).contains(stop) && guests.runOn(node, stop.fromSeconds()))
+                .findFirst()
+                .orElse(hosting.host());
     }
 
     /// Whether an event or a host has taken the witness of the node's cluster down.
@@ -70,6 +92,9 @@ public final class FleetDowntimes {
 
     /// @param counting the clusters of hosts whose count is under way, because a witness may run on its own cluster
     private List<Downtime> stops(Hosting hosting, Set<String> counting) {
+        if (!hosting.refuges().isEmpty()) {
+            return new DrainedGuests(hosting, downtimes, drains).stops();
+        }
         if (hosting.clusters().isEmpty()) {
             return of(hosting.host()).stream().filter(hosting::stopsGuests).toList();
         }

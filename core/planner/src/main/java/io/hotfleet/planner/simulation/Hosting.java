@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Guests that go down with one host, or with a cluster of hosts. Scenarios store it as JSON.
 ///
@@ -13,21 +14,24 @@ import java.util.Optional;
 /// @param isClustered whether the guests move away before the host leaves in order
 /// @param witnessed the nodes of each cluster whose witness is on the host
 /// @param clusters empty if the host is a machine; otherwise that cluster, followed by those that serve its witness
+/// @param refuges the nodes to which the guests move while the host is drained, in order of preference
 public record Hosting(
         String host,
         boolean isClustered,
         List<String> guests,
         List<List<String>> witnessed,
-        List<ClusterLayout> clusters) {
-    /// The scenarios of 0.6.0 have no clusters of hosts.
+        List<ClusterLayout> clusters,
+        List<String> refuges) {
+    /// The scenarios of 0.6.0 have no clusters of hosts, and their drained guests move nowhere.
     public Hosting {
         clusters = Objects.requireNonNullElse(clusters, List.of());
+        refuges = Objects.requireNonNullElse(refuges, List.of());
     }
 
     /// The machines whose downtimes can stop the guests.
     public List<String> carriers() {
         if (clusters.isEmpty()) {
-            return List.of(host);
+            return Stream.concat(Stream.of(host), refuges.stream()).toList();
         }
         List<String> machines = new ArrayList<>();
         clusters.forEach(cluster -> machines.addAll(cluster.nodes()));

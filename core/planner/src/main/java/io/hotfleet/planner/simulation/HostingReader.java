@@ -8,6 +8,7 @@ import io.hotfleet.planner.topology.Topology;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Turns the [Placements] of a fleet into [Hosting]s, which have names and can be stored. Hosts outside the fleet,
 /// racks and sites fail only through events, and have none.
@@ -55,12 +57,14 @@ public final class HostingReader {
         placements.domains().forEach(this::addDomain);
 
         List<Hosting> all = new ArrayList<>();
-        staying.forEach((host, load) -> all.add(hosting(name(host), false, load, List.of())));
-        migrating.forEach((host, load) -> all.add(hosting(name(host), true, load, List.of())));
+        staying.forEach((host, load) -> all.add(hosting(name(host), false, load, List.of(), List.of())));
+        DrainTargets targets = new DrainTargets(topology.dependencies().serviceMap());
+        migrating.forEach((host, load) -> byRefuges(host, load, targets)
+                .forEach((refuges, part) -> all.add(hosting(name(host), true, part, List.of(), refuges))));
         onClusters.forEach((unit, load) -> {
             Service cluster = Objects.requireNonNull(clusters.get(unit));
             cluster.members().forEach(load.guests()::remove);
-            all.add(hosting(cluster.name(), true, load, withWitnessClusters(cluster)));
+            all.add(hosting(cluster.name(), true, load, withWitnessClusters(cluster), List.of()));
         });
         all.removeIf(
                 hosting -> hosting.guests().isEmpty() && hosting.witnessed().isEmpty());
@@ -95,13 +99,32 @@ public final class HostingReader {
         return stays || cluster == null ? List.of(own) : List.of(own, load(onClusters, cluster));
     }
 
-    private Hosting hosting(String host, boolean isClustered, Load load, List<ClusterLayout> layouts) {
+    /// The nodes of a cluster that is only claimed have no refuges.
+    private Map<List<Place>, Load> byRefuges(int host, Load load, DrainTargets targets) {
+        Service cluster = clusters.get(clusterOfNode.getOrDefault(host, 0));
+        if (cluster == null) {
+            return Map.of(List.of(), load);
+        }
+        Map<List<Place>, Load> parts = new LinkedHashMap<>();
+        for (Place guest : load.guests()) {
+            List<Service> services = topology.dependencies().serviceMap().servicesOf(guest.machine());
+            load(parts, targets.of(host, cluster, services)).guests().add(guest);
+        }
+        for (int unit : load.witnesses()) {
+            List<Service> services = Stream.ofNullable(clusters.get(unit)).toList();
+            load(parts, targets.of(host, cluster, services)).witnesses().add(unit);
+        }
+        return parts;
+    }
+
+    private Hosting hosting(
+            String host, boolean isClustered, Load load, List<ClusterLayout> layouts, List<Place> refuges) {
         List<List<String>> witnessed = load.witnesses().stream()
                 .map(clusters::get)
                 .filter(Objects::nonNull)
                 .map(cluster -> names(cluster.members()))
                 .toList();
-        return new Hosting(host, isClustered, names(load.guests()), witnessed, layouts);
+        return new Hosting(host, isClustered, names(load.guests()), witnessed, layouts, names(refuges));
     }
 
     /// A cluster that closes a circle of witnesses is judged as if its own were up.
@@ -134,7 +157,7 @@ public final class HostingReader {
         return Objects.requireNonNull(cluster.votes());
     }
 
-    private static Load load(Map<Integer, Load> loads, int key) {
+    private static <K> Load load(Map<K, Load> loads, K key) {
         return loads.computeIfAbsent(key, absent -> new Load(new LinkedHashSet<>(), new TreeSet<>()));
     }
 }

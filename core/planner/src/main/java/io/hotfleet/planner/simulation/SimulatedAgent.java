@@ -123,6 +123,9 @@ public final class SimulatedAgent {
         job = begun;
         hasChanged = false;
         site.time.at(begun.changeMinute(), Turn.CHECK, () -> checkAgain(begun));
+        if (begun.drains()) {
+            machine().beginDrain(begun);
+        }
         site.conditions.began(machine(), begun);
     }
 
@@ -172,6 +175,7 @@ public final class SimulatedAgent {
     private void abandon(AgentAnswer why) {
         AgentJob abandoned = Objects.requireNonNull(job);
         Command command = abandoned.command();
+        machine().endDrain();
         site.conditions.abandoned(machine(), abandoned);
         job = null;
         if (command != null) {

@@ -25,7 +25,11 @@ final class SimulatedHosts {
 
     SimulatedHosts(SimulatedSite site, List<Hosting> hosts) {
         this.site = site;
-        this.downtimes = new FleetDowntimes(hosts, name -> site.machine(name).downtimes(), site::witnessFailures);
+        this.downtimes = new FleetDowntimes(
+                hosts,
+                name -> site.machine(name).downtimes(),
+                name -> site.machine(name).drains(),
+                site::witnessFailures);
         for (Hosting hosting : hosts) {
             hosting.carriers().forEach(name -> byCarrier
                     .computeIfAbsent(name, absent -> new ArrayList<>())
@@ -40,7 +44,10 @@ final class SimulatedHosts {
     /// The machine, or the witness of its cluster, goes down or comes up in a minute.
     void changes(String machine, long minute) {
         for (Hosting hosting : byCarrier.getOrDefault(machine, List.of())) {
-            checkAt(minute, hosting);
+            // An orderly restart stops no guest that migrates, and a large estate has many of them.
+            if (hosting.refuges().isEmpty() || site.machine(machine).hasFailed()) {
+                checkAt(minute, hosting);
+            }
         }
     }
 

@@ -18,10 +18,12 @@ public final class SimulatedMachine {
     private final AgentLink link;
     private final SimulatedAgent agent;
     private final List<Downtime> past = new ArrayList<>();
+    private final List<Downtime> drains = new ArrayList<>(0);
     private @Nullable Downtime down;
     private @Nullable Downtime outsideCluster;
     private long bootMinute;
     private int switchedOff;
+    private boolean hasFailed;
     private int slowness = UpdateCycle.USUAL_PERCENT;
 
     SimulatedMachine(SimulatedSite site, int number, String name) {
@@ -108,6 +110,28 @@ public final class SimulatedMachine {
         site.powerChanged(this);
     }
 
+    /// Only a host keeps them.
+    List<Downtime> drains() {
+        return drains;
+    }
+
+    /// It ends with the installation, unless [#endDrain] comes first.
+    void beginDrain(AgentJob job) {
+        if (site.isHost(this)) {
+            drains.add(FleetDowntimes.drain(Minutes.seconds(job.start()), Minutes.seconds(job.changeMinute())));
+        }
+    }
+
+    void endDrain() {
+        long now = Minutes.seconds(site.time.minute());
+        drains.replaceAll(drain -> drain.toSeconds() > now ? ended(drain) : drain);
+    }
+
+    /// Whether it has ever gone down without warning.
+    boolean hasFailed() {
+        return hasFailed;
+    }
+
     UpdateCycle slowed(UpdateCycle cycle) {
         return cycle.slowed(slowness);
     }
@@ -157,6 +181,7 @@ public final class SimulatedMachine {
     }
 
     private Downtime beginning(Reason reason) {
+        hasFailed |= !reason.isOrderly();
         return new Downtime(Minutes.seconds(site.time.minute()), Downtime.LASTING, reason);
     }
 

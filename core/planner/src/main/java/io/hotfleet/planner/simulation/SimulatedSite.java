@@ -111,7 +111,11 @@ public final class SimulatedSite {
 
     /// Whether the machine also keeps the downtimes of its updates.
     boolean needsAllDowntimes(SimulatedMachine machine) {
-        return reportsEverything() || hosts.dependOn(machine.name());
+        return reportsEverything() || isHost(machine);
+    }
+
+    boolean isHost(SimulatedMachine machine) {
+        return hosts.dependOn(machine.name());
     }
 
     boolean reportsEverything() {

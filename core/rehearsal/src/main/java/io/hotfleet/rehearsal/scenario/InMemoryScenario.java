@@ -69,6 +69,7 @@ public final class InMemoryScenario implements Conditions, VirtualTime.Observer 
     private final Set<Integer> scheduled = new HashSet<>();
     private final List<Occurrence> begun = new ArrayList<>();
     private boolean hasSymptoms;
+    private boolean findingsCanLapse = true;
     private long stoppedAt = Minutes.NEVER;
 
     public InMemoryScenario(CheckedScenario checked, Catalogue catalogue) {
@@ -105,8 +106,16 @@ public final class InMemoryScenario implements Conditions, VirtualTime.Observer 
         return run(Duration.between(checked.terms().start(), checked.terms().end()));
     }
 
+    /// For a stress test, whose faults last. Findings then cannot lapse, so a rollout that they hold is not judged
+    /// again.
+    ///
     /// @param afterStop for how long it continues while every open rollout is stopped
-    public EndedScenario run(Duration afterStop) {
+    public EndedScenario runTrial(Duration afterStop) {
+        findingsCanLapse = false;
+        return run(afterStop);
+    }
+
+    private EndedScenario run(Duration afterStop) {
         requireFaultsInMemory();
         if (checked.terms().end().isAfter(Scenario.of(input.fleet()).end())) {
             fleet.redefine(
@@ -215,6 +224,8 @@ public final class InMemoryScenario implements Conditions, VirtualTime.Observer 
         if (hasSymptoms) {
             fleet.rollouts().stream()
                     .filter(rollout -> !rollout.state().undoes())
+                    .filter(rollout ->
+                            findingsCanLapse || rollout.findings().open().isEmpty())
                     .forEach(rollout -> watch.judge(rollout, fleet.real()));
         }
     }

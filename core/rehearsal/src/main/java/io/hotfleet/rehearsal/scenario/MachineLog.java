@@ -7,6 +7,7 @@ import io.hotfleet.node.signal.FaultPeriod;
 import io.hotfleet.node.workflow.Journal;
 import io.hotfleet.node.workflow.Node;
 import io.hotfleet.node.workflow.NodeState;
+import io.hotfleet.planner.simulation.FleetDowntimes;
 import io.hotfleet.report.scenario.ClusterTimeline.Activity;
 import io.hotfleet.report.scenario.ClusterTimeline.Period;
 import java.time.Instant;
@@ -20,12 +21,14 @@ import org.jspecify.annotations.Nullable;
 /// What one simulated machine went through in a scenario, by its own records.
 ///
 /// @param ordered those of its downtimes that are restarts which Hotfleet ordered
+/// @param drains see [FleetDowntimes#drain]
 /// @param running the updates that are in effect at the end: that of its files, and its hotpatch
 /// @param harmedSince when a faulty update first had an effect on it
 /// @param updates the releases of Windows that it installed or removed, oldest first
 public record MachineLog(
         List<Downtime> downtimes,
         List<Downtime> ordered,
+        List<Downtime> drains,
         List<Period> periods,
         List<String> running,
         Optional<Instant> harmedSince,
@@ -35,14 +38,17 @@ public record MachineLog(
     /// @param endSeconds when the update was installed or given up, or the machine went down
     /// @param kb the update to install; null for a restart or a removal
     /// @param ordered whether it is a command of Hotfleet's
+    /// @param drains whether a cluster node moves its guests away for it
     public record Request(
             long atSeconds,
             long drainedSeconds,
             long endSeconds,
             @Nullable String kb,
-            boolean ordered) {
+            boolean ordered,
+            boolean drains) {
         /// Finds the end in the node's journal.
-        public static Request of(Node node, long atSeconds, long drainedSeconds, @Nullable String kb, boolean ordered) {
+        public static Request of(
+                Node node, long atSeconds, long drainedSeconds, @Nullable String kb, boolean ordered, boolean drains) {
             Stream<Long> installed = node.journal().updates().stream()
                     .filter(update -> update.kb().equals(kb))
                     .map(Journal.Update::atSeconds);
@@ -62,7 +68,14 @@ public record MachineLog(
                     .filter(time -> time >= atSeconds)
                     .min(Comparator.naturalOrder())
                     .orElse(Downtime.LASTING);
-            return new Request(atSeconds, drainedSeconds, Minutes.seconds(Minutes.notBefore(end)), kb, ordered);
+            return new Request(atSeconds, drainedSeconds, Minutes.seconds(Minutes.notBefore(end)), kb, ordered, drains);
+        }
+
+        public static List<Downtime> drainsOf(List<Request> requests) {
+            return requests.stream()
+                    .filter(Request::drains)
+                    .map(request -> FleetDowntimes.drain(request.atSeconds(), request.endSeconds()))
+                    .toList();
         }
     }
 
@@ -120,6 +133,7 @@ public record MachineLog(
         return new MachineLog(
                 downtimes,
                 ordered,
+                Request.drainsOf(requests),
                 periods,
                 isUnfinished(downtimes) ? List.of() : running,
                 firstHarm(faults, downtimes, endSeconds),

@@ -143,7 +143,8 @@ final class ScenarioMachine {
                 drained,
                 Downtime.LASTING,
                 job.release().orElse(null),
-                job.command() != null);
+                job.command() != null,
+                job.drains());
         requests.add(request);
         boolean files = !job.work().isHotpatch();
         for (Step step : job.release().isPresent() ? Step.ofInstallation(files) : List.<Step>of()) {
@@ -160,7 +161,12 @@ final class ScenarioMachine {
     void endRequest() {
         MachineLog.Request open = requests.removeLast();
         requests.add(new MachineLog.Request(
-                open.atSeconds(), open.drainedSeconds(), Minutes.seconds(time.minute()), open.kb(), open.ordered()));
+                open.atSeconds(),
+                open.drainedSeconds(),
+                Minutes.seconds(time.minute()),
+                open.kb(),
+                open.ordered(),
+                open.drains()));
     }
 
     void restarting() {

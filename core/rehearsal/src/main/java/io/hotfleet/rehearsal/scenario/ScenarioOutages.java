@@ -65,6 +65,7 @@ public final class ScenarioOutages {
         this.downtimes = new FleetDowntimes(
                 terms.hosts(),
                 machine -> log(machine).downtimes(),
+                machine -> log(machine).drains(),
                 node -> byCluster.getOrDefault(
                         Objects.requireNonNull(clusterOf.get(node)).name(), List.of()));
         this.counted = downtimes.count(terms.layouts(), terms.groups(), Minutes.of(terms.end()));
@@ -115,7 +116,7 @@ public final class ScenarioOutages {
                     return Optional.of(
                             hosting.clusters().isEmpty()
                                     ? ScenarioText.SCENARIO_DOWN_WITH_HOST.of(
-                                            machine, text(stop.reason()).of(hosting.host()))
+                                            machine, text(stop.reason()).of(downtimes.causeOf(hosting, stop)))
                                     : ScenarioText.SCENARIO_DOWN_WITH_CLUSTER.of(machine, hosting.host()));
                 }
             }

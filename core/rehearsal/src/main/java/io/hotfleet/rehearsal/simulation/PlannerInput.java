@@ -71,13 +71,16 @@ public final class PlannerInput {
 
     /// The services, placements and order of the files.
     public static Topology topology(Fleet fleet) {
-        List<DeclaredTopology.Server> servers = fleet.machines().stream()
+        return DeclaredTopology.of(servers(fleet), layouts(fleet), fleet.groups(), fleet.policy());
+    }
+
+    public static List<DeclaredTopology.Server> servers(Fleet fleet) {
+        return fleet.machines().stream()
                 .map(machine -> new DeclaredTopology.Server(
                         machine.name(),
                         machine.facts().product(),
                         machine.facts().roles()))
                 .toList();
-        return DeclaredTopology.of(servers, layouts(fleet), fleet.groups(), fleet.policy());
     }
 
     /// @param topology of the same files

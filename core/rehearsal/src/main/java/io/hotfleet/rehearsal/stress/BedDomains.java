@@ -1,19 +1,21 @@
 package io.hotfleet.rehearsal.stress;
 
-import io.hotfleet.domain.cluster.Placement;
-import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.planner.cluster.Dependencies.Place;
 import io.hotfleet.planner.cluster.Placements;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.rehearsal.stress.TestBed.Domain;
 import io.hotfleet.windows.HostName;
+import io.hotfleet.windows.MachineRole;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +29,11 @@ final class BedDomains {
     private final Placements placements;
     private final List<Cluster> clusters;
     private final Set<String> taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    /// By the name of the host, because several placements can state the same one. None has members.
+    private final Map<String, Domain> hosts = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    /// Each has only that machine, or the witness of its cluster, so a bed never reads a whole site.
     private final Map<String, List<Domain>> byMachine = new HashMap<>();
+    private final Map<String, List<String>> machinesIn = new HashMap<>();
 
     /// @param clusters in the order of their units
     BedDomains(Topology topology, List<Cluster> clusters) {
@@ -35,32 +41,99 @@ final class BedDomains {
         this.placements = topology.dependencies().serviceMap().placements();
         this.clusters = clusters;
         placements.domains().forEach(this::add);
+        addEmptyHosts();
     }
 
-    /// Those that have the machine, or the witness of its cluster.
+    /// Those that have the machine, or the witness of its cluster, without their other members.
     List<Domain> of(String machine) {
         return byMachine.getOrDefault(machine, List.of());
     }
 
+    /// The same for several machines.
+    List<Domain> ofAll(Collection<String> machines) {
+        Map<String, Domain> byName = new LinkedHashMap<>();
+        for (String machine : machines) {
+            for (Domain part : of(machine)) {
+                byName.merge(
+                        part.name(),
+                        part,
+                        (one, other) -> one.with(other.machines(), other.witnesses(), other.staying()));
+            }
+        }
+        return List.copyOf(byName.values());
+    }
+
+    /// All single hosts, inside and outside the fleet, without their guests.
+    Collection<Domain> hosts() {
+        return hosts.values();
+    }
+
+    boolean isHost(String machine) {
+        return hosts.containsKey(machine);
+    }
+
+    Domain onHost(String host) {
+        return Objects.requireNonNull(hosts.get(host));
+    }
+
+    List<String> machinesIn(Domain domain) {
+        return machinesIn.getOrDefault(domain.name(), List.of());
+    }
+
     private void add(Placements.Domain placed) {
-        List<Cluster> witnessed =
-                placed.witnesses().stream().map(unit -> clusters.get(unit - 1)).toList();
-        List<Place> staying = placements.guestsOf(placed.host()).stream()
-                .filter(guest -> guest.stays() && placements.drains(placed.host()))
-                .map(Placements.Guest::place)
-                .filter(placed.machines()::contains)
-                .toList();
-        Domain domain = new Domain(
-                name(placed.spec()),
-                type(placed),
-                host(placed),
-                names(placed.machines()),
-                witnessed.stream().map(Cluster::name).toList(),
-                names(staying));
-        Set<String> machines = new HashSet<>(domain.machines());
-        witnessed.forEach(cluster -> machines.addAll(cluster.nodes()));
-        machines.forEach(machine ->
-                byMachine.computeIfAbsent(machine, absent -> new ArrayList<>()).add(domain));
+        Domain empty = emptyDomain(placed);
+        for (Place place : placed.machines()) {
+            String machine = topology.machine(place.machine()).name();
+            boolean stays = placements.drains(placed.host())
+                    && placements.hostsOf(place.machine()).stream()
+                            .anyMatch(guest -> guest.stays() && guest.host().machine() == placed.host());
+            byMachine.computeIfAbsent(machine, absent -> new ArrayList<>()).add(empty.with(machine, stays));
+            machinesIn
+                    .computeIfAbsent(empty.name(), absent -> new ArrayList<>())
+                    .add(machine);
+        }
+        for (int unit : placed.witnesses()) {
+            Cluster cluster = clusters.get(unit - 1);
+            if (!cluster.hasWitness()) {
+                continue;
+            }
+            Domain withWitness = empty.with(List.of(), List.of(cluster.name()), List.of());
+            cluster.nodes().forEach(node -> byMachine
+                    .computeIfAbsent(node, absent -> new ArrayList<>())
+                    .add(withWitness));
+        }
+    }
+
+    private Domain emptyDomain(Placements.Domain placed) {
+        String written = placed.spec().name();
+        String host = host(placed);
+        if (type(placed) != Domain.Type.HOST) {
+            return emptyDomain(written, written, type(placed), host);
+        }
+        String label = host == null ? Objects.requireNonNull(placed.spec().host()) : host;
+        return hosts.computeIfAbsent(label, absent -> emptyDomain(written, label, Domain.Type.HOST, host));
+    }
+
+    private Domain emptyDomain(String written, String label, Domain.Type type, @Nullable String host) {
+        return new Domain(name(written), label, type, host, List.of(), List.of(), List.of());
+    }
+
+    /// The machines with the role, and the other nodes of clusters that have guests.
+    private void addEmptyHosts() {
+        Set<String> found = new TreeSet<>();
+        topology.machinesLike(member -> member.roles().contains(MachineRole.HYPER_V))
+                .forEach(member -> found.add(member.name()));
+        for (Cluster cluster : clusters) {
+            if (cluster.nodes().stream().anyMatch(hosts::containsKey)) {
+                found.addAll(cluster.nodes());
+            }
+        }
+        for (Placements.Domain placed : placements.domainsOn(0)) {
+            if (placed.hostCluster() != 0) {
+                found.addAll(clusters.get(placed.hostCluster() - 1).nodes());
+            }
+        }
+        found.forEach(host -> hosts.computeIfAbsent(host, absent -> emptyDomain(host, host, Domain.Type.HOST, host)));
     }
 
     private static Domain.Type type(Placements.Domain placed) {
@@ -81,19 +154,13 @@ final class BedDomains {
                 : clusters.get(placed.hostCluster() - 1).name();
     }
 
-    private String name(Placement placement) {
-        String joined = placement.name().replaceAll("[^\\p{L}\\p{N}._-]+", "-");
-        String stem = NAME.matcher(joined).matches() ? joined : PolicySetting.word(placement.kind());
+    private String name(String written) {
+        String joined = written.replaceAll("[^\\p{L}\\p{N}._-]+", "-");
+        String stem = NAME.matcher(joined).matches() ? joined : "place";
         String name = stem;
         for (int number = 2; !taken.add(name); number++) {
             name = stem + "_" + number;
         }
         return name;
-    }
-
-    private List<String> names(List<Place> places) {
-        return places.stream()
-                .map(place -> topology.machine(place.machine()).name())
-                .toList();
     }
 }

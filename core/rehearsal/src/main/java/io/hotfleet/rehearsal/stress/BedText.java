@@ -7,9 +7,11 @@ import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
+import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.setup.FleetText;
 import io.hotfleet.windows.MachineRole;
+import java.time.Instant;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +33,9 @@ record BedText(TestBed bed, UnaryOperator<String> naming) {
         List<String> names = bed.names();
         return bed.kind()
                 + bed.domains().stream().map(TestBed.Domain::type).toList().toString()
+                + bed.servers().stream()
+                        .map(server -> server.traits() + " " + server.window())
+                        .toList()
                 + new BedText(bed, name -> "n" + names.indexOf(name)).scenario("", month, month, List.of(), List.of());
     }
 
@@ -83,7 +88,7 @@ record BedText(TestBed bed, UnaryOperator<String> naming) {
                         .toList());
         text.assumptions(bed.assumed());
         text.policy(policy());
-        text.section("events", events);
+        text.section("events", TestBed.union(lastingOutages(from), events));
         text.section(
                 "scenario",
                 fields(
@@ -96,8 +101,16 @@ record BedText(TestBed bed, UnaryOperator<String> naming) {
                         "expect",
                         bed.kind() == TestBed.Kind.GROUP || bed.kind() == TestBed.Kind.CONTROLLERS
                                 ? fields("groupsDown", 0)
-                                : null));
+                                : fields("quorumLosses", 0, "serviceDownMinutes", 0)));
         return text.toString();
+    }
+
+    private List<Map<String, Object>> lastingOutages(YearMonth month) {
+        Instant start = PatchTuesday.releaseInstant(PatchTuesday.of(month));
+        String end = start.plus(PatchNight.HORIZON).toString();
+        return bed.down().stream()
+                .map(machine -> fields("from", start.toString(), "to", end, "machine", name(machine), "offline", true))
+                .toList();
     }
 
     private Map<String, Object> cluster(Cluster cluster) {
@@ -156,7 +169,7 @@ record BedText(TestBed bed, UnaryOperator<String> naming) {
         if (bed.kind() == TestBed.Kind.CONTROLLERS && bed.members().contains(server.name())) {
             return Optional.of(MachineRole.DOMAIN_CONTROLLER);
         }
-        return server.isSpareHost() ? Optional.of(MachineRole.HYPER_V) : Optional.empty();
+        return server.is(TestBed.Trait.SPARE_HOST) ? Optional.of(MachineRole.HYPER_V) : Optional.empty();
     }
 
     /// Only the rings that have one of the servers remain, since the update is assumed to have passed the others.

@@ -3,76 +3,125 @@ package io.hotfleet.rehearsal.stress;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.StressText;
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.rehearsal.stress.Moment.Phase;
-import io.hotfleet.report.scenario.ClusterTimeline.Loss;
+import io.hotfleet.planner.cluster.FleetOutages;
+import io.hotfleet.planner.cluster.Outage;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Every single failure of a bed at every moment of its night.
-///
-/// Members are interchangeable if they have the same vote, cluster, groups and placements. Of the cases
-/// that differ only in such members, the earliest is run, because it has the most restarts still ahead of it.
 final class FailureGrid {
     final PatchNight night;
     final List<SingleFailure> failures;
+    /// The quiet one, those of the night in order of time, and then the arranged ones.
     final List<Moment> moments;
 
-    /// In order of moment, the quiet one first.
-    private final Map<Case, Effect> failed = new LinkedHashMap<>();
+    private final Set<Case> atOnce = new LinkedHashSet<>();
+    /// The subject stops during a later restart, which does not wait for the failure's end.
+    private final Set<Case> later = new LinkedHashSet<>();
+    private final Set<SingleFailure> whenQuiet = new HashSet<>();
+    private Grade grade = Grade.SURVIVES;
 
     record Case(SingleFailure failure, Moment moment) {
-        Message words(UnaryOperator<String> naming) {
-            Message what = failure.renamed(naming).words();
+        Message words(BedNames names) {
+            Message what = names.words(failure);
             return moment.isQuiet()
                     ? StressText.STRESS_AT_ANY_TIME.of(what)
-                    : StressText.STRESS_CASE.of(what, moment.words(naming));
+                    : StressText.STRESS_CASE.of(what, moment.words(names));
         }
     }
 
-    private enum Effect {
-        STOPS_AT_ONCE,
-        /// It stops during a later restart, which does not wait for the failure's end.
-        STOPS_LATER,
-        SURVIVES
+    /// The best first.
+    enum Grade {
+        SURVIVES,
+        /// It has two members, and stops only if something fails while a member, the witness or the host of either
+        /// restarts.
+        PAIR,
+        FAILS_DURING_PATCHING,
+        FAILS_AT_ANY_TIME,
+        NOT_TESTED,
+        STOPPED_BY_PATCHING
     }
 
-    FailureGrid(PatchNight night) {
+    private FailureGrid(PatchNight night) {
         this.night = night;
-        this.failures = SingleFailure.all(night.bed);
-        this.moments = night.moments();
-        Map<String, String> kinds = night.bed.servers().stream()
-                .collect(Collectors.toMap(TestBed.Server::name, server -> kindOf(server.name())));
-        Map<List<Object>, Effect> known = new HashMap<>();
-        List<String> hosts = night.bed.hosts();
-        int hostPhases = 0;
-        for (Moment moment : moments) {
-            hostPhases += Collections.disjoint(hosts, moment.phases().keySet()) ? 0 : 1;
-            List<String> state = moment.phases().entrySet().stream()
-                    .map(phase -> kinds.get(phase.getKey()) + phase.getValue())
-                    .sorted()
-                    .toList();
-            for (SingleFailure failure : failures) {
-                String target = failure.isOfNode()
-                        ? kinds.get(failure.target()) + moment.phases().get(failure.target())
-                        : failure.target();
-                Effect effect = known.computeIfAbsent(
-                        List.of(state, moment.isOnset(), hostPhases, failure.kind(), target),
-                        absent -> run(failure, moment));
-                if (effect != Effect.SURVIVES) {
-                    failed.put(new Case(failure, moment), effect);
+        this.failures = night.isStoppedAlready() ? List.of() : SingleFailure.all(night.bed, night.hosts);
+        this.moments = new NightMoments(night).all();
+    }
+
+    static FailureGrid of(PatchNight night) {
+        FailureGrid grid = new FailureGrid(night);
+        CaseEffects effects = new CaseEffects(night);
+        grid.whenQuiet.addAll(effects.stoppingAtOnce(grid.failures, grid.moments.getFirst()));
+        grid.moments.forEach(moment -> grid.count(moment, effects));
+        if (night.obstacle.isEmpty() && night.ownLosses.isEmpty()) {
+            if (effects.mayStopLater()) {
+                grid.runSurvivedCases(effects);
+            }
+            grid.addOverlaps(effects);
+        }
+        grid.grade = grid.judged();
+        return grid;
+    }
+
+    private void count(Moment moment, CaseEffects effects) {
+        StressWorkers.checkCancelled();
+        effects.stoppingAtOnce(failures, moment).forEach(failure -> atOnce.add(new Case(failure, moment)));
+    }
+
+    /// A failure that the subject survives during every restart is harmless before them too.
+    private void runSurvivedCases(CaseEffects effects) {
+        for (SingleFailure failure : failures) {
+            List<Moment> survived =
+                    moments.stream().filter(moment -> !stops(failure, moment)).toList();
+            for (Moment moment : survived.size() < moments.size() ? survived : List.<Moment>of()) {
+                if (!moment.isQuiet() && effects.stopsLater(failure, moment)) {
+                    later.add(new Case(failure, moment));
                 }
             }
         }
+    }
+
+    private void addOverlaps(CaseEffects effects) {
+        Overlaps overlaps = new Overlaps(night);
+        for (SingleFailure failure : failures) {
+            if (atOnce.stream().noneMatch(one -> one.failure().equals(failure))) {
+                overlaps.stopping(failure).ifPresent(moment -> {
+                    moments.add(moment);
+                    count(moment, effects);
+                });
+            }
+        }
+    }
+
+    private Grade judged() {
+        if (isStoppedByPatching()) {
+            return Grade.STOPPED_BY_PATCHING;
+        }
+        if (night.obstacle.isPresent()) {
+            return Grade.NOT_TESTED;
+        }
+        if (!whenQuiet.isEmpty()) {
+            return Grade.FAILS_AT_ANY_TIME;
+        }
+        if (failedCases() == 0) {
+            return Grade.SURVIVES;
+        }
+        Set<String> own = BedHosts.ofMembersAndWitness(night.bed);
+        boolean isPair = night.bed.members().size() == 2
+                && later.isEmpty()
+                && atOnce.stream().allMatch(one -> lacksAny(one, own));
+        return isPair ? Grade.PAIR : Grade.FAILS_DURING_PATCHING;
+    }
+
+    Grade grade() {
+        return grade;
     }
 
     int cases() {
@@ -80,152 +129,97 @@ final class FailureGrid {
     }
 
     int failedCases() {
-        return failed.size();
+        return atOnce.size() + later.size();
     }
 
     boolean stops(SingleFailure failure, Moment moment) {
-        return failed.containsKey(new Case(failure, moment));
+        Case one = new Case(failure, moment);
+        return atOnce.contains(one) || later.contains(one);
+    }
+
+    /// The failures that stop it without any patching.
+    Set<SingleFailure> whenQuiet() {
+        return whenQuiet;
     }
 
     boolean isStoppedByPatching() {
-        return !night.ownLosses.isEmpty();
+        return !night.ownLosses.isEmpty() && !night.isStoppedAlready();
     }
 
-    boolean failsWithoutPatching() {
-        return failures.stream().anyMatch(this::stopsWhenQuiet);
+    /// Whether a failure stops it while several machines restart or are drained.
+    boolean hasDangerousOverlap() {
+        return atOnce.stream().anyMatch(one -> one.moment().absences().size() > 1);
     }
 
-    boolean survives() {
-        return failed.isEmpty() && !isStoppedByPatching() && night.obstacle.isEmpty();
+    /// For how long patching alone stops it.
+    long outageMinutes() {
+        List<Outage> losses = night.ownLosses.stream()
+                .map(loss -> Outage.ofMachine("", Minutes.of(loss.from()), Minutes.of(loss.to()), false))
+                .toList();
+        return FleetOutages.allDown("", List.of(losses), 0, Minutes.NEVER).stream()
+                .mapToLong(time -> time.to() - time.from())
+                .sum();
     }
 
-    /// Whether it has two members, and stops only while one of them or their witness host restarts or resynchronises.
-    boolean isPair() {
-        return night.bed.members().size() == 2
-                && !failed.isEmpty()
-                && failsOnlyDuringRestarts()
-                && !failed.containsValue(Effect.STOPS_LATER)
-                && (night.bed.nodes().size() == 2
-                        || failed.keySet().stream()
-                                .allMatch(one -> !Collections.disjoint(
-                                        one.moment().phases().keySet(), night.bed.members())));
-    }
-
-    /// Whether what is left is the price of having two members, or two places.
-    boolean isAcceptable() {
-        return isPair()
-                || (failsOnlyDuringRestarts()
-                        && failed.keySet().stream()
-                                .allMatch(one -> one.failure().kind() == SingleFailure.Kind.DOMAIN));
-    }
-
-    /// Empty if it was not tested, or one node stops it at any time.
+    /// Empty if it was not tested, or one node stops it at any time. The arranged moments exclude each other, so only
+    /// the longest counts.
     Optional<Long> minutesAtRisk() {
-        if (night.obstacle.isPresent()
-                || failures.stream().anyMatch(failure -> failure.isOfNode() && stopsWhenQuiet(failure))) {
+        if (night.obstacle.isPresent() || whenQuiet.stream().anyMatch(SingleFailure::isOfNode)) {
             return Optional.empty();
         }
-        return Optional.of(failed.entrySet().stream()
-                .filter(one -> one.getValue() == Effect.STOPS_AT_ONCE
-                        && !stopsWhenQuiet(one.getKey().failure()))
-                .map(one -> one.getKey().moment())
-                .distinct()
-                .mapToLong(moment -> moment.to() - moment.from())
-                .sum());
+        Set<Moment> risky = new HashSet<>();
+        atOnce.stream().filter(one -> !whenQuiet.contains(one.failure())).forEach(one -> risky.add(one.moment()));
+        long ofNight = 0;
+        long arranged = 0;
+        for (Moment moment : risky) {
+            if (moment.isArranged()) {
+                arranged = Math.max(arranged, moment.to() - moment.from());
+            } else if (!isDownAnyway(moment)) {
+                ofNight += moment.to() - moment.from();
+            }
+        }
+        return Optional.of(ofNight + arranged);
     }
 
-    /// A failure that needs no patching comes first, and then the likeliest. Empty if it survives, or stops anyway.
+    /// A failure that needs no patching comes first, then one that finds all members up, and then the likeliest. Empty
+    /// if it survives, or stops anyway.
     Optional<Case> worst() {
-        return isStoppedByPatching()
-                ? Optional.empty()
-                : failed.keySet().stream()
-                        .min(Comparator.comparing((Case one) -> !one.moment().isQuiet())
-                                .thenComparing(one -> failed.get(one) != Effect.STOPS_AT_ONCE)
-                                .thenComparing(one -> one.moment().isOnset())
-                                .thenComparing(one -> one.failure().kind()));
+        List<String> members = night.bed.members();
+        Comparator<Case> order = Comparator.comparing(
+                        (Case one) -> !one.moment().isQuiet())
+                .thenComparing(one -> one.moment().isArranged())
+                .thenComparing(one -> one.moment().isOnset())
+                .thenComparing(one -> lacksAny(one, members))
+                .thenComparing(one -> one.moment().absences().size())
+                .thenComparing(one -> one.failure().kind())
+                .thenComparing(one -> !one.moment().phases().containsValue(Moment.Phase.RESTARTS));
+        return isStoppedByPatching() ? Optional.empty() : atOnce.stream().min(order);
     }
 
     /// Completes "it stops"; empty if it never does.
-    Optional<Message> weakness(UnaryOperator<String> naming) {
+    ///
+    /// @param bed one of the same shape, whose names to use
+    Optional<Message> weakness(TestBed bed) {
+        BedNames names = new BedNames(night.bed, bed);
         if (!isStoppedByPatching()) {
-            return worst().map(one -> one.words(naming));
+            return worst().map(one -> one.words(names));
         }
-        long minute = Minutes.of(night.ownLosses.getFirst().from());
-        Moment then = moments.stream()
-                .filter(moment -> moment.from() <= minute && minute < moment.to())
+        Message when = moments.stream()
+                .filter(this::isDownAnyway)
                 .findFirst()
-                .orElse(moments.getFirst());
-        return Optional.of(
-                StressText.STRESS_ALONE.of(new Moment(then.from(), then.to(), then.phases(), false).words(naming)));
+                .map(moment -> moment.activities(names))
+                .orElse(StressText.STRESS_DURING_RESTART.of());
+        return Optional.of(StressText.STRESS_ALONE.of(when));
     }
 
-    /// Whether a remedy has removed failed cases, and has failed none that passed.
-    boolean improvesOn(FailureGrid before) {
-        Set<List<Object>> now = failedKinds();
-        Set<List<Object>> earlier = before.failedKinds();
-        boolean addsAny = before.moments.stream()
-                .flatMap(moment -> before.failures.stream().map(failure -> kindOf(new Case(failure, moment))))
-                .anyMatch(tried -> now.contains(tried) && !earlier.contains(tried));
-        return !addsAny && (before.isStoppedByPatching() || !now.containsAll(earlier));
+    private boolean isDownAnyway(Moment moment) {
+        Instant at = Minutes.instant(moment.from());
+        return !moment.isQuiet()
+                && night.ownLosses.stream()
+                        .anyMatch(loss -> !loss.from().isAfter(at) && loss.to().isAfter(at));
     }
 
-    /// A remedy can add machines and move restarts, so cases are compared without names and times.
-    Set<List<Object>> failedKinds() {
-        return failed.entrySet().stream()
-                .filter(one -> one.getValue() == Effect.STOPS_AT_ONCE)
-                .map(one -> kindOf(one.getKey()))
-                .collect(Collectors.toSet());
-    }
-
-    private static List<Object> kindOf(Case one) {
-        return List.of(
-                one.failure().kind(),
-                one.failure().isOfNode() ? "" : one.failure().target(),
-                one.moment().phases().values().stream()
-                        .filter(Phase::reducesMargin)
-                        .collect(Collectors.toSet()));
-    }
-
-    private String kindOf(String machine) {
-        TestBed bed = night.bed;
-        return Stream.of(
-                        bed.clusterOf(machine).stream()
-                                .map(cluster -> cluster.name() + " "
-                                        + cluster.withoutVote().contains(machine)),
-                        bed.clusters().stream()
-                                .filter(cluster -> machine.equals(cluster.witnessHost()))
-                                .map(cluster -> "witness of " + cluster.name()),
-                        bed.groups().stream()
-                                .filter(group -> group.machines().contains(machine))
-                                .map(group -> "group " + group.name()),
-                        bed.domains().stream()
-                                .filter(domain -> domain.machines().contains(machine) || machine.equals(domain.host()))
-                                .map(domain -> machine.equals(domain.host()) + " "
-                                        + domain.staying().contains(machine) + " " + domain.name()))
-                .flatMap(traits -> traits)
-                .toList()
-                .toString();
-    }
-
-    private boolean failsOnlyDuringRestarts() {
-        return !isStoppedByPatching() && !failsWithoutPatching() && night.obstacle.isEmpty();
-    }
-
-    private boolean stopsWhenQuiet(SingleFailure failure) {
-        return stops(failure, moments.getFirst());
-    }
-
-    private Effect run(SingleFailure failure, Moment moment) {
-        // A drain begins in the minute of the last node's return, and a node that fails then would never have rejoined.
-        if (!moment.reducesMargin() && stopsWhenQuiet(failure)) {
-            return Effect.STOPS_AT_ONCE;
-        }
-        Instant at = Minutes.instant(moment.minute());
-        List<Loss> losses = night.losses(night.with(failure, moment.minute()));
-        if (losses.stream()
-                .anyMatch(loss -> !loss.from().isAfter(at) && loss.to().isAfter(at))) {
-            return Effect.STOPS_AT_ONCE;
-        }
-        return losses.size() > night.ownLosses.size() ? Effect.STOPS_LATER : Effect.SURVIVES;
+    private static boolean lacksAny(Case one, Collection<String> machines) {
+        return !Collections.disjoint(one.moment().absences().keySet(), machines);
     }
 }

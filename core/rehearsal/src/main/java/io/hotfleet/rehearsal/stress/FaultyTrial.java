@@ -23,13 +23,11 @@ record FaultyTrial(YearMonth month, boolean isHotpatch, UpdateFault.Kind kind, L
             if (kind == UpdateFault.Kind.CLUSTER_SERVICE && night.bed.clusters().isEmpty()) {
                 continue;
             }
-            List<String> faulty =
-                    night.updates().stream().map(kb -> kb + ":" + kind.word()).toList();
-            night.losses(night.run(List.of(), faulty)).stream()
-                    .filter(loss -> !night.ownLosses.contains(loss))
-                    .findFirst()
-                    .ifPresent(
-                            loss -> failing.add(new FaultyTrial(night.month, isHotpatch, kind, faulty, loss.from())));
+            List<String> faulty = night.updates(night.bed.nodes()).stream()
+                    .map(kb -> kb + ":" + kind.word())
+                    .toList();
+            night.stopWith(faulty)
+                    .ifPresent(stopped -> failing.add(new FaultyTrial(night.month, isHotpatch, kind, faulty, stopped)));
         }
         return failing;
     }

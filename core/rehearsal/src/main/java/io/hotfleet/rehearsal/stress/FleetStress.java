@@ -2,31 +2,29 @@ package io.hotfleet.rehearsal.stress;
 
 import io.hotfleet.assessment.Assessment;
 import io.hotfleet.assessment.SimulatedStart;
-import io.hotfleet.domain.Product;
-import io.hotfleet.domain.calendar.Cadence;
 import io.hotfleet.domain.catalog.Catalogue;
-import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
-import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.StressText;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.FleetInvalid;
+import io.hotfleet.inventory.Scenario;
+import io.hotfleet.rehearsal.scenario.CheckedScenario;
+import io.hotfleet.rehearsal.scenario.EndedScenario;
+import io.hotfleet.rehearsal.scenario.InMemoryScenario;
 import io.hotfleet.report.stress.StressReport;
-import java.time.Month;
 import java.time.YearMonth;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Tests every cluster and group of a fleet.
@@ -36,72 +34,143 @@ public final class FleetStress {
 
     private static final int PICTURES_MAX = 50;
 
+    /// A larger fleet's whole night would take longer than the test.
+    private static final int WHOLE_NIGHT_MACHINES_MAX = 2_000;
+    private static final int PERCENT_BEFORE_PICTURES = 95;
     private static final Comparator<SubjectResult> WORST_FIRST = Comparator.comparing(
-            result -> result.test().grid,
+            SubjectResult::grid,
             Comparator.comparing((FailureGrid grid) -> !grid.isStoppedByPatching())
                     .thenComparing(grid -> grid.minutesAtRisk().isPresent())
-                    .thenComparing(grid -> !grid.failsWithoutPatching())
-                    .thenComparing(FailureGrid::survives)
-                    .thenComparing(FailureGrid::isPair)
+                    .thenComparing(FailureGrid::grade, Comparator.reverseOrder())
                     .thenComparingLong(grid -> -grid.minutesAtRisk().orElse(0L)));
 
-    private FleetStress() {}
+    private final StressedFleet fleet;
+    private final StressMonths months;
+    private final VendorData vendor;
+    private final StressWorkers workers;
+    private final SubjectResult.Writer writer;
 
-    /// Is called before each subject.
+    private FleetStress(StressedFleet fleet, StressMonths months, VendorData vendor, StressWorkers workers) {
+        this.fleet = fleet;
+        this.months = months;
+        this.vendor = vendor;
+        this.workers = workers;
+        this.writer = new SubjectResult.Writer(fleet, vendor);
+    }
+
+    /// Is called on the caller's thread, at least ten times a second. An exception ends all work of the test.
     @FunctionalInterface
     public interface Progress {
         void reached(int percent, String subject);
     }
 
-    /// @param month empty for the catalogue's latest baseline month, without freezes
-    /// @throws FleetInvalid if the catalogue lacks that month, or a file could not be read, because it may state
-    ///     clusters or their hosts
     public static StressReport run(Fleet files, Optional<YearMonth> month, VendorData vendor, Progress progress) {
-        for (Diagnostic diagnostic : files.diagnostics()) {
-            if (diagnostic.code() == DiagnosticCode.FILE_SKIPPED) {
-                throw new FleetInvalid(String.valueOf(diagnostic.arguments().get("reason")));
-            }
+        return run(StressedFleet.of(files), month, vendor, progress);
+    }
+
+    /// @param month empty for the catalogue's latest baseline month, without freezes
+    /// @throws FleetInvalid if the catalogue lacks that month
+    public static StressReport run(
+            StressedFleet fleet, Optional<YearMonth> month, VendorData vendor, Progress progress) {
+        Set<String> products = fleet.files().machines().stream()
+                .map(machine -> machine.facts().product())
+                .collect(Collectors.toSet());
+        StressMonths months = StressMonths.of(products, month, vendor.catalogue());
+        try (StressWorkers workers = new StressWorkers(progress)) {
+            return new FleetStress(fleet, months, vendor, workers).report(month.isPresent());
         }
-        Catalogue catalogue = vendor.catalogue();
-        StressMonths months = StressMonths.of(
-                files.machines().stream()
-                        .map(machine -> machine.facts().product())
-                        .collect(Collectors.toSet()),
-                month,
-                catalogue);
-        List<TestBed> beds =
-                new TestBeds(SimulatedStart.of(files, catalogue, months.tested()), month.isPresent()).all();
-        Map<String, SubjectTrials> byShape = new HashMap<>();
-        Map<List<Object>, Boolean> passes = new HashMap<>();
-        List<SubjectResult> results = new ArrayList<>();
+    }
+
+    private StressReport report(boolean withFreezes) {
+        Fleet files = fleet.files();
+        TestBeds beds = workers.run(() -> new TestBeds(
+                fleet,
+                SimulatedStart.of(files, vendor.catalogue(), months.tested()).assessment(),
+                withFreezes));
+        List<TestBed> testable = new ArrayList<>();
         List<StressReport.Subject> untested = new ArrayList<>();
-        for (TestBed bed : beds) {
-            progress.reached(100 * (results.size() + untested.size()) / beds.size(), bed.name());
-            refusal(bed, months, catalogue)
-                    .ifPresentOrElse(
-                            why -> untested.add(SubjectResult.notTested(bed, why)),
-                            () -> results.add(new SubjectResult(
-                                    bed,
-                                    byShape.computeIfAbsent(
-                                            BedText.shape(bed, months.tested()),
-                                            absent -> new SubjectTrials(bed, months, vendor)),
-                                    vendor,
-                                    passes)));
+        for (TestBed bed : workers.run(beds::all)) {
+            refusal(bed, months, vendor.catalogue())
+                    .ifPresentOrElse(why -> untested.add(writer.notTested(bed, why)), () -> testable.add(bed));
         }
+        List<SubjectResult> results = test(beds, testable);
         results.sort(WORST_FIRST);
-        List<StressReport.Subject> subjects = new ArrayList<>();
-        results.forEach(result -> subjects.add(result.subject(subjects.size() < PICTURES_MAX)));
-        subjects.addAll(
-                (int) subjects.stream()
-                        .takeWhile(subject -> subject.stoppedByPatching() || subject.minutesAtRisk() == null)
-                        .count(),
-                untested);
+        List<StressReport.Subject> subjects = withPictures(results);
+        long worse = subjects.stream()
+                .takeWhile(subject -> subject.stoppedByPatching() || subject.minutesAtRisk() == null)
+                .count();
+        subjects.addAll((int) worse, untested);
         return new StressReport(
                 files.name(),
                 months.tested().toString(),
                 subjects,
-                year(results, files.policy(), months.tested(), catalogue),
+                StressYear.of(results, files.policy(), months.tested(), vendor.catalogue()),
                 warnings(files));
+    }
+
+    /// In the order of the beds.
+    private List<SubjectResult> test(TestBeds beds, List<TestBed> testable) {
+        List<StressSubject> subjects = workers.map(
+                testable,
+                TestBed::name,
+                0,
+                bed -> new StressSubject(beds, bed, GuestMoves.of(beds, bed, fleet.down())));
+        List<String> shapes =
+                workers.map(subjects, subject -> subject.bed().name(), 0, subject -> subject.shape(months.tested()));
+        Map<String, List<StressSubject>> byShape = new LinkedHashMap<>();
+        for (int i = 0; i < subjects.size(); i++) {
+            byShape.computeIfAbsent(shapes.get(i), absent -> new ArrayList<>()).add(subjects.get(i));
+        }
+        IdentityHashMap<StressSubject, SubjectResult> results = new IdentityHashMap<>();
+        for (List<SubjectResult> alike : workers.map(
+                List.copyOf(byShape.values()),
+                group -> group.getFirst().bed().name(),
+                PERCENT_BEFORE_PICTURES,
+                this::testAlike)) {
+            alike.forEach(result -> results.put(result.subject(), result));
+        }
+        return new ArrayList<>(subjects.stream().map(results::get).toList());
+    }
+
+    private List<SubjectResult> testAlike(List<StressSubject> alike) {
+        SubjectTrials.Outcome outcome = new SubjectTrials(alike.getFirst(), months, vendor).run();
+        SubjectEvidence evidence = new SubjectEvidence(outcome, vendor);
+        List<SubjectResult> results = new ArrayList<>();
+        for (StressSubject subject : alike) {
+            StressWorkers.checkCancelled();
+            results.add(writer.write(subject, outcome, evidence));
+        }
+        return results;
+    }
+
+    private List<StressReport.Subject> withPictures(List<SubjectResult> results) {
+        List<SubjectResult> drawn = results.subList(0, Math.min(results.size(), PICTURES_MAX));
+        Optional<EndedScenario> wholeNight = drawn.stream()
+                .map(SubjectResult::grid)
+                .filter(FailureGrid::isStoppedByPatching)
+                .findFirst()
+                .flatMap(grid -> workers.run(
+                        () -> wholeNight(Scenario.of(grid.night.scenario.start().fleet()))));
+        List<StressReport.Subject> subjects =
+                workers.map(drawn, result -> result.written().name(), 100, result -> result.written()
+                        .with(new SubjectPicture(result.subject().bed(), result.grid(), vendor).draw(wholeNight)));
+        results.stream().skip(drawn.size()).forEach(result -> subjects.add(result.written()));
+        return subjects;
+    }
+
+    /// A bed lacks the earlier rings, so its night can have another date than the plan's.
+    private Optional<EndedScenario> wholeNight(Scenario ofBed) {
+        if (fleet.files().machines().size() > WHOLE_NIGHT_MACHINES_MAX
+                || fleet.files().policy().rings().size() == 1) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(new InMemoryScenario(
+                            CheckedScenario.of(fleet.asScenario(ofBed), vendor.catalogue()), vendor.catalogue())
+                    .run());
+        } catch (FleetInvalid productWithoutUpdate) {
+            return Optional.empty();
+        }
     }
 
     private static Optional<Message> refusal(TestBed bed, StressMonths months, Catalogue catalogue) {
@@ -118,28 +187,6 @@ public final class FleetStress {
                                 catalogue.regular(server.product(), month).isEmpty())
                         .map(server -> StressText.STRESS_NO_UPDATE.of(server.product(), month)))
                 .findFirst();
-    }
-
-    /// With hotpatching, machines restart for the planned baselines, and for .NET if the policy gives it own restarts.
-    private static StressReport.Year year(
-            List<SubjectResult> results, Policy policy, YearMonth last, Catalogue catalogue) {
-        Set<YearMonth> dotNet = catalogue.dotNetUpdates(Product.SERVER_2025.id()).stream()
-                .filter(update -> policy.otherUpdates() == Policy.OtherUpdates.INSTALL)
-                .map(update -> YearMonth.from(update.appears().atZone(ZoneOffset.UTC)))
-                .collect(Collectors.toSet());
-        int all = Month.values().length;
-        long restarting = IntStream.range(0, all)
-                .mapToObj(last::minusMonths)
-                .filter(month -> Cadence.planned(month) == Release.Kind.BASELINE || dotNet.contains(month))
-                .count();
-        List<SubjectTrials> tests = results.stream().map(SubjectResult::test).toList();
-        return new StressReport.Year(
-                tests.stream().mapToLong(test -> test.minutesInYear(restarting)).sum(),
-                tests.stream().mapToLong(test -> test.minutesInYear(all)).sum(),
-                (int) tests.stream().filter(test -> !test.faulty.isEmpty()).count(),
-                (int) tests.stream()
-                        .filter(test -> test.faulty.stream().anyMatch(trial -> !trial.isHotpatch()))
-                        .count());
     }
 
     private static List<String> warnings(Fleet files) {

@@ -1,9 +1,13 @@
 package io.hotfleet.rehearsal.stress;
 
+import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.StressText;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /// A time in which the state of a subject stays the same.
@@ -12,13 +16,16 @@ import java.util.function.UnaryOperator;
 /// @param phases of the machines that are busy; empty for the quiet moment
 /// @param isOnset whether it is only the minute in which a witness or a guest goes down. A failure in that minute is
 ///     simultaneous, so dynamic quorum cannot adapt
-record Moment(long from, long to, SortedMap<String, Phase> phases, boolean isOnset) {
-    private static final int NAMES_MAX = 3;
+/// @param isArranged whether the bed's night lacks it, so that a run has to add its restarts; see [Overlaps]
+record Moment(long from, long to, SortedMap<String, Phase> phases, boolean isOnset, boolean isArranged) {
+    private static final int NAMES_MAX = 8;
 
     enum Phase {
         RESTARTS(StressText.STRESS_RESTARTS),
         IS_DOWN(StressText.STRESS_IS_DOWN),
         RESYNCHRONISES(StressText.STRESS_RESYNCHRONISES),
+        /// A host installs, and its guests are on other nodes.
+        IS_DRAINED(StressText.STRESS_IS_DRAINED),
         INSTALLS(StressText.STRESS_INSTALLS),
         DRAINS(StressText.STRESS_DRAINS);
 
@@ -50,13 +57,42 @@ record Moment(long from, long to, SortedMap<String, Phase> phases, boolean isOns
         if (isQuiet()) {
             return StressText.STRESS_QUIET.of();
         }
-        Message text = StressText.STRESS_WHILE.of(Message.joined(
-                ", ",
-                phases.entrySet().stream()
-                        .sorted(Map.Entry.comparingByValue())
-                        .limit(NAMES_MAX)
-                        .map(phase -> phase.getValue().text.of(naming.apply(phase.getKey())))
-                        .toList()));
+        Message text = activities(naming);
+        if (isArranged && phases.size() > 1) {
+            return StressText.STRESS_MAY_OVERLAP.of(text);
+        }
         return isOnset ? StressText.STRESS_FIRST_MINUTE.of(text) : text;
+    }
+
+    /// Work that takes nothing down is named only if there is no other.
+    Message activities(UnaryOperator<String> naming) {
+        List<Message> all = (reducesMargin() ? absences() : phases)
+                .entrySet().stream()
+                        .sorted(Map.Entry.comparingByValue())
+                        .map(phase -> phase.getValue().text.of(naming.apply(phase.getKey())))
+                        .toList();
+        Message named = Message.joined(CommonText.AND.of(), all.subList(0, Math.min(all.size(), NAMES_MAX)));
+        return StressText.STRESS_WHILE.of(
+                all.size() > NAMES_MAX
+                        ? CommonText.SPACED.of(named, CommonText.AND_MORE.of(all.size() - NAMES_MAX))
+                        : named);
+    }
+
+    /// The phases that reduce the margin.
+    SortedMap<String, Phase> absences() {
+        SortedMap<String, Phase> absences = new TreeMap<>(phases);
+        absences.values().removeIf(phase -> !phase.reducesMargin());
+        return absences;
+    }
+
+    Moment renamed(UnaryOperator<String> naming) {
+        SortedMap<String, Phase> renamed = new TreeMap<>();
+        phases.forEach((machine, phase) -> renamed.put(naming.apply(machine), phase));
+        return new Moment(from, to, renamed, isOnset, isArranged);
+    }
+
+    /// The machines that a run has to restart at `from`.
+    Set<String> arranged() {
+        return isArranged ? phases.keySet() : Set.of();
     }
 }

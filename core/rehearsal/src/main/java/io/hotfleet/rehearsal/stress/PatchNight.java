@@ -3,14 +3,15 @@ package io.hotfleet.rehearsal.stress;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hotfleet.domain.catalog.Catalogue;
+import io.hotfleet.domain.diagnostic.Diagnostic.FileLocation;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.StressText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.domain.vendor.VendorData;
-import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.FileEvent;
 import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.Scenario;
 import io.hotfleet.inventory.Source;
 import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.planner.ahead.MissingUpdate;
@@ -19,8 +20,6 @@ import io.hotfleet.rehearsal.scenario.EndedScenario;
 import io.hotfleet.rehearsal.scenario.InMemoryScenario;
 import io.hotfleet.rehearsal.scenario.MachineLog;
 import io.hotfleet.rehearsal.scenario.ScenarioOutages;
-import io.hotfleet.rehearsal.scenario.ScenarioTerms;
-import io.hotfleet.rehearsal.stress.Moment.Phase;
 import io.hotfleet.report.scenario.ClusterTimeline.Loss;
 import io.hotfleet.report.scenario.ClusterTimeline.Period;
 import java.io.ByteArrayInputStream;
@@ -28,21 +27,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /// A bed's month without a failure, and the runs that add one.
 final class PatchNight {
     /// The longest that the updates of one month may take.
-    private static final Duration HORIZON = Duration.ofDays(730);
+    static final Duration HORIZON = Duration.ofDays(730);
 
     /// Long enough for a monthly window to make up for what a failure has delayed.
     private static final Duration AFTERMATH = Duration.ofDays(36);
@@ -50,6 +45,7 @@ final class PatchNight {
     private static final long QUIET_AFTER_MINUTES = 60;
 
     final TestBed bed;
+    final BedHosts hosts;
     final YearMonth month;
     final CheckedScenario scenario;
     final EndedScenario calm;
@@ -65,32 +61,59 @@ final class PatchNight {
 
     PatchNight(TestBed bed, YearMonth month, VendorData vendor) {
         this.bed = bed;
+        this.hosts = BedHosts.of(bed);
         this.month = month;
         this.catalogue = vendor.catalogue();
         this.scenario =
                 CheckedScenario.of(read(BedText.of(bed, "", month, month, List.of(), List.of()), vendor), catalogue);
         InMemoryScenario run = new InMemoryScenario(
-                scenario.variant(List.of(), List.of(), scenario.terms().start().plus(HORIZON), catalogue), catalogue);
-        this.calm = run.run();
+                scenario.variant(
+                        ownEvents(), List.of(), scenario.terms().start().plus(HORIZON), catalogue),
+                catalogue);
+        EndedScenario ended = run.run();
+        // The original would keep the whole simulation in memory.
+        this.calm = new EndedScenario(
+                ended.terms(), ended.script(), ended.occurrences(), ended.logs(), (machine, fault) -> false);
         this.ownLosses = losses(calm);
         this.lastChange = calm.logs().values().stream()
                 .flatMap(log -> log.periods().stream())
                 .map(Period::to)
+                .filter(calm.terms().end()::isAfter)
                 .max(Comparator.naturalOrder())
                 .orElse(scenario.terms().start());
-        List<String> members = bed.members();
         this.obstacle = calm.terms().machines().stream()
                 .filter(machine ->
-                        members.contains(machine.name()) && calm.terms().lacksFixes(machine, log(machine.name())))
-                .map(ScenarioTerms.Member::name)
+                        bed.members().contains(machine.name()) && calm.terms().lacksFixes(machine, log(machine.name())))
                 .findFirst()
-                .map(name -> StressText.STRESS_NOT_UPDATED.of(
-                        name,
-                        run.missingUpdates().stream()
-                                .filter(missing -> missing.machines().contains(name))
-                                .map(MissingUpdate::cause)
-                                .findFirst()
-                                .orElse(StressText.STRESS_NOT_OFFERED.of())));
+                .map(machine -> whyNotUpdated(machine.name(), run));
+    }
+
+    private Message whyNotUpdated(String machine, InMemoryScenario run) {
+        List<String> down = bed.down();
+        if (!down.isEmpty()) {
+            return StressText.STRESS_ALREADY_DOWN.of(String.join(", ", down), down.size());
+        }
+        Message cause = run.missingUpdates().stream()
+                .filter(missing -> missing.machines().contains(machine))
+                .map(MissingUpdate::cause)
+                .findFirst()
+                .orElse(StressText.STRESS_NOT_OFFERED.of());
+        return StressText.STRESS_NOT_UPDATED.of(machine, cause);
+    }
+
+    /// Whether the machines that are down have stopped the subject before any patching.
+    boolean isStoppedAlready() {
+        return !ownLosses.isEmpty()
+                && !ownLosses.getFirst().from().isAfter(scenario.terms().start());
+    }
+
+    private List<FileEvent> ownEvents() {
+        return Scenario.of(scenario.start().fleet()).events();
+    }
+
+    /// The same night of a bed of this shape.
+    PatchNight of(TestBed other, VendorData vendor) {
+        return bed.equals(other) ? this : new PatchNight(other, month, vendor);
     }
 
     static Fleet read(String file, VendorData vendor) {
@@ -100,13 +123,31 @@ final class PatchNight {
                 name -> Policy.DEFAULT);
     }
 
-    EndedScenario with(SingleFailure failure, long minute) {
-        return run(failure.events(scenario.start().fleet(), minute), List.of());
+    EndedScenario with(SingleFailure failure, Moment moment, long minute) {
+        FileLocation place = Scenario.of(scenario.start().fleet()).place();
+        List<FileEvent> events = new ArrayList<>();
+        for (String machine : moment.arranged()) {
+            events.add(new FileEvent(
+                    place, new FileEvent.At(Minutes.instant(moment.from())), null, machine, new FileEvent.Restart()));
+        }
+        events.addAll(failure.events(bed, place, minute));
+        return run(events, List.of());
     }
 
     EndedScenario run(List<FileEvent> events, List<String> faulty) {
-        return new InMemoryScenario(scenario.variant(events, faulty, lastChange.plus(AFTERMATH), catalogue), catalogue)
-                .run(SingleFailure.LENGTH);
+        return new InMemoryScenario(
+                        scenario.variant(
+                                TestBed.union(ownEvents(), events), faulty, lastChange.plus(AFTERMATH), catalogue),
+                        catalogue)
+                .runTrial(SingleFailure.LENGTH);
+    }
+
+    /// The first time at which these faulty updates stop the subject.
+    Optional<Instant> stopWith(List<String> faulty) {
+        return losses(run(List.of(), faulty)).stream()
+                .filter(loss -> !ownLosses.contains(loss))
+                .map(Loss::from)
+                .findFirst();
     }
 
     List<Loss> losses(EndedScenario run) {
@@ -116,9 +157,9 @@ final class PatchNight {
                 .toList();
     }
 
-    /// The updates that the subject's nodes install.
-    List<String> updates() {
-        return bed.nodes().stream()
+    /// The updates that these machines install.
+    List<String> updates(Collection<String> machines) {
+        return machines.stream()
                 .flatMap(node -> log(node).periods().stream())
                 .map(Period::kb)
                 .filter(Objects::nonNull)
@@ -126,9 +167,15 @@ final class PatchNight {
                 .toList();
     }
 
-    /// How many machines still lack the update on the next Patch Tuesday.
-    long unpatched() {
+    /// Whether more of the other night's machines still lack the update on the next Patch Tuesday in this one.
+    boolean delaysAnyOf(PatchNight other) {
+        Set<String> machines = other.calm.logs().keySet();
+        return unpatched(machines) > other.unpatched(machines);
+    }
+
+    private long unpatched(Set<String> among) {
         return calm.terms().machines().stream()
+                .filter(machine -> among.contains(machine.name()))
                 .filter(machine -> calm.terms().lacksFixes(machine, log(machine.name()))
                         || log(machine.name()).periods().stream()
                                 .anyMatch(period -> period.kb() != null
@@ -146,64 +193,12 @@ final class PatchNight {
                 .findFirst();
     }
 
-    /// The quiet moment, and then the others in order of time.
-    List<Moment> moments() {
-        List<String> nodes = bed.nodes();
-        Stream<String> witnessHosts =
-                bed.ownClusters().stream().map(Cluster::witnessHost).filter(Objects::nonNull);
-        NavigableMap<Long, Map<String, Optional<Phase>>> changes = new TreeMap<>();
-        Stream.of(nodes.stream(), bed.hosts().stream(), witnessHosts)
-                .flatMap(names -> names)
-                .distinct()
-                .filter(machine -> obstacle.isEmpty())
-                .forEach(machine -> phases(machine)
-                        .forEach((minute, phase) -> changes.computeIfAbsent(minute, absent -> new HashMap<>())
-                                .put(machine, phase)));
-        long quiet = Minutes.of(lastChange) + bed.assumed().storageResyncMinutes() + QUIET_AFTER_MINUTES;
-        List<Moment> moments = new ArrayList<>(List.of(new Moment(quiet, quiet + 1, new TreeMap<>(), false)));
-        SortedMap<String, Phase> busy = new TreeMap<>();
-        changes.forEach((from, changed) -> {
-            changed.forEach((machine, phase) -> busy.compute(machine, (name, before) -> phase.orElse(null)));
-            Long to = changes.higherKey(from);
-            if (to != null && !busy.isEmpty()) {
-                boolean hasOnset = to > from + 1
-                        && changed.keySet().stream()
-                                .anyMatch(machine -> busy.get(machine)
-                                        == (nodes.contains(machine) ? Phase.IS_DOWN : Phase.RESTARTS));
-                if (hasOnset) {
-                    moments.add(new Moment(from, from + 1, new TreeMap<>(busy), true));
-                }
-                moments.add(new Moment(hasOnset ? from + 1 : from, to, new TreeMap<>(busy), false));
-            }
-        });
-        return moments;
+    /// A minute in which all patching is over.
+    long quietMinute() {
+        return Minutes.of(lastChange) + bed.assumed().storageResyncMinutes() + QUIET_AFTER_MINUTES;
     }
 
-    /// From each minute on; empty while the machine is idle.
-    private NavigableMap<Long, Optional<Phase>> phases(String machine) {
-        int resync = bed.clusterOf(machine).filter(Cluster::storageSpacesDirect).isPresent()
-                ? bed.assumed().storageResyncMinutes()
-                : 0;
-        NavigableMap<Long, Optional<Phase>> phases = new TreeMap<>();
-        for (Period period : log(machine).periods()) {
-            Phase phase =
-                    switch (period.activity()) {
-                        case DRAINING -> Phase.DRAINS;
-                        case INSTALLING -> Phase.INSTALLS;
-                        case RESTARTING -> Phase.RESTARTS;
-                        case DOWN -> Phase.IS_DOWN;
-                    };
-            long from = Minutes.notBefore(period.from());
-            long to = Minutes.notBefore(period.to());
-            phases.tailMap(from, true).clear();
-            phases.put(from, Optional.of(phase));
-            phases.put(to, Optional.of(Phase.RESYNCHRONISES));
-            phases.put(to + (phase.reducesMargin() ? resync : 0), Optional.empty());
-        }
-        return phases;
-    }
-
-    private MachineLog log(String machine) {
+    MachineLog log(String machine) {
         return Objects.requireNonNull(calm.logs().get(machine));
     }
 }

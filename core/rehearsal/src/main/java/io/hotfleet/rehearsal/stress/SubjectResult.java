@@ -1,224 +1,123 @@
 package io.hotfleet.rehearsal.stress;
 
 import io.hotfleet.domain.message.Message;
-import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.domain.vendor.VendorData;
-import io.hotfleet.inventory.FleetInvalid;
-import io.hotfleet.rehearsal.scenario.EndedScenario;
-import io.hotfleet.rehearsal.scenario.InMemoryScenario;
-import io.hotfleet.rehearsal.scenario.ScenarioTerms;
-import io.hotfleet.report.scenario.ClusterTimeline;
+import io.hotfleet.rehearsal.stress.FailureGrid.Grade;
+import io.hotfleet.rehearsal.stress.RemedySearch.Cure;
 import io.hotfleet.report.stress.StressReport;
 import io.hotfleet.report.stress.StressReport.Weakness;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.YearMonth;
-import java.time.ZoneOffset;
-import java.util.Collections;
-import java.util.Comparator;
+/// The outcome of a shape's trials for one of its subjects, with that subject's names.
+///
+/// @param faultyBaseline whether a faulty update with a restart stops it
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Writes the result of a [SubjectTrials] for one of the beds of its shape, with that bed's names.
-///
-/// @param passes whether a scenario file passes, by the test and the kind of weakness that it was written for
-record SubjectResult(TestBed bed, SubjectTrials test, VendorData vendor, Map<List<Object>, Boolean> passes) {
-    private static final int GRID_SIDE_MAX = 40;
+record SubjectResult(
+        StressSubject subject,
+        FailureGrid grid,
+        SubjectTrials.MonthlyRisk risk,
+        boolean faultyBaseline,
+        StressReport.Subject written) {
+    /// Writes the results of a fleet's subjects.
+    record Writer(StressedFleet fleet, VendorData vendor) {
+        StressReport.Subject notTested(TestBed bed, Message why) {
+            return StressReport.Subject.untested(bed.name(), bed.kind().word(), bed.members(), isClaimed(bed), why);
+        }
 
-    static StressReport.Subject notTested(TestBed bed, Message why) {
-        return new StressReport.Subject(
-                bed.name(),
-                bed.kind().word(),
-                null,
-                false,
-                false,
-                false,
-                null,
-                0,
-                0,
-                null,
-                null,
-                why,
-                null,
-                null,
-                null);
-    }
+        SubjectResult write(StressSubject subject, SubjectTrials.Outcome outcome, SubjectEvidence evidence) {
+            TestBed bed = subject.bed();
+            FailureGrid grid = outcome.grid();
+            boolean isTested = grid.night.obstacle.isEmpty();
+            Optional<Weakness> faulty = evidence.faultyUpdate(subject);
+            String remedy = Stream.concat(
+                            outcome.cure().map(Cure::recipe).stream(), outcome.faultyCure().map(Cure::recipe).stream())
+                    .flatMap(recipe -> recipe.applyTo(subject).steps().stream())
+                    .distinct()
+                    .map(Message::toString)
+                    .collect(Collectors.joining("; "));
+            StressReport.Subject written = new StressReport.Subject(
+                    bed.name(),
+                    bed.kind().word(),
+                    isTested ? grid.grade() == Grade.SURVIVES : null,
+                    !grid.whenQuiet().isEmpty(),
+                    grid.isStoppedByPatching(),
+                    grid.grade() == Grade.PAIR,
+                    isTested ? faulty.isEmpty() : null,
+                    grid.cases(),
+                    grid.failedCases(),
+                    grid.minutesAtRisk().orElse(null),
+                    remedy.isEmpty() ? null : remedy,
+                    isTested ? null : grid.night.of(bed, vendor).obstacle.orElseThrow(),
+                    evidence.failure(subject).orElse(null),
+                    faulty.orElse(null),
+                    null,
+                    bed.members(),
+                    isClaimed(bed),
+                    new VerdictAssumptions(fleet).of(subject),
+                    grid.isStoppedByPatching() ? grid.outageMinutes() : 0,
+                    outcome.faultyMinutes().orElse(null),
+                    outcome.free()
+                            .map(cure -> advice(subject, cure, Remedy::words))
+                            .orElse(null),
+                    outcome.withMachines()
+                            .map(cure ->
+                                    advice(subject, cure, found -> found.steps().getLast()))
+                            .orElse(null),
+                    places(subject, grid));
+            return new SubjectResult(
+                    subject,
+                    grid,
+                    outcome.risk(),
+                    outcome.faulty().stream().anyMatch(trial -> !trial.isHotpatch()),
+                    written);
+        }
 
-    StressReport.Subject subject(boolean withPicture) {
-        FailureGrid grid = test.grid;
-        boolean isTested = grid.night.obstacle.isEmpty();
-        Optional<Weakness> failure = grid.weakness(naming(grid.night.bed, bed)).map(this::failure);
-        Optional<Weakness> faulty = test.faulty.stream().findFirst().map(this::faultyUpdate);
-        String remedy = Stream.concat(
-                        test.cure.map(SubjectTrials.Cure::remedy).stream(),
-                        test.faultyCure.map(SubjectTrials.Cure::remedy).stream())
-                .flatMap(cure -> cure.apply(bed).steps().stream())
-                .distinct()
-                .map(Message::toString)
-                .collect(Collectors.joining("; "));
-        return new StressReport.Subject(
-                bed.name(),
-                bed.kind().word(),
-                isTested ? grid.survives() : null,
-                grid.failsWithoutPatching(),
-                grid.isStoppedByPatching(),
-                grid.isPair(),
-                isTested ? faulty.isEmpty() : null,
-                grid.cases(),
-                grid.failedCases(),
-                grid.minutesAtRisk().orElse(null),
-                remedy.isEmpty() ? null : remedy,
-                isTested ? null : ownNight().obstacle.orElseThrow(),
-                failure.orElse(null),
-                faulty.orElse(null),
-                withPicture ? picture() : null);
-    }
-
-    private Weakness failure(Message words) {
-        PatchNight night = test.grid.night;
-        UnaryOperator<String> naming = naming(night.bed, bed);
-        Optional<FailureGrid.Case> worst = test.grid.worst();
-        long minute = worst.map(this::minuteOf)
-                .orElseGet(() -> Minutes.of(night.ownLosses.getFirst().from()));
-        List<Map<String, Object>> events = worst.stream()
-                .map(one -> one.failure()
-                        .renamed(naming)
-                        .written(minute, night.restartedBefore(minute).map(naming)))
-                .toList();
-        Optional<Remedy> remedy = test.cure.map(cure -> cure.remedy().apply(bed));
-        Optional<Message> remaining = test.cure.flatMap(cure -> cure.left()
-                .weakness(naming(cure.left().night.bed, remedy.orElseThrow().bed())));
-        return weakness(
-                "failure",
-                words,
-                remedy,
-                remaining,
-                (written, comment) -> BedText.of(
-                        written,
-                        comment,
-                        night.month,
-                        lastMonth(night.month, Minutes.instant(minute)),
-                        events,
-                        List.of()));
-    }
-
-    /// What stops the subject at any time is replayed before the patching, so that no remedy moves a restart into it.
-    private long minuteOf(FailureGrid.Case worst) {
-        return worst.moment().isQuiet()
-                ? Minutes.of(test.grid.night.scenario.terms().start()) + 1
-                : worst.moment().minute();
-    }
-
-    private Weakness faultyUpdate(FaultyTrial trial) {
-        return weakness(
-                "faulty",
-                trial.words(),
-                test.faultyCure.map(cure -> cure.remedy().apply(bed)),
-                test.faultyCure
-                        .flatMap(cure -> cure.left().stream().findFirst())
-                        .map(FaultyTrial::words),
-                (written, comment) -> BedText.of(
-                        written,
-                        comment,
-                        trial.month(),
-                        lastMonth(trial.month(), trial.stopped()),
-                        List.of(),
-                        trial.faulty()));
-    }
-
-    private Weakness weakness(
-            String kind,
-            Message words,
-            Optional<Remedy> remedy,
-            Optional<Message> remaining,
-            BiFunction<TestBed, String, String> file) {
-        Optional<String> fixed = remedy.map(
-                        found -> file.apply(found.bed(), "Passes with this remedy: %s.".formatted(found.words())))
-                .filter(text -> passes.computeIfAbsent(List.of(test, kind), absent -> passes(text)));
-        return new Weakness(
-                words.toString(),
-                words,
-                remedy.map(Remedy::words).orElse(null),
-                remaining.orElse(null),
-                file.apply(bed, "Fails: %s stops %s.".formatted(bed.name(), words)),
-                fixed.orElse(null));
-    }
-
-    private boolean passes(String file) {
-        try {
-            return InMemoryScenario.verdict(PatchNight.read(file, vendor), vendor.catalogue())
-                    .failures()
-                    .isEmpty();
-        } catch (FleetInvalid beyondTheCatalogue) {
-            return false;
+        private boolean isClaimed(TestBed bed) {
+            return bed.kind() == TestBed.Kind.CLUSTER && fleet.claimed().contains(bed.name());
         }
     }
 
-    private StressReport.Picture picture() {
-        FailureGrid grid = test.grid;
-        UnaryOperator<String> naming = naming(grid.night.bed, bed);
-        Optional<FailureGrid.Case> worst = grid.worst();
-        List<SingleFailure> rows = shown(grid.failures, worst.map(FailureGrid.Case::failure));
-        List<Moment> columns = shown(grid.moments, worst.map(FailureGrid.Case::moment));
-        PatchNight night = ownNight();
-        EndedScenario run = worst.map(one -> night.with(one.failure().renamed(naming), minuteOf(one)))
-                .orElse(night.calm);
-        Optional<ClusterTimeline> cluster =
-                bed.ownClusters().stream().findFirst().map(run.outages()::timeline);
-        List<ClusterTimeline.Lane> lanes = bed.nodes().stream()
-                .map(node -> new ClusterTimeline.Lane(
-                        node, Objects.requireNonNull(run.logs().get(node)).periods()))
-                .toList();
-        ScenarioTerms terms = night.scenario.terms();
-        Instant end = Stream.concat(
-                        Stream.of(terms.end()),
-                        lanes.stream().flatMap(lane -> lane.periods().stream()).map(ClusterTimeline.Period::to))
-                .max(Comparator.naturalOrder())
-                .orElseThrow();
-        return new StressReport.Picture(
-                rows.stream().map(row -> row.renamed(naming).words()).toList(),
-                columns.stream().map(column -> column.words(naming)).toList(),
-                rows.stream()
-                        .map(row -> columns.stream()
-                                .map(column -> grid.stops(row, column))
-                                .toList())
-                        .toList(),
-                new ClusterTimeline(
-                        bed.name(),
-                        cluster.map(ClusterTimeline::witness).orElse("none"),
-                        lanes,
-                        cluster.map(ClusterTimeline::witnessDown).orElse(List.of()),
-                        night.losses(run)),
-                terms.start(),
-                end,
-                terms.zone());
+    private static StressReport.Advice advice(
+            StressSubject subject, Cure<FailureGrid> cure, Function<Remedy, Message> wording) {
+        Remedy remedy = cure.recipe().applyTo(subject);
+        Message words = wording.apply(remedy);
+        FailureGrid left = cure.left();
+        return new StressReport.Advice(
+                words.toString(),
+                words,
+                left.grade() == Grade.SURVIVES,
+                left.grade() == Grade.PAIR,
+                !left.whenQuiet().isEmpty(),
+                left.minutesAtRisk().orElse(null),
+                left.weakness(remedy.bed()).orElse(null));
     }
 
-    private PatchNight ownNight() {
-        return test.grid.night.bed.equals(bed) ? test.grid.night : new PatchNight(bed, test.grid.night.month, vendor);
-    }
-
-    private static <T> List<T> shown(List<T> all, Optional<T> worst) {
-        return Stream.concat(all.stream().limit(GRID_SIDE_MAX), worst.stream())
-                .distinct()
-                .toList();
-    }
-
-    private static YearMonth lastMonth(YearMonth first, Instant stopped) {
-        return Collections.max(List.of(first, PatchTuesday.monthOf(LocalDate.ofInstant(stopped, ZoneOffset.UTC))));
-    }
-
-    /// Beds of one shape list the same things in the same order.
-    private static UnaryOperator<String> naming(TestBed from, TestBed to) {
-        List<String> theirs = from.names();
-        List<String> own = to.names();
-        return name -> own.get(theirs.indexOf(name));
+    /// Only what the fleet states, without the nodes that a bed assumes.
+    private static List<StressReport.Place> places(StressSubject subject, FailureGrid grid) {
+        TestBed bed = subject.bed();
+        BedNames names = new BedNames(grid.night.bed, bed);
+        List<SingleFailure> stopping =
+                grid.whenQuiet().stream().map(failure -> failure.renamed(names)).toList();
+        List<StressReport.Place> places = new ArrayList<>();
+        for (TestBed.Domain domain : subject.beds().domains.ofAll(bed.participants())) {
+            boolean hasWitness = bed.ownClusters().stream()
+                    .anyMatch(own -> domain.witnesses().contains(own.name())
+                            || domain.machines().stream().anyMatch(machine -> machine.equals(own.witnessHost())));
+            List<String> nodes =
+                    domain.machines().stream().filter(bed.members()::contains).toList();
+            if (hasWitness || !nodes.isEmpty()) {
+                places.add(new StressReport.Place(
+                        domain.label(),
+                        domain.hasGuests(),
+                        nodes,
+                        hasWitness,
+                        stopping.contains(new SingleFailure(SingleFailure.Kind.DOMAIN, domain.name()))));
+            }
+        }
+        return places;
     }
 }

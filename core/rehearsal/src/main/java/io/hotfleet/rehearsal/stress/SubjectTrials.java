@@ -2,116 +2,138 @@ package io.hotfleet.rehearsal.stress;
 
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.vendor.VendorData;
+import io.hotfleet.rehearsal.stress.RemedySearch.Cure;
+import io.hotfleet.rehearsal.stress.RemedySearch.Recipe;
+/// All trials of one subject: its failures, its faulty updates, and both again with remedies.
 import java.time.Month;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// All runs of one bed: its failures, its faulty updates, and both again with each remedy until one is enough.
 final class SubjectTrials {
-    final FailureGrid grid;
-    final List<FaultyTrial> faulty;
-    final Optional<Cure<FailureGrid>> cure;
-    final Optional<Cure<List<FaultyTrial>>> faultyCure;
-
+    private final StressSubject subject;
     private final StressMonths months;
     private final Optional<YearMonth> hotpatchMonth;
     private final VendorData vendor;
     private final Map<List<Object>, PatchNight> nights = new HashMap<>();
-    private final Map<YearMonth, Long> minutesAtRisk = new HashMap<>();
 
-    /// @param remedy applies it to any bed of this shape
-    /// @param left the result with it
-    record Cure<T>(Function<TestBed, Remedy> remedy, T left) {}
-
-    SubjectTrials(TestBed bed, StressMonths months, VendorData vendor) {
-        this.months = months;
-        this.hotpatchMonth = months.hotpatch(bed, vendor.catalogue());
-        this.vendor = vendor;
-        this.grid = new FailureGrid(night(bed, months.tested()));
-        this.faulty = grid.night.obstacle.isPresent() ? List.of() : faultyUpdates(bed);
-        this.cure = grid.weakness(UnaryOperator.identity()).isEmpty() ? Optional.empty() : cure(bed);
-        this.faultyCure = faulty.isEmpty() ? Optional.empty() : faultyCure(bed);
-        grid.minutesAtRisk().ifPresent(minutes -> {
-            minutesAtRisk.put(months.tested(), minutes);
-            for (YearMonth month : List.of(months.baseline(), hotpatchMonth.orElse(months.baseline()))) {
-                minutesAtRisk.computeIfAbsent(month, absent -> minutesAtRisk(night(bed, month)));
-            }
-        });
-        nights.clear();
-    }
-
-    /// @param restartMonths of twelve, those in which every machine restarts
-    long minutesInYear(long restartMonths) {
-        return restartMonths * minutesAtRisk.getOrDefault(months.baseline(), 0L)
-                + (Month.values().length - restartMonths)
-                        * minutesAtRisk.getOrDefault(hotpatchMonth.orElse(months.baseline()), 0L);
-    }
-
-    private Optional<Cure<FailureGrid>> cure(TestBed bed) {
-        Optional<Cure<FailureGrid>> best = Optional.empty();
-        for (Set<Remedy.Change> changes : Remedy.combinations(bed).toList()) {
-            PatchNight changed = night(Remedy.of(bed, changes).bed(), months.tested());
-            if (changed.obstacle.isPresent()
-                    || !changed.ownLosses.isEmpty()
-                    || changed.unpatched() > grid.night.unpatched()) {
-                continue;
-            }
-            FailureGrid left = new FailureGrid(changed);
-            boolean isEnough = grid.isAcceptable() ? left.survives() : left.isAcceptable();
-            if (left.improvesOn(grid)
-                    && (isEnough
-                            || best.isEmpty()
-                            || left.failedKinds().size()
-                                    < best.get().left().failedKinds().size())) {
-                best = Optional.of(new Cure<>(other -> Remedy.of(other, changes), left));
-                if (isEnough) {
-                    break;
-                }
-            }
+    /// It holds for every subject of the same shape.
+    ///
+    /// @param withMachines includes the free remedy
+    /// @param faultyMinutes see [FaultyLimit]; empty unless it survives the faulty updates
+    record Outcome(
+            FailureGrid grid,
+            Optional<Cure<FailureGrid>> free,
+            Optional<Cure<FailureGrid>> withMachines,
+            List<FaultyTrial> faulty,
+            Optional<Cure<List<FaultyTrial>>> faultyCure,
+            Optional<Long> faultyMinutes,
+            MonthlyRisk risk) {
+        Optional<Cure<FailureGrid>> cure() {
+            return free.or(() -> withMachines);
         }
-        return best;
     }
 
-    /// If one node stops the subject at any time, no soak helps without the other remedy.
-    private Optional<Cure<List<FaultyTrial>>> faultyCure(TestBed bed) {
-        boolean needsCure = grid.minutesAtRisk().isEmpty() || grid.isStoppedByPatching();
-        Function<TestBed, Remedy> first =
-                cure.filter(found -> needsCure).map(Cure::remedy).orElse(Remedy::none);
+    /// The minutes at risk in a month with a baseline, and in one with a hotpatch.
+    record MonthlyRisk(long baseline, long hotpatch) {
+        /// @param restartMonths of twelve, those in which every machine restarts
+        long inYear(long restartMonths) {
+            return restartMonths * baseline + (Month.values().length - restartMonths) * hotpatch;
+        }
+    }
+
+    SubjectTrials(StressSubject subject, StressMonths months, VendorData vendor) {
+        this.subject = subject;
+        this.months = months;
+        this.hotpatchMonth = months.hotpatch(subject.bed(), vendor.catalogue());
+        this.vendor = vendor;
+    }
+
+    Outcome run() {
+        FailureGrid grid = FailureGrid.of(night(subject.bed(), months.tested()));
+        RemedySearch search = new RemedySearch(subject, grid, bed -> night(bed, months.tested()));
+        Optional<Cure<FailureGrid>> free = search.free();
+        Optional<Cure<FailureGrid>> withMachines =
+                search.withMachines(free.map(Cure::recipe).orElse(Recipe.NONE));
+        boolean isTested = grid.night.obstacle.isEmpty();
+        List<FaultyTrial> faulty = isTested ? faultyUpdates(subject.bed()) : List.of();
+        // If one node or host stops the subject at any time, no soak helps without the other remedy.
+        boolean needsCure = grid.isStoppedByPatching()
+                || grid.whenQuiet().stream()
+                        .anyMatch(failure -> failure.machines(subject.bed()).size() == 1);
+        Recipe first = free.or(() -> withMachines)
+                .filter(found -> needsCure)
+                .map(Cure::recipe)
+                .orElse(Recipe.NONE);
+        return new Outcome(
+                grid,
+                free,
+                withMachines,
+                faulty,
+                faultyCure(faulty, first),
+                isTested && faulty.isEmpty() ? faultyMinutes() : Optional.empty(),
+                risk(grid));
+    }
+
+    private MonthlyRisk risk(FailureGrid tested) {
+        if (tested.minutesAtRisk().isEmpty()) {
+            return new MonthlyRisk(0, 0);
+        }
+        long baseline = minutesAtRisk(tested, months.baseline());
+        return new MonthlyRisk(
+                baseline,
+                hotpatchMonth.map(month -> minutesAtRisk(tested, month)).orElse(baseline));
+    }
+
+    private long minutesAtRisk(FailureGrid tested, YearMonth month) {
+        FailureGrid grid = month.equals(months.tested()) ? tested : FailureGrid.of(night(subject.bed(), month));
+        return grid.minutesAtRisk().orElse(0L);
+    }
+
+    private Optional<Cure<List<FaultyTrial>>> faultyCure(List<FaultyTrial> faulty, Recipe first) {
+        TestBed bed = subject.bed();
         Set<Message> before = faulty.stream().map(FaultyTrial::words).collect(Collectors.toSet());
+        Set<TestBed> tried = new HashSet<>(Set.of(bed));
         Optional<Cure<List<FaultyTrial>>> best = Optional.empty();
         for (UnaryOperator<Remedy> soak : Remedy.SOAKS) {
             int fewest = best.map(Cure::left).orElse(faulty).size();
-            TestBed changed = soak.apply(first.apply(bed)).bed();
-            if (fewest == 0
-                    || changed.equals(bed)
-                    || Stream.concat(Stream.of(months.baseline()), hotpatchMonth.stream())
-                            .anyMatch(month -> isWorse(night(changed, month), night(bed, month)))) {
+            if (fewest == 0) {
+                break;
+            }
+            TestBed changed = first.plus(soak).applyTo(subject).bed();
+            if (!tried.add(changed)
+                    || faultyMonths().anyMatch(month -> isWorse(night(changed, month), night(bed, month)))) {
                 continue;
             }
             List<FaultyTrial> left = faultyUpdates(changed);
             if (left.size() < fewest && left.stream().map(FaultyTrial::words).allMatch(before::contains)) {
-                best = Optional.of(new Cure<>(first.andThen(soak), left));
+                best = Optional.of(new Cure<>(first.plus(soak), left));
             }
         }
         return best;
     }
 
-    private static long minutesAtRisk(PatchNight night) {
-        boolean keepsMargin = night.moments().stream().noneMatch(Moment::reducesMargin);
-        return keepsMargin ? 0 : new FailureGrid(night).minutesAtRisk().orElse(0L);
+    private Optional<Long> faultyMinutes() {
+        return faultyMonths()
+                .map(month -> new FaultyLimit(night(subject.bed(), month)).minutes())
+                .min(Comparator.naturalOrder());
+    }
+
+    private Stream<YearMonth> faultyMonths() {
+        return Stream.concat(hotpatchMonth.stream(), Stream.of(months.baseline()));
     }
 
     private static boolean isWorse(PatchNight after, PatchNight before) {
-        return after.unpatched() > before.unpatched() || after.ownLosses.size() > before.ownLosses.size();
+        return after.delaysAnyOf(before) || after.ownLosses.size() > before.ownLosses.size();
     }
 
     private List<FaultyTrial> faultyUpdates(TestBed bed) {

@@ -5,15 +5,12 @@ import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.inventory.Cluster;
-import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.rehearsal.scenario.ScenarioOutages;
-import io.hotfleet.rehearsal.simulation.PlannerInput;
-import java.util.Collections;
-import java.util.HashSet;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -50,11 +47,13 @@ record TestBed(
 
     /// A host, a rack or a site.
     ///
-    /// @param name unique among all of them
+    /// @param name unique among all of them, and spelled like a machine
+    /// @param label the user's name for it, or for its host
     /// @param host a server or a cluster of the bed; null for any other place
     /// @param staying the machines that do not leave a cluster node when it restarts
     record Domain(
             String name,
+            String label,
             Type type,
             @Nullable String host,
             List<String> machines,
@@ -65,8 +64,10 @@ record TestBed(
             HOST,
             /// Unknown nodes of a cluster. To lose all of them is no single failure.
             CLUSTER,
-            /// A site or rack of servers, which counts only for a subject that is not wholly there.
+            /// A site or rack that has a part of the subject.
             LOCATION,
+            /// A site or rack that has all members, so that no layout of theirs could survive its loss.
+            SURROUNDING,
             /// Any other entry of `failsTogether`.
             WRITTEN
         }
@@ -74,11 +75,44 @@ record TestBed(
         Domain reducedTo(Predicate<String> keepsMachine, Predicate<String> keepsWitness) {
             return new Domain(
                     name,
+                    label,
                     type,
                     host,
                     machines.stream().filter(keepsMachine).toList(),
                     witnesses.stream().filter(keepsWitness).toList(),
                     staying.stream().filter(keepsMachine).toList());
+        }
+
+        Domain without(String machine) {
+            return reducedTo(other -> !other.equals(machine), cluster -> true);
+        }
+
+        Domain with(String machine, boolean stays) {
+            return with(List.of(machine), List.of(), stays ? List.of(machine) : List.of());
+        }
+
+        Domain with(List<String> moreMachines, List<String> moreWitnesses, List<String> moreStaying) {
+            return new Domain(
+                    name,
+                    label,
+                    type,
+                    host,
+                    union(machines, moreMachines),
+                    union(witnesses, moreWitnesses),
+                    union(staying, moreStaying));
+        }
+
+        Domain asSurrounding() {
+            return new Domain(name, label, Type.SURROUNDING, host, machines, witnesses, staying);
+        }
+
+        boolean isSingleFailure() {
+            return type != Type.CLUSTER && type != Type.SURROUNDING;
+        }
+
+        /// Whether its machines are virtual.
+        boolean hasGuests() {
+            return type == Type.HOST || host != null;
         }
 
         boolean hasMembers() {
@@ -87,17 +121,39 @@ record TestBed(
     }
 
     /// @param window null for any time
-    /// @param isSpareHost whether it only stands for the further hosts of the fleet
     record Server(
             String name,
             String product,
             boolean hotpatches,
             @Nullable String window,
             int ring,
-            boolean isSpareHost) {
+            Set<Trait> traits) {
+        /// A healthy server of the same kind.
         Server named(String other) {
-            return new Server(other, product, hotpatches, window, ring, isSpareHost);
+            return new Server(other, product, hotpatches, window, ring, traits).with(Trait.DOWN, false);
         }
+
+        boolean is(Trait trait) {
+            return traits.contains(trait);
+        }
+
+        Server with(Trait trait, boolean applies) {
+            Set<Trait> changed = EnumSet.of(trait);
+            changed.addAll(traits);
+            if (!applies) {
+                changed.remove(trait);
+            }
+            return new Server(name, product, hotpatches, window, ring, changed);
+        }
+    }
+
+    enum Trait {
+        /// It is down for the whole month.
+        DOWN,
+        /// It was drawn for its ring, so it may be in another one in the real fleet.
+        DRAWN,
+        /// It only stands for the further hosts of the fleet.
+        SPARE_HOST
     }
 
     List<String> members() {
@@ -132,58 +188,44 @@ record TestBed(
                 .toList();
     }
 
-    /// The hosts of those nodes and of their witness, at any depth, and the nodes of the [#exposedHostClusters].
-    List<String> hosts() {
-        Set<String> hosts = new LinkedHashSet<>(hostNames());
-        hosts.removeIf(host -> !hasServer(host));
-        exposedHostClusters().forEach(cluster -> hosts.addAll(withWitnessHost(cluster)));
-        return List.copyOf(hosts);
+    /// Those nodes, and the server of their witness.
+    List<String> participants() {
+        return union(
+                nodes(),
+                ownClusters().stream()
+                        .map(Cluster::witnessHost)
+                        .filter(Objects::nonNull)
+                        .toList());
     }
 
-    /// The clusters of its hosts that one failure might stop, together with their guests.
-    List<Cluster> exposedHostClusters() {
-        Set<String> hosts = hostNames();
+    List<String> down() {
+        return servers.stream()
+                .filter(server -> server.is(Trait.DOWN))
+                .map(Server::name)
+                .toList();
+    }
+
+    Domain domain(String wanted) {
+        return domains.stream()
+                .filter(domain -> domain.name().equals(wanted))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// The cluster among whose nodes the domain's guests can move.
+    Optional<Cluster> hostCluster(Domain domain) {
+        String host = domain.host();
+        if (host == null) {
+            return Optional.empty();
+        }
+        return (domain.type() == Domain.Type.HOST ? clusterOf(host) : cluster(host))
+                .filter(cluster -> cluster.nodes().size() > 1);
+    }
+
+    Optional<Cluster> cluster(@Nullable String wanted) {
         return clusters.stream()
-                .filter(cluster -> cluster.nodes().size() > 1)
-                .filter(cluster -> hosts.contains(cluster.name()) || !Collections.disjoint(hosts, cluster.nodes()))
-                .filter(this::isExposed)
-                .toList();
-    }
-
-    private boolean isExposed(Cluster cluster) {
-        Quorum votes = PlannerInput.layout(cluster, 0).quorum();
-        List<String> machines = withWitnessHost(cluster);
-        return IntStream.range(0, votes.nodes()).anyMatch(node -> votes.margin(1L << node) == 0)
-                || domains.stream()
-                        .anyMatch(domain -> domain.witnesses().contains(cluster.name())
-                                || !Collections.disjoint(domain.machines(), machines));
-    }
-
-    /// Of servers and clusters.
-    private Set<String> hostNames() {
-        Set<String> carried = new HashSet<>(nodes());
-        ownClusters().forEach(cluster -> carried.addAll(withWitnessHost(cluster)));
-        List<String> witnessed = ownClusters().stream().map(Cluster::name).toList();
-        Set<String> hosts = new LinkedHashSet<>();
-        do {
-            for (Domain domain : domains) {
-                boolean carries = !Collections.disjoint(domain.machines(), carried)
-                        || !Collections.disjoint(domain.witnesses(), witnessed);
-                if (carries && domain.host() != null) {
-                    hosts.add(domain.host());
-                }
-            }
-        } while (carried.addAll(hosts));
-        return hosts;
-    }
-
-    private static List<String> withWitnessHost(Cluster cluster) {
-        return Stream.concat(cluster.nodes().stream(), Stream.ofNullable(cluster.witnessHost()))
-                .toList();
-    }
-
-    private boolean hasServer(String machine) {
-        return servers.stream().anyMatch(server -> server.name().equals(machine));
+                .filter(cluster -> cluster.name().equals(wanted))
+                .findFirst();
     }
 
     /// Without dots, because a name with a domain would be taken for the machine with its first part.
@@ -238,11 +280,33 @@ record TestBed(
         return new TestBed(name, kind, servers, clusters, groups, domains, other, assumed);
     }
 
+    /// Omits those that have become empty.
     TestBed withDomains(List<Domain> others) {
-        return new TestBed(name, kind, servers, clusters, groups, others, policy, assumed);
+        return new TestBed(
+                name,
+                kind,
+                servers,
+                clusters,
+                groups,
+                others.stream().filter(Domain::hasMembers).toList(),
+                policy,
+                assumed);
     }
 
-    /// Adds a server. The following two add a cluster or group, or replace the one with that name.
+    /// Adds a domain, or replaces the one with its name. So do the following for a server, cluster and group.
+    TestBed with(Domain changed) {
+        return withDomains(put(domains, changed, Domain::name));
+    }
+
+    /// @param place need not be in the bed yet
+    TestBed placing(String machine, Domain place, boolean stays) {
+        Domain known = domains.stream()
+                .filter(domain -> domain.name().equals(place.name()))
+                .findFirst()
+                .orElse(place);
+        return with(known.with(machine, stays));
+    }
+
     TestBed with(Server added) {
         return new TestBed(name, kind, put(servers, added, Server::name), clusters, groups, domains, policy, assumed);
     }
@@ -261,5 +325,9 @@ record TestBed(
         Map<String, T> byName = new LinkedHashMap<>();
         Stream.concat(items.stream(), Stream.of(item)).forEach(one -> byName.put(name.apply(one), one));
         return List.copyOf(byName.values());
+    }
+
+    static <T> List<T> union(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
 }

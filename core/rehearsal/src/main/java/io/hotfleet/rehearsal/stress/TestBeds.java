@@ -1,26 +1,21 @@
 package io.hotfleet.rehearsal.stress;
 
-import io.hotfleet.assessment.SimulatedStart;
+import io.hotfleet.assessment.Assessment;
 import io.hotfleet.domain.Assumptions;
 import io.hotfleet.domain.Assumptions.Span;
-import io.hotfleet.domain.Product;
 import io.hotfleet.domain.cluster.MachineGroup;
-import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
-import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.inventory.Cluster;
-import io.hotfleet.inventory.Fleet;
-import io.hotfleet.inventory.FleetRings;
-import io.hotfleet.inventory.Machine;
 import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.cluster.Dependencies.Place;
 import io.hotfleet.planner.cluster.Service;
 import io.hotfleet.planner.topology.ServingGroups;
 import io.hotfleet.planner.topology.Topology;
-import io.hotfleet.rehearsal.simulation.PlannerInput;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -31,51 +26,32 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// Cuts the subjects out of a fleet.
 final class TestBeds {
-    private final Fleet fleet;
+    final BedDomains domains;
+
+    private final StressedFleet fleet;
     private final Policy policy;
-    private final boolean withFreezes;
-    private final Map<String, TestBed.Server> servers = new HashMap<>();
+
+    private final Map<String, TestBed.Server> servers;
     private final Map<String, Cluster> clusterOf = new HashMap<>();
     private final Map<String, Cluster> clusters = new HashMap<>();
     private final Map<String, List<MachineGroup>> groupsOf = new HashMap<>();
 
     private final Topology topology;
     private final Dependencies model;
-    private final BedDomains domains;
 
-    TestBeds(SimulatedStart start, boolean withFreezes) {
-        this.fleet = start.fleet();
-        this.policy = fleet.policy();
-        this.withFreezes = withFreezes;
-        this.topology = PlannerInput.topology(fleet);
+    TestBeds(StressedFleet fleet, Assessment assessment, boolean withFreezes) {
+        this.fleet = fleet;
+        this.policy = nightPolicy(fleet.files().policy(), withFreezes);
+        this.topology = fleet.topology();
         this.model = topology.dependencies();
         this.domains = new BedDomains(topology, fleet.clusters());
-        FleetRings rings = start.assessment().rings(FleetRings.DEFAULT_SEED);
-        List<String> ringNames = IntStream.range(0, policy.rings().size())
-                .mapToObj(policy::ringName)
-                .toList();
-        for (Machine machine : fleet.machines()) {
-            int index = servers.size();
-            int ring = Math.max(0, ringNames.indexOf(rings.of(index)));
-            MaintenanceWindow window = machine.window() == null
-                    ? policy.windowOfRing(ring)
-                    : machine.window().resolve(policy);
-            String product = machine.facts().product();
-            boolean hotpatches = !Product.predatesHotpatching(product)
-                    && !Boolean.FALSE.equals(start.assessment().of(index).licensed());
-            String text = window == null
-                    ? null
-                    : Window.of(new MaintenanceWindow(window.rules(), window.zone(), null))
-                            .text();
-            servers.put(machine.name(), new TestBed.Server(machine.name(), product, hotpatches, text, ring, false));
-        }
+        this.servers = BedServers.of(fleet, assessment);
         for (Cluster cluster : fleet.clusters()) {
             clusters.put(cluster.name(), cluster);
             cluster.nodes().forEach(node -> clusterOf.put(node, cluster));
@@ -88,15 +64,32 @@ final class TestBeds {
 
     List<TestBed> all() {
         List<TestBed> beds = new ArrayList<>();
-        fleet.clusters().forEach(cluster -> beds.add(bed(cluster.name(), TestBed.Kind.CLUSTER, cluster.nodes())));
+        fleet.clusters()
+                .forEach(cluster -> beds.add(bed(cluster.name(), TestBed.Kind.CLUSTER, cluster.nodes(), List.of())));
         ServingGroups.of(topology)
                 .forEach(group -> beds.add(
-                        bed(group.name(), kind(group.spec()), group.spec().machines())));
+                        bed(group.name(), kind(group.spec()), group.spec().machines(), List.of())));
         return beds;
     }
 
+    /// The same subject with further machines of the fleet.
+    TestBed including(TestBed bed, List<String> machines) {
+        return machines.isEmpty() ? bed : bed(bed.name(), bed.kind(), bed.members(), machines);
+    }
+
+    /// The machines that share any service with this one.
+    Set<String> partnersOf(String machine) {
+        Set<String> partners = new HashSet<>();
+        model.serviceMap()
+                .servicesOf(number(machine))
+                .forEach(service -> partners.addAll(names(service.participants())));
+        partners.remove(machine);
+        return partners;
+    }
+
     private TestBed.Kind kind(MachineGroup group) {
-        if (is(group, Service.Kind.CONTROLLERS_BY_ROLE) && !fleet.groups().contains(group)) {
+        if (is(group, Service.Kind.CONTROLLERS_BY_ROLE)
+                && !fleet.files().groups().contains(group)) {
             return TestBed.Kind.CONTROLLERS;
         }
         return group.kind() == MachineGroup.Kind.AVAILABILITY_GROUP
@@ -104,8 +97,11 @@ final class TestBeds {
                 : TestBed.Kind.GROUP;
     }
 
-    private TestBed bed(String name, TestBed.Kind kind, List<String> members) {
+    private TestBed bed(String name, TestBed.Kind kind, List<String> members, List<String> further) {
+        StressWorkers.checkCancelled();
         List<String> needed = new ArrayList<>(members);
+        needed.addAll(further);
+        withDependencies(members).forEach(machine -> needed.addAll(partnersOnItsHostCluster(machine)));
         Set<String> wholeGroups = new HashSet<>(kind == TestBed.Kind.CLUSTER ? Set.of() : Set.of(name));
         for (Service protector : protectors(name, members)) {
             needed.addAll(names(protector.members()));
@@ -121,15 +117,69 @@ final class TestBeds {
         List<TestBed.Server> included = machines.stream().map(servers::get).toList();
         boolean isSoft =
                 members.stream().map(clusterOf::get).allMatch(cluster -> cluster != null && cluster.softRestart());
-        return withSpareHost(new TestBed(
+        TestBed bed = new TestBed(
                 name,
                 kind,
                 included,
                 own,
                 groups(machines, own, wholeGroups),
-                domains(members, machines, own),
+                domains(members, machines),
                 policy(machines),
-                usual(isSoft)));
+                usual(isSoft));
+        return withSpareHost(spread(bed));
+    }
+
+    /// They decide where a drain moves the guest. One for each node is enough.
+    private Collection<String> partnersOnItsHostCluster(String guest) {
+        Map<String, String> byNode = new TreeMap<>();
+        for (String host : hosts(guest)) {
+            Cluster cluster = clusterOf.get(host);
+            if (cluster == null || byNode.containsKey(host)) {
+                continue;
+            }
+            Set<String> partners = partnersOf(guest);
+            for (String node : cluster.nodes()) {
+                byNode.put(
+                        node,
+                        domains.machinesIn(domains.onHost(node)).stream()
+                                .filter(partners::contains)
+                                .findFirst()
+                                .orElse(guest));
+            }
+        }
+        return byNode.values();
+    }
+
+    /// Guests on unknown nodes are assumed to be apart. If they need every node for that, a drain joins two of them, so
+    /// they are placed as evenly as possible.
+    private TestBed spread(TestBed bed) {
+        TestBed next = bed;
+        for (TestBed.Domain unknown : bed.domains()) {
+            if (unknown.type() != TestBed.Domain.Type.CLUSTER) {
+                continue;
+            }
+            List<String> guests = new ArrayList<>(unknown.machines());
+            guests.retainAll(bed.participants());
+            List<String> nodes = carriers(unknown).stream()
+                    .filter(node -> !fleet.down().contains(node))
+                    .toList();
+            List<String> occupied = new ArrayList<>();
+            for (String node : nodes) {
+                List<String> there = domains.machinesIn(domains.onHost(node));
+                bed.participants().stream().filter(there::contains).forEach(guest -> occupied.add(node));
+                guests.removeAll(there);
+            }
+            if (nodes.isEmpty() || Set.copyOf(occupied).size() + guests.size() < nodes.size()) {
+                continue;
+            }
+            for (String guest : guests) {
+                occupied.add(
+                        Collections.min(nodes, Comparator.comparingInt(node -> Collections.frequency(occupied, node))));
+                next = next.placing(guest, domains.onHost(occupied.getLast()), false);
+                next = next.with(next.domain(unknown.name()).without(guest));
+            }
+        }
+        return next;
     }
 
     /// The other services that hold a host whose restart would stop the subject.
@@ -151,13 +201,7 @@ final class TestBeds {
         return bed.servers().stream()
                 .filter(server -> model.hosts().isHeld(number(server.name())))
                 .findFirst()
-                .map(held -> bed.with(new TestBed.Server(
-                        bed.unusedName("further-host"),
-                        held.product(),
-                        held.hotpatches(),
-                        held.window(),
-                        held.ring(),
-                        true)))
+                .map(held -> bed.with(held.named(bed.unusedName("further-host")).with(TestBed.Trait.SPARE_HOST, true)))
                 .orElse(bed);
     }
 
@@ -175,7 +219,7 @@ final class TestBeds {
                 boolean hasControllers = is(group, Service.Kind.CONTROLLER_GROUP);
                 groups.add(new MachineGroup(
                         group.name(), hasControllers ? MachineGroup.Kind.DOMAIN_CONTROLLERS : group.kind(), kept));
-            } else if (spansUnits && kind(group) != TestBed.Kind.CONTROLLERS) {
+            } else if (spansUnits) {
                 groups.add(new MachineGroup(group.name(), MachineGroup.Kind.GENERAL, kept));
             }
         }
@@ -187,14 +231,16 @@ final class TestBeds {
                 .anyMatch(service -> service.kind() == kind && service.name().equals(group.name()));
     }
 
-    private List<TestBed.Domain> domains(List<String> members, Set<String> machines, List<Cluster> own) {
-        Set<String> clusterNames = own.stream().map(Cluster::name).collect(Collectors.toSet());
-        return machines.stream()
-                .flatMap(machine -> domains.of(machine).stream())
-                .distinct()
-                .map(domain -> domain.reducedTo(machines::contains, clusterNames::contains))
-                .filter(domain -> domain.type() != TestBed.Domain.Type.LOCATION || !areAllIn(domain, members, Set.of()))
-                .toList();
+    /// A site or rack that has the whole subject is not tried, but it still decides where a drain moves a guest.
+    private List<TestBed.Domain> domains(List<String> members, Set<String> machines) {
+        List<TestBed.Domain> all = new ArrayList<>(domains.ofAll(machines));
+        all.replaceAll(domain -> domain.type() == TestBed.Domain.Type.LOCATION && areAllIn(domain, members, Set.of())
+                ? domain.asSurrounding()
+                : domain);
+        if (all.stream().allMatch(domain -> domain.host() == null)) {
+            all.removeIf(domain -> domain.type() == TestBed.Domain.Type.SURROUNDING);
+        }
+        return all;
     }
 
     /// Whether each machine is there, or else all its hosts are.
@@ -276,9 +322,13 @@ final class TestBeds {
         return order;
     }
 
-    /// The night is that of the month's own update, so nothing else is installed.
     private Policy policy(Set<String> machines) {
         List<Policy.Order> order = order(machines);
+        return order.isEmpty() ? policy : policy.with(PolicySetting.ORDER, order);
+    }
+
+    /// The night is that of the month's own update, so nothing else is installed.
+    private static Policy nightPolicy(Policy policy, boolean withFreezes) {
         Set<PolicySetting<?>> omitted = Set.of(
                 PolicySetting.PLACEMENTS,
                 PolicySetting.OTHER_UPDATES,
@@ -292,12 +342,12 @@ final class TestBeds {
         return Policy.of(setting -> omitted.contains(setting) ? null : setting.setIn(policy))
                 .with(PolicySetting.OUT_OF_BAND, Policy.OutOfBand.NONE)
                 .with(PolicySetting.SCHEDULES, policy.hotpatchSchedule() == null ? null : policy.schedules())
-                .with(PolicySetting.ORDER, order.isEmpty() ? null : order)
+                .with(PolicySetting.ORDER, null)
                 .with(PolicySetting.FREEZES, withFreezes ? policy.freezes() : null);
     }
 
     private Assumptions usual(boolean isSoft) {
-        Assumptions stated = fleet.assumptions();
+        Assumptions stated = fleet.files().assumptions();
         Span restart = fixed(isSoft ? stated.softRestart() : stated.restart());
         return new Assumptions(
                 fixed(stated.hotpatchInstall()),

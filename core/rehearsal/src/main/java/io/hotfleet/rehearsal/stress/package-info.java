@@ -1,11 +1,12 @@
-/// Finds the single failure that stops a cluster or group on patch night. Every case is an ordinary scenario in memory.
+/// Finds the single failure that stops a cluster or group on patch night.
 ///
 /// 1. `TestBeds` cuts each subject out of the fleet, with the machines that it depends on. A `TestBed` is written as a
 ///    fleet file and read back, so the evidence is exactly what was run.
-/// 2. `PatchNight` runs it without a failure, and finds the `Moment`s in which its state differs.
-/// 3. `FailureGrid` runs each `SingleFailure` at each moment. `FaultyTrial` runs the faulty updates.
-/// 4. `SubjectTrials` repeats them with each `Remedy`, and `FleetStress` shares the result among subjects that are
-/// alike.
+/// 2. `PatchNight` runs it once without a failure. `NightMoments` finds the times in which its state differs, and
+///    `Overlaps` adds those that the whole fleet's night can have.
+/// 3. `FailureGrid` judges each `SingleFailure` at each moment, mostly by a `FailureCount`. `FaultyTrial` and
+///    `FaultyLimit` run the faulty updates.
+/// 4. `RemedySearch` repeats that with each `Remedy`. `FleetStress` shares the result among subjects that are alike.
 @NullMarked
 package io.hotfleet.rehearsal.stress;
 

@@ -113,10 +113,12 @@ class ScenarioJudgeTest {
     void anEarlierUpdateLacksTheFixesAndALaterOneHasThem() {
         logs.put(
                 "dc-1",
-                new MachineLog(List.of(), List.of(), List.of(), List.of("KB5122871"), Optional.empty(), List.of()));
+                new MachineLog(
+                        List.of(), List.of(), List.of(), List.of(), List.of("KB5122871"), Optional.empty(), List.of()));
         logs.put(
                 "dc-2",
-                new MachineLog(List.of(), List.of(), List.of(), List.of("KB5134137"), Optional.empty(), List.of()));
+                new MachineLog(
+                        List.of(), List.of(), List.of(), List.of(), List.of("KB5134137"), Optional.empty(), List.of()));
 
         assertThat(judge().figures()).containsEntry("notUpdated", 1L);
         assertThat(failure("notUpdated").machines()).containsExactly("dc-1");
@@ -127,7 +129,13 @@ class ScenarioJudgeTest {
         logs.put(
                 "dc-2",
                 new MachineLog(
-                        List.of(), List.of(), List.of(), List.of(BASELINE), Optional.of(time("18T01:00")), List.of()));
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(BASELINE),
+                        Optional.of(time("18T01:00")),
+                        List.of()));
 
         assertFails("harmed", 1, "18T01:00", "dc-2");
         assertThat(judge().notes()).isEmpty();
@@ -193,6 +201,7 @@ class ScenarioJudgeTest {
                 absent -> new MachineLog(
                         new ArrayList<>(),
                         new ArrayList<>(),
+                        List.of(),
                         List.of(),
                         List.of(BASELINE),
                         Optional.empty(),

@@ -1,17 +1,20 @@
 package io.hotfleet.rehearsal.stress;
 
+import static io.hotfleet.rehearsal.stress.StressRuns.DEFAULTS;
+import static io.hotfleet.rehearsal.stress.StressRuns.VENDOR;
+import static io.hotfleet.rehearsal.stress.StressRuns.assertEvidence;
+import static io.hotfleet.rehearsal.stress.StressRuns.beds;
+import static io.hotfleet.rehearsal.stress.StressRuns.grid;
+import static io.hotfleet.rehearsal.stress.StressRuns.only;
+import static io.hotfleet.rehearsal.stress.StressRuns.replay;
+import static io.hotfleet.rehearsal.stress.StressRuns.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.hotfleet.assessment.SimulatedStart;
-import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Sources;
 import io.hotfleet.inventory.reader.FleetReader;
-import io.hotfleet.inventory.vendor.VendorFiles;
-import io.hotfleet.rehearsal.scenario.InMemoryScenario;
 import io.hotfleet.report.scenario.ClusterTimeline.Period;
-import io.hotfleet.report.scenario.ScenarioVerdict;
 import io.hotfleet.report.stress.StressReport;
 import io.hotfleet.report.stress.StressReport.Subject;
 import java.io.IOException;
@@ -19,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,9 +42,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("seeds")
 @Tag("thorough")
 class FleetStressTest {
-    private static final VendorData VENDOR = VendorFiles.shipped();
-    private static final YearMonth MONTH = YearMonth.of(2026, 10);
-    private static final String DEFAULTS = "defaults: {kb: up-to-date, window: \"saturday 20:00-04:00 UTC\"}\n";
 
     static List<Arguments> clusters() {
         List<Arguments> all = new ArrayList<>();
@@ -72,13 +71,11 @@ class FleetStressTest {
         Fleet files =
                 Sources.read("clusters: [{name: c, nodes: %d, witness: %s, dynamicQuorum: %b, storageSpacesDirect: %b}]"
                         .formatted(nodes, witness, dynamic, pool));
-        TestBed bed = new TestBeds(SimulatedStart.of(files, VENDOR.catalogue(), MONTH), false)
-                .all()
-                .getFirst();
-        FailureGrid grid = new FailureGrid(new PatchNight(bed, MONTH, VENDOR));
+        TestBed bed = beds(files).getFirst();
+        FailureGrid grid = grid(bed);
 
         assertThat(grid.night.obstacle.isEmpty()).isEqualTo(canRestart);
-        assertThat(grid.survives()).isEqualTo(canRestart && keepsQuorum && keepsPool);
+        assertThat(grid.grade() == FailureGrid.Grade.SURVIVES).isEqualTo(canRestart && keepsQuorum && keepsPool);
     }
 
     static IntStream seeds() {
@@ -108,7 +105,7 @@ class FleetStressTest {
         for (Subject subject : run(file).subjects()) {
             Stream.of(subject.failure(), subject.faultyUpdate())
                     .filter(Objects::nonNull)
-                    .forEach(FleetStressTest::assertEvidence);
+                    .forEach(StressRuns::assertEvidence);
             if (!Boolean.TRUE.equals(subject.survives())) {
                 continue;
             }
@@ -172,10 +169,8 @@ class FleetStressTest {
     @Test
     void theSiteWithTheWitnessIsSparedOnlyWhileOneOfItsNodesHasHandedOverItsVote() throws IOException {
         Fleet files = Sources.read(Files.readString(Path.of("../../examples/stress/two-sites.yaml")));
-        TestBed bed = new TestBeds(SimulatedStart.of(files, VENDOR.catalogue(), MONTH), false)
-                .all()
-                .getFirst();
-        FailureGrid grid = new FailureGrid(new PatchNight(bed, MONTH, VENDOR));
+        TestBed bed = beds(files).getFirst();
+        FailureGrid grid = grid(bed);
 
         assertThat(grid.moments)
                 .filteredOn(moment -> !grid.stops(new SingleFailure(SingleFailure.Kind.DOMAIN, "site-a"), moment))
@@ -257,17 +252,15 @@ class FleetStressTest {
                 servers: [{name: a, %s}, {name: b, %s}]
                 neverTogether: [{name: ad, kind: domain-controllers, machines: [a, b]}]
                 """.formatted(first, second));
-        TestBed bed = new TestBeds(SimulatedStart.of(files, VENDOR.catalogue(), MONTH), false)
-                .all()
-                .getLast();
+        TestBed bed = beds(files).getLast();
 
-        FailureGrid grid = new FailureGrid(new PatchNight(bed, MONTH, VENDOR));
+        FailureGrid grid = grid(bed);
 
         boolean stops = grid.moments.stream()
                 .filter(moment -> Collections.disjoint(moment.phases().keySet(), bed.members()))
                 .anyMatch(moment -> grid.failures.stream().anyMatch(failure -> grid.stops(failure, moment)));
         assertThat(stops).isEqualTo(!when.equals("never"));
-        assertThat(grid.failsWithoutPatching()).isEqualTo(when.equals("always"));
+        assertThat(!grid.whenQuiet().isEmpty()).isEqualTo(when.equals("always"));
         assertThat(grid.isStoppedByPatching()).isFalse();
     }
 
@@ -289,32 +282,6 @@ class FleetStressTest {
                     assertThat(subject.failure().text()).contains(subject.name() + "-1");
                     assertEvidence(subject.failure());
                 });
-    }
-
-    private static void assertEvidence(StressReport.Weakness weakness) {
-        assertThat(replay(weakness.scenario()).failures())
-                .as(weakness.scenario())
-                .anyMatch(failure -> failure.figure() != null);
-        if (weakness.remedy() != null && weakness.remaining() == null) {
-            assertThat(weakness.fixedScenario())
-                    .as(weakness.remedy() + weakness.scenario())
-                    .isNotNull();
-        }
-        if (weakness.fixedScenario() != null) {
-            assertThat(replay(weakness.fixedScenario()).failures()).isEmpty();
-        }
-    }
-
-    private static ScenarioVerdict replay(String file) {
-        return InMemoryScenario.verdict(Sources.read(file), VENDOR.catalogue());
-    }
-
-    private static Subject only(String file) {
-        return run(file).subjects().getFirst();
-    }
-
-    private static StressReport run(String file) {
-        return FleetStress.run(Sources.read(DEFAULTS + file), Optional.of(MONTH), VENDOR, (percent, subject) -> {});
     }
 
     private static String pick(SplittableRandom random, String... choices) {

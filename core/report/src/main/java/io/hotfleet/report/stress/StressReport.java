@@ -5,6 +5,7 @@ import io.hotfleet.domain.message.Message;
 import io.hotfleet.report.scenario.ClusterTimeline;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +44,9 @@ public record StressReport(
             @Schema(description = "Whether patching stops it without any failure.")
             boolean stoppedByPatching,
 
-            @Schema(description = "Whether it has two members, and fails only while one of them restarts.")
+            @Schema(
+                    description =
+                            "Whether it has two members, and fails only while a member, the witness or the host of either restarts.")
             boolean pair,
 
             @Schema(description = "Whether it survives every faulty update that was tried; null if none was.") @Nullable
@@ -73,7 +76,132 @@ public record StressReport(
             Weakness faultyUpdate,
 
             @Schema(description = "Its cases and timeline; only the first 50 subjects have them.") @Nullable
-            Picture picture) {}
+            Picture picture,
+
+            @Schema(description = "Its nodes, replicas or members.")
+            List<String> members,
+
+            @Schema(description = "Whether it is a cluster that only its nodes' agents report.")
+            boolean claimed,
+
+            @Schema(description = "What the verdict rests on, although nothing states it.")
+            List<Assumption> assumes,
+
+            @Schema(description = "The minutes of the month for which patching alone stops it.")
+            long outageMinutes,
+
+            @Schema(
+                    description =
+                            "It survives a faulty update that shows within this many minutes of an installation; null unless survivesFaultyUpdate is true.")
+            @Nullable
+            Long faultyUpdateMinutes,
+
+            @Schema(description = "What helps against single failures without a further machine.") @Nullable
+            Advice freeRemedy,
+
+            @Schema(description = "The further machines that help, on top of the free remedy.") @Nullable
+            Advice addedMachines,
+
+            @Schema(description = "The hosts, racks and sites of its members and witness, as far as they are known.")
+            List<Place> places) {
+        /// node-simulator 0.6.0 sends none of the lists.
+        public Subject {
+            members = Objects.requireNonNullElse(members, List.of());
+            assumes = Objects.requireNonNullElse(assumes, List.of());
+            places = Objects.requireNonNullElse(places, List.of());
+        }
+
+        public static Subject untested(String name, String kind, List<String> members, boolean claimed, Message why) {
+            return new Subject(
+                    name, kind, null, false, false, false, null, 0, 0, null, null, why, null, null, null, members,
+                    claimed, List.of(), 0, null, null, null, List.of());
+        }
+
+        public Subject with(Picture drawn) {
+            return new Subject(
+                    name,
+                    kind,
+                    survives,
+                    failsWithoutPatching,
+                    stoppedByPatching,
+                    pair,
+                    survivesFaultyUpdate,
+                    cases,
+                    failedCases,
+                    minutesAtRisk,
+                    remedy,
+                    notTested,
+                    failure,
+                    faultyUpdate,
+                    drawn,
+                    members,
+                    claimed,
+                    assumes,
+                    outageMinutes,
+                    faultyUpdateMinutes,
+                    freeRemedy,
+                    addedMachines,
+                    places);
+        }
+
+        /// A claimed cluster that could not be tested passes, because nobody has declared it.
+        public boolean passes() {
+            return survives == null ? claimed : survives || pair;
+        }
+    }
+
+    @Schema(name = "StressAssumption")
+    public record Assumption(
+            @Schema(description = "separate-hosts, anti-affinity, no-witness, independent-witness or running.")
+            String kind,
+
+            @Schema(description = "What is assumed, in English.")
+            String text,
+
+            @Schema(description = "The same as a code with arguments.")
+            Message message) {
+        public static Assumption of(String kind, Message message) {
+            return new Assumption(kind, message.toString(), message);
+        }
+    }
+
+    @Schema(name = "StressAdvice")
+    public record Advice(
+            @Schema(description = "The change, in English.") String text,
+
+            @Schema(description = "The same as a code with arguments.")
+            Message message,
+
+            @Schema(description = "Whether the subject then survives.")
+            boolean survives,
+
+            @Schema(description = "Whether it then is a pair.")
+            boolean pair,
+
+            @Schema(description = "Whether one failure then still stops it at a quiet moment.")
+            boolean failsWithoutPatching,
+
+            @Schema(description = "Its minutes at risk with the change.") @Nullable
+            Long minutesAtRisk,
+
+            @Schema(description = "The worst case that is left.") @Nullable
+            Message remaining) {}
+
+    @Schema(name = "StressPlace")
+    public record Place(
+            @Schema(description = "Its name.") String name,
+
+            @Schema(description = "Whether it is a host or a cluster of hosts.")
+            boolean host,
+
+            @Schema(description = "The members that are there.")
+            List<String> members,
+
+            @Schema(description = "Whether the witness is there.")
+            boolean witness,
+
+            @Schema(description = "Whether its failure stops the subject even at a quiet moment.")
+            boolean stops) {}
 
     @Schema(name = "StressWeakness")
     public record Weakness(
@@ -83,7 +211,10 @@ public record StressReport(
             @Schema(description = "The same as a code with arguments.")
             Message message,
 
-            @Schema(description = "The change that helped when the cases were run again.") @Nullable
+            @Schema(
+                    description =
+                            "The change that helped when the cases were run again. It adds machines only if no free change helps.")
+            @Nullable
             Message remedy,
 
             @Schema(description = "The worst case that is left with the remedy.") @Nullable
@@ -131,6 +262,6 @@ public record StressReport(
 
     /// Whether every subject survives, or fails only as any pair does.
     public boolean passes() {
-        return subjects.stream().allMatch(subject -> subject.pair() || Boolean.TRUE.equals(subject.survives()));
+        return subjects.stream().allMatch(Subject::passes);
     }
 }

@@ -2,6 +2,7 @@ package io.hotfleet.report.stress;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.ScenarioText;
@@ -16,19 +17,26 @@ import io.hotfleet.report.stress.StressReport.Subject;
 import io.hotfleet.report.stress.StressReport.Weakness;
 import io.hotfleet.report.wording.Language;
 import io.hotfleet.report.wording.Words;
+import io.quarkus.qute.RawString;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// A stress test in words, in the language that is being rendered.
 public record StressSections(StressReport report) {
     private static final int LINES_MAX = 40;
     private static final int NAMES_MAX = 12;
+    private static final int PAGE_ROWS_MAX = 500;
+    private static final int WARNINGS_MAX = 3;
 
     public Document document(Language language) {
         return new Document(
@@ -36,7 +44,7 @@ public record StressSections(StressReport report) {
                         Format.JSON,
                         () -> JsonReport.bytes(report),
                         Format.TEXT,
-                        () -> language.render(() -> TextReport.page(title(), verdict(), sections()))
+                        () -> language.render(() -> TextReport.page(title(), verdict(), asText()))
                                 .getBytes(UTF_8),
                         Format.HTML,
                         () -> language.render(
@@ -50,94 +58,135 @@ public record StressSections(StressReport report) {
     }
 
     public List<String> verdict() {
+        List<Subject> all = report.subjects();
+        if (all.isEmpty()) {
+            return List.of(text(StressText.STRESS_NO_SUBJECTS.of()));
+        }
         List<Message> lines = new ArrayList<>();
         List<String> stopped = names(Subject::stoppedByPatching);
         if (!stopped.isEmpty()) {
             lines.add(StressText.STRESS_PATCHING_STOPS.of(Words.names(stopped, NAMES_MAX)));
         }
-        long cases = report.subjects().stream().mapToLong(Subject::cases).sum();
-        lines.add(
-                report.subjects().isEmpty()
-                        ? StressText.STRESS_NO_SUBJECTS.of()
-                        : StressText.STRESS_SUMMARY.of(
-                                names(subject -> Boolean.TRUE.equals(subject.survives()))
-                                        .size(),
-                                report.subjects().size(),
-                                cases));
+        List<Message> counts = new ArrayList<>();
+        Predicate<Subject> isEndangered = subject -> Boolean.FALSE.equals(subject.survives()) && !subject.pair();
+        count(counts, StressText.STRESS_COUNT_ENDANGERED, isEndangered);
+        count(counts, StressText.STRESS_COUNT_UNTESTED, subject -> subject.survives() == null);
+        count(counts, StressText.STRESS_COUNT_PAIRS, Subject::pair);
+        count(counts, StressText.STRESS_COUNT_SAFE, subject -> Boolean.TRUE.equals(subject.survives()));
+        lines.add(StressText.STRESS_SUMMARY.of(all.size(), Message.joined("; ", counts)));
         return lines.stream().map(StressSections::text).toList();
     }
 
+    private void count(List<Message> counts, StressText text, Predicate<Subject> which) {
+        long count = report.subjects().stream().filter(which).count();
+        if (count > 0) {
+            counts.add(text.of(count));
+        }
+    }
+
     public List<Section> withPictures() {
-        List<Section> sections = new ArrayList<>(sections());
-        report.subjects().forEach(subject -> StressPicture.of(subject, "subject-" + sections.size())
-                .ifPresent(sections::add));
+        StressTable table = new StressTable(report.subjects());
+        List<Section> sections = new ArrayList<>(answer(() -> table.asPage(PAGE_ROWS_MAX)));
+        HostsPicture.of(report.subjects()).ifPresent(sections::add);
+        sections.addAll(advice());
+        cases(table).ifPresent(sections::add);
+        sections.addAll(notes());
         return sections;
     }
 
-    private List<Section> sections() {
+    private List<Section> asText() {
+        List<Section> sections = new ArrayList<>(answer(() -> new StressTable(report.subjects()).asText(LINES_MAX)));
+        sections.addAll(advice());
+        sections.addAll(notes());
+        return sections;
+    }
+
+    private List<Section> answer(Supplier<List<Section.Block>> table) {
+        return report.subjects().isEmpty()
+                ? List.of()
+                : List.of(new Section("failures", text(StressText.STRESS_FAILURES.of()), table.get()));
+    }
+
+    private List<Section> advice() {
         List<Section> sections = new ArrayList<>();
-        add(sections, "failures", StressText.STRESS_FAILURES.of(), failures());
-        add(sections, "faulty", StressText.STRESS_FAULTY.of(), limited(faultyUpdates(), LINES_MAX));
-        List<Message> notes = new ArrayList<>(
-                limited(report.warnings().stream().map(Message::english).toList(), 3));
-        if (!report.subjects().isEmpty()) {
-            notes.add(StressText.STRESS_LIMITS.of());
-        }
-        add(sections, "notes", ScenarioText.SCENARIO_NOTES.of(), notes);
+        add(sections, "machines", StressText.STRESS_MORE_MACHINES.of(), sharedLines(StressSections::addedMachines));
+        add(sections, "faulty", StressText.STRESS_FAULTY.of(), sharedLines(StressSections::faultyUpdate));
         add(sections, "year", StressText.STRESS_YEAR.of(), year());
         return sections;
     }
 
-    private List<Message> failures() {
-        List<Message> lines = new ArrayList<>();
-        List<String> pairs = new ArrayList<>();
-        for (Subject subject : report.subjects()) {
-            Weakness failure = subject.failure();
-            long minutes = Objects.requireNonNullElse(subject.minutesAtRisk(), 0L);
-            List<Message> sentences = new ArrayList<>();
-            if (subject.notTested() != null) {
-                sentences.add(StressText.STRESS_NOT_TESTED.of(subject.name(), subject.notTested()));
-            }
-            if (subject.pair()) {
-                pairs.add(text(StressText.STRESS_PAIR.of(subject.name(), minutes)));
-            } else if (failure != null) {
-                Message advice = minutes == 0
-                        ? advice(failure, StressText.STRESS_NO_REMEDY)
-                        : CommonText.SPACED.of(
-                                StressText.STRESS_AT_RISK.of(minutes), advice(failure, StressText.STRESS_NO_REMEDY));
-                sentences.add(StressText.STRESS_LINE.of(subject.name(), failure.message(), advice));
-            }
-            if (!sentences.isEmpty()) {
-                lines.add(Message.joined(" ", sentences));
-            }
+    private List<Section> notes() {
+        List<Message> notes = new ArrayList<>(
+                limited(report.warnings().stream().map(Message::english).toList(), WARNINGS_MAX));
+        if (!report.subjects().isEmpty()) {
+            notes.add(StressText.STRESS_LIMITS.of());
         }
-        return Stream.concat(
-                        limited(lines, LINES_MAX).stream(),
-                        pairs.isEmpty()
-                                ? Stream.empty()
-                                : Stream.of(StressText.STRESS_PAIRS.of(Words.names(pairs, NAMES_MAX))))
-                .toList();
+        List<Section> sections = new ArrayList<>();
+        add(sections, "notes", ScenarioText.SCENARIO_NOTES.of(), notes);
+        return sections;
     }
 
-    /// The policy decides this, so many subjects share a line.
-    private List<Message> faultyUpdates() {
-        Map<List<Message>, List<String>> names = new LinkedHashMap<>();
-        for (Subject subject : report.subjects()) {
-            Weakness faulty = subject.faultyUpdate();
-            if (faulty != null) {
-                names.computeIfAbsent(
-                                List.of(faulty.message(), advice(faulty, StressText.STRESS_NO_SOAK_HELPS)),
-                                absent -> new ArrayList<>())
-                        .add(subject.name());
+    /// The subjects of a row that have the same members share a picture.
+    private static Optional<Section> cases(StressTable table) {
+        StringBuilder html = new StringBuilder();
+        for (List<Subject> row : table.rows()) {
+            Map<Set<String>, List<Subject>> byMembers = new LinkedHashMap<>();
+            row.forEach(subject -> byMembers
+                    .computeIfAbsent(Set.copyOf(subject.members()), absent -> new ArrayList<>())
+                    .add(subject));
+            for (List<Subject> alike : byMembers.values()) {
+                StressReport.Picture picture = alike.getFirst().picture();
+                if (picture != null) {
+                    html.append(new StressPicture(alike.getFirst(), picture)
+                            .html(StressTable.names(alike), html.isEmpty()));
+                }
             }
         }
-        return names.entrySet().stream()
-                .map(line -> StressText.STRESS_FAULTY_LINE.of(
-                        Words.names(line.getValue(), NAMES_MAX),
-                        line.getValue().size(),
-                        line.getKey().getFirst(),
-                        line.getKey().getLast()))
-                .toList();
+        return html.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Section.of(
+                        "cases",
+                        text(StressText.STRESS_CASES.of()),
+                        new Section.Paragraph(text(StressText.STRESS_CASES_MEAN.of())),
+                        new Section.Picture(new RawString(html.toString()))));
+    }
+
+    /// Subjects with the same statement share its line.
+    private List<Message> sharedLines(Function<Subject, Optional<Message>> statement) {
+        Map<Message, List<Subject>> lines = new LinkedHashMap<>();
+        for (Subject subject : report.subjects()) {
+            statement.apply(subject).ifPresent(line -> lines.computeIfAbsent(line, absent -> new ArrayList<>())
+                    .add(subject));
+        }
+        return limited(
+                lines.entrySet().stream()
+                        .map(line -> CommonText.EXPLAINED.of(StressTable.names(line.getValue()), line.getKey()))
+                        .toList(),
+                LINES_MAX);
+    }
+
+    private static Optional<Message> addedMachines(Subject subject) {
+        StressReport.Advice added = subject.addedMachines();
+        if (added == null) {
+            return Optional.empty();
+        }
+        Message change = subject.freeRemedy() == null ? added.message() : StressText.STRESS_ALSO.of(added.message());
+        if (added.remaining() == null) {
+            return Optional.of(StressText.STRESS_THEN_SURVIVES.of(change));
+        }
+        return Optional.of(CommonText.SPACED.of(
+                StressText.STRESS_SENTENCE.of(change), StressText.STRESS_REMAINS.of(added.remaining())));
+    }
+
+    private static Optional<Message> faultyUpdate(Subject subject) {
+        Weakness faulty = subject.faultyUpdate();
+        if (faulty != null) {
+            return Optional.of(StressText.STRESS_FAULTY_LINE.of(faulty.message(), remedyOf(faulty)));
+        }
+        return Optional.ofNullable(subject.faultyUpdateMinutes())
+                .map(minutes -> minutes == 0
+                        ? StressText.STRESS_FAULTY_NO_TIME.of()
+                        : StressText.STRESS_FAULTY_LIMIT.of(Duration.ofMinutes(minutes)));
     }
 
     private List<Message> year() {
@@ -157,9 +206,9 @@ public record StressSections(StressReport report) {
         return lines;
     }
 
-    private static Message advice(Weakness weakness, StressText withoutRemedy) {
+    private static Message remedyOf(Weakness weakness) {
         if (weakness.remedy() == null) {
-            return withoutRemedy.of();
+            return StressText.STRESS_NO_SOAK_HELPS.of();
         }
         Message remedy = StressText.STRESS_REMEDY.of(weakness.remedy());
         return weakness.remaining() == null
@@ -168,7 +217,11 @@ public record StressSections(StressReport report) {
     }
 
     private List<String> names(Predicate<Subject> which) {
-        return report.subjects().stream().filter(which).map(Subject::name).toList();
+        return report.subjects().stream()
+                .filter(which)
+                .map(Subject::name)
+                .map(GroupNames::readable)
+                .toList();
     }
 
     private static List<Message> limited(List<Message> lines, int limit) {

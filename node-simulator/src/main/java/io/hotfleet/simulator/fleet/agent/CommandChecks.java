@@ -14,6 +14,7 @@ import io.hotfleet.simulator.fleet.FleetService.Present;
 import io.hotfleet.simulator.fleet.ScenarioProgress;
 import io.hotfleet.simulator.fleet.SimulatedFleet.Place;
 import io.hotfleet.simulator.fleet.node.NodeCache;
+import io.hotfleet.simulator.fleet.node.NodeRequests;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -26,10 +27,12 @@ import org.jspecify.annotations.NullMarked;
 class CommandChecks {
     private final ScenarioProgress scenario;
     private final NodeCache nodes;
+    private final NodeRequests requests;
 
-    CommandChecks(ScenarioProgress scenario, NodeCache nodes) {
+    CommandChecks(ScenarioProgress scenario, NodeCache nodes, NodeRequests requests) {
         this.scenario = scenario;
         this.nodes = nodes;
+        this.requests = requests;
     }
 
     /// Why the node does not begin the command now.
@@ -72,6 +75,7 @@ class CommandChecks {
         FleetDowntimes site = new FleetDowntimes(
                 script.hosts(),
                 peer -> nodes.exactly(present, present.fleet().find(peer).orElseThrow(), FaultPeriod::absences),
+                peer -> requests.drains(present, peer),
                 node -> scenario.witnessFailures(present, node));
         return script.peers().stream()
                 .filter(peers -> peers.cluster() && peers.machines().contains(machine))

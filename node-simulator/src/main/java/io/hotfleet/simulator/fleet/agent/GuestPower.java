@@ -12,6 +12,7 @@ import io.hotfleet.simulator.fleet.SimulatedFleet;
 import io.hotfleet.simulator.fleet.node.InputForm;
 import io.hotfleet.simulator.fleet.node.InputLog;
 import io.hotfleet.simulator.fleet.node.NodeCache;
+import io.hotfleet.simulator.fleet.node.NodeRequests;
 import io.hotfleet.simulator.fleet.sharding.Shard;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
@@ -45,12 +46,14 @@ class GuestPower {
 
     private final Statements sql;
     private final NodeCache nodes;
+    private final NodeRequests requests;
     private final InputLog log;
     private final ScenarioProgress scenario;
 
-    GuestPower(Statements sql, NodeCache nodes, InputLog log, ScenarioProgress scenario) {
+    GuestPower(Statements sql, NodeCache nodes, NodeRequests requests, InputLog log, ScenarioProgress scenario) {
         this.sql = sql;
         this.nodes = nodes;
+        this.requests = requests;
         this.log = log;
         this.scenario = scenario;
     }
@@ -98,9 +101,11 @@ class GuestPower {
     /// It reads each node once.
     FleetDowntimes downtimes(Present present, List<Hosting> hosts) {
         Map<String, List<Downtime>> known = new HashMap<>();
+        Map<String, List<Downtime>> drains = new HashMap<>();
         return new FleetDowntimes(
                 hosts,
                 node -> known.computeIfAbsent(node, _ -> absences(present, node)),
+                node -> drains.computeIfAbsent(node, _ -> requests.drains(present, node)),
                 node -> scenario.witnessFailures(present, node));
     }
 

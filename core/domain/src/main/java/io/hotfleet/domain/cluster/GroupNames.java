@@ -1,0 +1,48 @@
+package io.hotfleet.domain.cluster;
+
+import io.hotfleet.windows.HostName;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/// The names of groups that belong to something else, such as `sql.Sales-DB` for "Sales DB" of `sql`. They are spelled
+/// like machines, so a character of another script is written as its code, such as `_x4f1a`.
+@NullMarked
+public final class GroupNames {
+    private static final int CHARS_MAX = 255;
+    private static final int HEX = 16;
+    private static final Pattern CODE = Pattern.compile("_x([0-9a-f]{4})");
+
+    private GroupNames() {}
+
+    public static String of(String owner, String part) {
+        String name = owner + "."
+                + part.chars().mapToObj(unit -> spelled((char) unit)).collect(Collectors.joining());
+        if (name.length() <= CHARS_MAX) {
+            return name;
+        }
+        // Codes make a name much longer, so two names could differ only in what is cut off.
+        String ending = CODE.matcher(name).find() ? "-" + Integer.toHexString(name.hashCode()) : "";
+        return name.substring(0, CHARS_MAX - ending.length()) + ending;
+    }
+
+    /// With the characters in place of their codes.
+    public static String readable(String name) {
+        return CODE.matcher(name).replaceAll(code -> {
+            char unit = (char) Integer.parseInt(code.group(1), HEX);
+            return spelled(unit).equals(code.group()) ? String.valueOf(unit) : code.group();
+        });
+    }
+
+    private static String spelled(char unit) {
+        if (HostName.isValid("a" + unit)) {
+            return String.valueOf(unit);
+        }
+        int type = Character.getType(unit);
+        boolean isText = Character.isLetterOrDigit(unit)
+                || Character.isSurrogate(unit)
+                || type == Character.NON_SPACING_MARK
+                || type == Character.COMBINING_SPACING_MARK;
+        return isText ? "_x%04x".formatted((int) unit) : "-";
+    }
+}

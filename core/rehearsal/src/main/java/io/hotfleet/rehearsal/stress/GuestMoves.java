@@ -1,0 +1,140 @@
+package io.hotfleet.rehearsal.stress;
+
+import io.hotfleet.inventory.Cluster;
+import io.hotfleet.rehearsal.stress.TestBed.Domain;
+/// Finds the moves that would spread a subject's participants over the hosts that exist. [RemedySearch] keeps those
+/// that help.
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+final class GuestMoves {
+    private static final int MOVES_MAX = 8;
+
+    private final TestBeds beds;
+    private final TestBed bed;
+    private final Set<String> down;
+    /// By the name of each domain, its participants after the moves so far.
+    private final Map<String, Integer> load = new HashMap<>();
+
+    private GuestMoves(TestBeds beds, TestBed bed, Set<String> down) {
+        this.beds = beds;
+        this.bed = bed;
+        this.down = down;
+    }
+
+    /// @param down the machines of the fleet that are
+    static List<GuestMove> of(TestBeds beds, TestBed bed, Set<String> down) {
+        return new GuestMoves(beds, bed, down).find();
+    }
+
+    private List<GuestMove> find() {
+        bed.domains()
+                .forEach(domain ->
+                        load.put(domain.name(), participantsIn(domain).size() + (isParticipant(domain) ? 1 : 0)));
+        List<GuestMove> moves = new ArrayList<>();
+        for (Domain from : bed.domains()) {
+            for (String guest : participantsIn(from).reversed()) {
+                if (loadOf(from) > 1 && moves.size() < MOVES_MAX) {
+                    move(guest, from).ifPresent(move -> {
+                        moves.add(move);
+                        load.merge(from.name(), -1, Integer::sum);
+                        move.to().ifPresent(to -> load.merge(to.name(), 1, Integer::sum));
+                    });
+                }
+            }
+        }
+        return moves;
+    }
+
+    /// An entry of `failsTogether` without a host may be one, unless the machine's host is stated elsewhere.
+    private Optional<GuestMove> move(String guest, Domain from) {
+        Optional<GuestMove> out = Optional.of(new GuestMove(guest, from, Optional.empty(), List.of()));
+        if (from.type() != Domain.Type.HOST) {
+            boolean mayBeHost = from.type() == Domain.Type.WRITTEN
+                    && beds.domains.of(guest).stream().noneMatch(Domain::hasGuests)
+                    && !beds.domains.isHost(guest);
+            return mayBeHost ? out : Optional.empty();
+        }
+        // A guest cannot simply move between Hyper-V, which is in the fleet, and another hypervisor.
+        List<Domain> others = beds.domains.hosts().stream()
+                .filter(host -> !host.name().equals(from.name()) && (host.host() == null) == (from.host() == null))
+                .toList();
+        if (others.isEmpty()) {
+            return out;
+        }
+        Set<String> otherPartners = beds.partnersOf(guest);
+        bed.participants().forEach(otherPartners::remove);
+        return others.stream()
+                .filter(host -> loadOf(host) + 1 < loadOf(from) && canTake(host, otherPartners))
+                .min(nearestTo(from))
+                .map(host -> new GuestMove(guest, from, Optional.of(host), newLocations(from, host)));
+    }
+
+    /// A host of the fleet brings its own.
+    private List<Domain> newLocations(Domain from, Domain to) {
+        List<Domain> locations = new ArrayList<>(to.host() == null ? locationsOf(to) : List.of());
+        locations.removeAll(locationsOf(from));
+        return locations;
+    }
+
+    /// A move must not join machines that another service keeps apart.
+    private boolean canTake(Domain target, Set<String> otherPartners) {
+        String host = target.host();
+        boolean isUnfit = host != null
+                && (down.contains(host)
+                        || otherPartners.contains(host)
+                        || isParticipant(target)
+                        || beds.domains.of(host).stream()
+                                .anyMatch(domain ->
+                                        domain.hasGuests() && domain.machines().contains(host)));
+        return !isUnfit && Collections.disjoint(otherPartners, beds.domains.machinesIn(target));
+    }
+
+    /// The clusters of hosts outside the fleet are unknown, but their names usually differ only in a number.
+    private Comparator<Domain> nearestTo(Domain from) {
+        List<String> peers = bed.hostCluster(from).map(Cluster::nodes).orElse(List.of());
+        List<Domain> locations = locationsOf(from);
+        String stem = withoutLastNumber(from.label());
+        return Comparator.comparingInt(this::loadOf)
+                .thenComparing(host -> !peers.contains(host.label()))
+                .thenComparing(host -> !locations.isEmpty() && Collections.disjoint(locations, locationsOf(host)))
+                .thenComparing(host -> !host.label().startsWith(stem))
+                .thenComparingInt(host -> beds.domains.machinesIn(host).size());
+    }
+
+    private static String withoutLastNumber(String host) {
+        return host.replaceFirst("\\d*(\\..*)?$", "");
+    }
+
+    /// Without their members. A host outside the fleet is where its guests are.
+    private List<Domain> locationsOf(Domain host) {
+        List<String> there = host.host() == null ? beds.domains.machinesIn(host) : List.of(host.host());
+        return there.stream()
+                .limit(1)
+                .flatMap(machine -> beds.domains.of(machine).stream())
+                .filter(domain -> domain.type() == Domain.Type.LOCATION)
+                .map(domain -> domain.reducedTo(machine -> false, cluster -> false))
+                .toList();
+    }
+
+    private boolean isParticipant(Domain host) {
+        return host.host() != null && bed.participants().contains(host.host());
+    }
+
+    private List<String> participantsIn(Domain domain) {
+        return domain.machines().stream()
+                .filter(bed.participants()::contains)
+                .sorted()
+                .toList();
+    }
+
+    private int loadOf(Domain domain) {
+        return load.getOrDefault(domain.name(), 0);
+    }
+}

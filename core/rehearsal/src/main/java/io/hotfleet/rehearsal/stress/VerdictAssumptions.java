@@ -1,0 +1,92 @@
+package io.hotfleet.rehearsal.stress;
+
+import io.hotfleet.domain.message.CommonText;
+import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.StressText;
+import io.hotfleet.inventory.Cluster;
+import io.hotfleet.rehearsal.stress.TestBed.Domain;
+/// What a subject's verdict rests on, although neither the files nor the agents say so.
+import io.hotfleet.report.stress.StressReport.Assumption;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+record VerdictAssumptions(StressedFleet fleet) {
+    private static final int NAMES_MAX = 4;
+
+    List<Assumption> of(StressSubject subject) {
+        TestBed bed = subject.bed();
+        BedHosts hosts = BedHosts.of(bed);
+        List<Assumption> all = new ArrayList<>();
+        List<String> unplaced = bed.participants().stream()
+                .filter(machine -> hasUnknownHost(subject.beds().domains, machine))
+                .toList();
+        if (!unplaced.isEmpty()) {
+            boolean areAll = unplaced.size() == bed.participants().size();
+            all.add(Assumption.of(
+                    "separate-hosts",
+                    areAll
+                            ? StressText.STRESS_SEPARATE_HOSTS.of()
+                            : StressText.STRESS_OWN_HOSTS.of(names(unplaced), unplaced.size())));
+        }
+        if (needsAntiAffinity(bed, hosts)) {
+            all.add(Assumption.of("anti-affinity", StressText.STRESS_ANTI_AFFINITY.of()));
+        }
+        hosts.clusters.forEach(cluster -> ofWitness(cluster, bed).ifPresent(all::add));
+        if (!Collections.disjoint(fleet.neverSeen(), hosts.machines)) {
+            all.add(Assumption.of("running", StressText.STRESS_UNSEEN_RUN.of()));
+        }
+        return all;
+    }
+
+    /// A host is taken to be physical.
+    private static boolean hasUnknownHost(BedDomains domains, String machine) {
+        return !domains.isHost(machine)
+                && domains.of(machine).stream()
+                        .noneMatch(domain -> domain.type() == Domain.Type.HOST
+                                && domain.machines().contains(machine));
+    }
+
+    /// Whether a drain could bring a guest to a partner, although another node is free.
+    private static boolean needsAntiAffinity(TestBed bed, BedHosts hosts) {
+        for (Cluster cluster : bed.clusters()) {
+            List<Domain> there = hosts.domains.stream()
+                    .filter(domain -> bed.hostCluster(domain).equals(Optional.of(cluster)))
+                    .toList();
+            boolean hasUnknownNodes = there.stream().anyMatch(domain -> domain.type() != Domain.Type.HOST);
+            boolean mayMeet = there.size() > 1
+                    && there.size() < cluster.nodes().size()
+                    && !Collections.disjoint(hosts.drained, cluster.nodes());
+            if (hasUnknownNodes || mayMeet) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Optional<Assumption> ofWitness(Cluster cluster, TestBed bed) {
+        String name = cluster.name();
+        if (!cluster.hasWitness()
+                && !fleet.files().provenance().stated().witnesses().contains(name)) {
+            return Optional.of(Assumption.of("no-witness", StressText.STRESS_WITNESS_UNKNOWN.of(name)));
+        }
+        if (fleet.failedWitnesses().contains(name)) {
+            return Optional.of(Assumption.of("no-witness", StressText.STRESS_WITNESS_FAILED.of(name)));
+        }
+        boolean isShareUnplaced = "file-share".equals(cluster.witness())
+                && cluster.witnessHost() == null
+                && cluster.witnessCluster() == null
+                && bed.domains().stream().noneMatch(domain -> domain.witnesses().contains(name));
+        return isShareUnplaced || fleet.claimed().contains(name)
+                ? Optional.of(Assumption.of("independent-witness", StressText.STRESS_INDEPENDENT_WITNESS.of(name)))
+                : Optional.empty();
+    }
+
+    private static Message names(List<String> all) {
+        String named = String.join(", ", all.subList(0, Math.min(all.size(), NAMES_MAX)));
+        return all.size() > NAMES_MAX
+                ? CommonText.SPACED.of(named, CommonText.AND_MORE.of(all.size() - NAMES_MAX))
+                : Message.verbatim(named);
+    }
+}

@@ -1,0 +1,66 @@
+package io.hotfleet.simulator.fleet.node;
+
+import io.hotfleet.domain.simulation.Downtime;
+import io.hotfleet.node.workflow.Node;
+import io.hotfleet.rehearsal.scenario.MachineLog;
+import io.hotfleet.simulator.fleet.FleetService.Present;
+import io.hotfleet.simulator.fleet.SimulatedFleet.Place;
+/// Reads from a node's log the work that it was given. All methods block.
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+@NullMarked
+@ApplicationScoped
+public class NodeRequests {
+    private static final String COMMAND_KEY = "patch-service command ";
+    private static final Set<InputForm.Type> REQUESTS =
+            Set.of(InputForm.Type.OFFER, InputForm.Type.RESTART, InputForm.Type.WITHDRAWAL);
+
+    private final InputLog log;
+    private final NodeCache nodes;
+
+    NodeRequests(InputLog log, NodeCache nodes) {
+        this.log = log;
+        this.nodes = nodes;
+    }
+
+    public static boolean isCommand(InputLog.Entry entry) {
+        return entry.key() != null && entry.key().startsWith(COMMAND_KEY);
+    }
+
+    public static List<MachineLog.Request> of(Node node, List<InputLog.Entry> entries) {
+        List<MachineLog.Request> requests = new ArrayList<>();
+        for (InputLog.Entry entry : entries) {
+            InputForm input = entry.logged().input();
+            if (REQUESTS.contains(input.type())) {
+                String kb = input.type() == InputForm.Type.OFFER ? input.kb() : null;
+                boolean drains = isCommand(entry)
+                        && input.cycle() != null
+                        && input.cycle().downSeconds() > 0;
+                requests.add(MachineLog.Request.of(
+                        node,
+                        entry.logged().atSeconds(),
+                        entry.logged().drainedSeconds(),
+                        kb,
+                        isCommand(entry),
+                        drains));
+            }
+        }
+        return requests;
+    }
+
+    /// A machine that was registered by hand has no simulated node, and is never drained.
+    public List<Downtime> drains(Present present, String name) {
+        Optional<Place> place = present.fleet().find(name);
+        if (place.isEmpty()) {
+            return List.of();
+        }
+        List<InputLog.Entry> entries =
+                log.entries(new InputLog.Key(present.fleet().number(), name));
+        return nodes.now(present, place.get(), node -> MachineLog.Request.drainsOf(of(node, entries)));
+    }
+}
