@@ -51,6 +51,7 @@ record CommandGroup(String heading, List<Class<?>> commands) {
                             ComplianceCommand.class,
                             PlanCommand.class,
                             RehearseCommand.class,
+                            StressCommand.class,
                             ActualsCommand.class,
                             HealthCommand.class,
                             LintCommand.class)),
@@ -76,7 +77,6 @@ record CommandGroup(String heading, List<Class<?>> commands) {
                     List.of(
                             DemoCommand.class,
                             SimulateCommand.class,
-                            StressCommand.class,
                             UpCommand.class,
                             DownCommand.class,
                             StatusCommand.class,
@@ -103,7 +103,7 @@ record CommandGroup(String heading, List<Class<?>> commands) {
               images       Build the container images.
               install      Install Hotfleet from this checkout.
               package      Build the archives, the Debian package and the Helm chart.
-              scenario     Run scenarios on a Kubernetes cluster.
+              scenario     Run resilience tests on a Kubernetes cluster.
               test         Build everything and run a tier of tests; accepts Maven options.
             """;
 

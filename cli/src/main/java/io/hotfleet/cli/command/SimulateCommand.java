@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Without --server or --in-memory, the three local services are started if needed. They keep running until 'hotfleet down'.",
             "",
-            "Example: hotfleet simulate examples/scenarios/node-fails-with-witness.yaml"
+            "Example: hotfleet simulate examples/scenarios/two-months.yaml"
         })
 final class SimulateCommand implements Callable<Integer> {
     @Parameters(

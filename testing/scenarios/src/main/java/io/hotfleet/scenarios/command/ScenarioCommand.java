@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
         name = "scenario",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Run failure scenarios on a Kubernetes cluster, and report which guarantees held.",
+        description = "Run resilience tests on a Kubernetes cluster, and report which guarantees held.",
         footer = {
             "",
             "year     Install the releases of 2025 on three clusters: uncoordinated, cluster-aware, and"
@@ -38,10 +38,10 @@ import picocli.CommandLine.Parameters;
             "failover Install a month's updates on the overlay ha while the node of the primary database is",
             "         disconnected. Requires --cut-node, --join-node and the image from images --patroni.",
             "",
-            "Requires kubectl and three Kubernetes nodes with the images (docs/kubernetes.md). The scenarios run in the"
+            "Requires kubectl and three Kubernetes nodes with the images (docs/kubernetes.md). The tests run in the"
                     + " namespace " + Suite.NAMESPACE + ", which is deleted at the end.",
-            "Exits with 1 if a guarantee was violated or a scenario could not finish. NAME-evidence.txt then has the"
-                    + " pods, events and logs, and the suite is redeployed for the next scenario.",
+            "Exits with 1 if a guarantee was violated or a test could not finish. NAME-evidence.txt then has the"
+                    + " pods, events and logs, and the suite is redeployed for the next test.",
             "Example: ./hotfleet scenario chaos drain --kubectl \"kubectl --context test\""
         })
 public final class ScenarioCommand implements Callable<Integer> {
