@@ -32,9 +32,8 @@ class OutlookResource {
     }
 
     record FleetNight(String fleet, FleetOutlook outlook, PatchNight night) {
-        public String page(int daysLater) {
-            return "/fleets/%s/plan?month=%s&night=%s#servers"
-                    .formatted(fleet, outlook.month(), night.date().plusDays(daysLater));
+        public String page() {
+            return "/fleets/%s/plan?month=%s&night=%s#servers".formatted(fleet, outlook.month(), night.date());
         }
     }
 
@@ -55,8 +54,8 @@ class OutlookResource {
         fleet.forEach(name -> fleets.computeIfAbsent(name, maps::outlook));
         return new Outlook(
                 fleets,
-                soonest(fleets, FleetOutlook::nextNight),
-                soonest(fleets, FleetOutlook::nextRestart),
+                soonest(fleets, FleetOutlook::nextEvening),
+                soonest(fleets, FleetOutlook::nextRestartEvening),
                 fleets.values().stream().mapToLong(FleetOutlook::restartsSaved).sum(),
                 fleets.values().stream().mapToInt(FleetOutlook::held).sum(),
                 fleets.values().stream().allMatch(FleetOutlook::planned));
