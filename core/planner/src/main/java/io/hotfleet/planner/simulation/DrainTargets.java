@@ -1,8 +1,6 @@
 package io.hotfleet.planner.simulation;
 
 import io.hotfleet.planner.cluster.Dependencies.Place;
-/// Chooses the node that takes a guest or witness from a drained host: one without a partner if there is any, as
-/// anti-affinity does, and otherwise one with a partner. Among those, it stays in its site and rack if it can.
 import io.hotfleet.planner.cluster.Placements;
 import io.hotfleet.planner.cluster.Service;
 import io.hotfleet.planner.cluster.ServiceMap;
@@ -13,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+/// Chooses the node that takes a guest or witness from a drained host: one without a partner if there is any, as
+/// anti-affinity does, and otherwise one with a partner. Among those, it stays in its site and rack if it can.
 final class DrainTargets {
     private final ServiceMap map;
     private final Map<Integer, Set<Integer>> locationsOf = new HashMap<>();

@@ -13,11 +13,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// Turns the [Placements] of a fleet into [Hosting]s, which have names and can be stored. Hosts outside the fleet,
 /// racks and sites fail only through events, and have none.
@@ -111,7 +111,8 @@ public final class HostingReader {
             load(parts, targets.of(host, cluster, services)).guests().add(guest);
         }
         for (int unit : load.witnesses()) {
-            List<Service> services = Stream.ofNullable(clusters.get(unit)).toList();
+            List<Service> services =
+                    Optional.ofNullable(clusters.get(unit)).stream().toList();
             load(parts, targets.of(host, cluster, services)).witnesses().add(unit);
         }
         return parts;

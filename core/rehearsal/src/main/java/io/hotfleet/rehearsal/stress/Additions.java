@@ -5,13 +5,13 @@ import io.hotfleet.domain.message.StressText;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.rehearsal.stress.TestBed.Domain;
-/// The remedies that need further machines.
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
+/// The remedies that need further machines.
 final class Additions {
     /// The cheapest first.
     static final List<UnaryOperator<Remedy>> ALL = List.of(

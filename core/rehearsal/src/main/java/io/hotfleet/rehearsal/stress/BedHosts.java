@@ -4,17 +4,18 @@ import io.hotfleet.inventory.Cluster;
 import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.rehearsal.simulation.PlannerInput;
 import io.hotfleet.rehearsal.stress.TestBed.Domain;
-/// What the participants of a subject run on, at any depth. A bed has further machines, which only shape its night.
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+/// What the participants of a subject run on, at any depth. A bed has further machines, which only shape its night.
 final class BedHosts {
     /// The participants, and every machine whose restart or failure can reach one of them.
     final Set<String> machines;
@@ -69,7 +70,7 @@ final class BedHosts {
 
     private void addHost(Domain carried, BiConsumer<Cluster, Boolean> hostClusters) {
         List<String> host = carried.type() == Domain.Type.HOST
-                ? Stream.ofNullable(carried.host()).toList()
+                ? Optional.ofNullable(carried.host()).stream().toList()
                 : List.of();
         machines.addAll(host);
         if (carried.machines().size() + carried.witnesses().size()

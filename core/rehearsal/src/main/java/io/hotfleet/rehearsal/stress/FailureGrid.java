@@ -190,7 +190,7 @@ final class FailureGrid {
                 .thenComparing(one -> one.moment().isArranged())
                 .thenComparing(one -> one.moment().isOnset())
                 .thenComparing(one -> lacksAny(one, members))
-                .thenComparing(one -> one.moment().absences().size())
+                .thenComparingInt(one -> one.moment().absences().size())
                 .thenComparing(one -> one.failure().kind())
                 .thenComparing(one -> !one.moment().phases().containsValue(Moment.Phase.RESTARTS));
         return isStoppedByPatching() ? Optional.empty() : atOnce.stream().min(order);

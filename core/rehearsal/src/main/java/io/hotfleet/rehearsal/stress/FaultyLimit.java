@@ -5,12 +5,6 @@ import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.report.scenario.ClusterTimeline;
 import io.hotfleet.report.scenario.ClusterTimeline.Period;
-/// How soon a faulty update must show for a subject to survive it.
-///
-/// The first machine that fails halts the rollout, and every machine that has the update by then fails too. The limit
-/// is therefore the time in the undisturbed night from the first finished update to the one that is too many. A fault
-/// may strike only the members, only the hosts or only one product, so that the others give no warning. A whole run
-/// with a boot loop confirms the shortest of these times.
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,6 +16,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+/// How soon a faulty update must show for a subject to survive it.
+///
+/// The first machine that fails halts the rollout, and every machine that has the update by then fails too. The limit
+/// is therefore the time in the undisturbed night from the first finished update to the one that is too many. A fault
+/// may strike only the members, only the hosts or only one product, so that the others give no warning. A whole run
+/// with a boot loop confirms the shortest of these times.
 record FaultyLimit(PatchNight night) {
     /// The longest delay that a fault can have.
     private static final long MINUTES_MAX = Duration.ofDays(30).toMinutes();

@@ -3,13 +3,13 @@ package io.hotfleet.rehearsal.stress;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.StressText;
 import io.hotfleet.rehearsal.stress.TestBed.Domain;
+import java.util.List;
+import java.util.Optional;
+
 /// A machine leaves a host that it shares with a partner.
 ///
 /// @param to an existing host; empty if no other is known
 /// @param locations the sites and racks of that host, if it is outside the fleet
-import java.util.List;
-import java.util.Optional;
-
 record GuestMove(String guest, Domain from, Optional<Domain> to, List<Domain> locations) {
     TestBed applyTo(TestBed bed) {
         TestBed next = bed.with(bed.domain(from.name()).without(guest));

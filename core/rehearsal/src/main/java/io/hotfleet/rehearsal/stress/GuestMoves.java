@@ -2,8 +2,6 @@ package io.hotfleet.rehearsal.stress;
 
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.rehearsal.stress.TestBed.Domain;
-/// Finds the moves that would spread a subject's participants over the hosts that exist. [RemedySearch] keeps those
-/// that help.
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -13,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
+/// Finds the moves that would spread a subject's participants over the hosts that exist. [RemedySearch] keeps those
+/// that help.
 final class GuestMoves {
     private static final int MOVES_MAX = 8;
 

@@ -5,7 +5,6 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.rehearsal.stress.Moment.Phase;
 import io.hotfleet.report.scenario.ClusterTimeline.Period;
-/// Cuts a night into the times in which the state of its subject stays the same.
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
+/// Cuts a night into the times in which the state of its subject stays the same.
 record NightMoments(PatchNight night) {
     /// The quiet moment, and then the others in order of time.
     List<Moment> all() {

@@ -1,10 +1,6 @@
 package io.hotfleet.rehearsal.stress;
 
 import io.hotfleet.rehearsal.stress.FailureGrid.Grade;
-/// Finds the smallest free remedy against single failures, and what further machines would add to it.
-///
-/// Changes often help only together, so it begins with all free ones, and then drops each that is not needed, the
-/// dearest first. Every step is judged by a new night and grid.
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +10,10 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
+/// Finds the smallest free remedy against single failures, and what further machines would add to it.
+///
+/// Changes often help only together, so it begins with all free ones, and then drops each that is not needed, the
+/// dearest first. Every step is judged by a new night and grid.
 final class RemedySearch {
     private static final Comparator<FailureGrid> BY_VERDICT = Comparator.comparing(FailureGrid::grade)
             .thenComparingInt(grid -> grid.whenQuiet().size());

@@ -9,7 +9,6 @@ import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.rehearsal.scenario.InMemoryScenario;
 import io.hotfleet.rehearsal.stress.RemedySearch.Cure;
-/// Writes the weaknesses of one shape as scenario files, with the names of each of its subjects. Not thread-safe.
 import io.hotfleet.report.stress.StressReport.Weakness;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
+/// Writes the weaknesses of one shape as scenario files, with the names of each of its subjects. Not thread-safe.
 final class SubjectEvidence {
     private final SubjectTrials.Outcome outcome;
     private final VendorData vendor;

@@ -5,9 +5,6 @@ import io.hotfleet.rehearsal.scenario.EndedScenario;
 import io.hotfleet.rehearsal.scenario.ScenarioTerms;
 import io.hotfleet.report.scenario.ClusterTimeline;
 import io.hotfleet.report.scenario.ClusterTimeline.Loss;
-/// A subject's grid, and the timeline of a whole run of its worst case.
-///
-/// @param grid of a bed of the same shape
 import io.hotfleet.report.stress.StressReport;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,6 +17,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+/// A subject's grid, and the timeline of a whole run of its worst case.
+///
+/// @param grid of a bed of the same shape
 record SubjectPicture(TestBed bed, FailureGrid grid, VendorData vendor) {
     private static final int GRID_SIDE_MAX = 40;
 

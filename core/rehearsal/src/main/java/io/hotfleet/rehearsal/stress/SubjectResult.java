@@ -6,9 +6,6 @@ import io.hotfleet.rehearsal.stress.FailureGrid.Grade;
 import io.hotfleet.rehearsal.stress.RemedySearch.Cure;
 import io.hotfleet.report.stress.StressReport;
 import io.hotfleet.report.stress.StressReport.Weakness;
-/// The outcome of a shape's trials for one of its subjects, with that subject's names.
-///
-/// @param faultyBaseline whether a faulty update with a restart stops it
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +13,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+/// The outcome of a shape's trials for one of its subjects, with that subject's names.
+///
+/// @param faultyBaseline whether a faulty update with a restart stops it
 record SubjectResult(
         StressSubject subject,
         FailureGrid grid,

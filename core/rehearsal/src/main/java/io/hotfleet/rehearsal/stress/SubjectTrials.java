@@ -4,7 +4,6 @@ import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.rehearsal.stress.RemedySearch.Cure;
 import io.hotfleet.rehearsal.stress.RemedySearch.Recipe;
-/// All trials of one subject: its failures, its faulty updates, and both again with remedies.
 import java.time.Month;
 import java.time.YearMonth;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+/// All trials of one subject: its failures, its faulty updates, and both again with remedies.
 final class SubjectTrials {
     private final StressSubject subject;
     private final StressMonths months;

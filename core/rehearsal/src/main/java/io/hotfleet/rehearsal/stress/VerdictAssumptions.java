@@ -5,13 +5,13 @@ import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.StressText;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.rehearsal.stress.TestBed.Domain;
-/// What a subject's verdict rests on, although neither the files nor the agents say so.
 import io.hotfleet.report.stress.StressReport.Assumption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
+/// What a subject's verdict rests on, although neither the files nor the agents say so.
 record VerdictAssumptions(StressedFleet fleet) {
     private static final int NAMES_MAX = 4;
 

@@ -86,8 +86,8 @@ class RelatedMachinesScenarioTest {
                 clusters: [{name: hv, nodes: 3, witness: cloud}]
                 failsTogether: [{name: a, host: hv-1, machines: [ad-1]}, {name: b, host: hv-2, machines: [ad-2]}]
                 events:
-                  - {from: 2026-11-19T08:00Z, for: 9h, machine: hv-1, shutdown: true}
-                  - {from: 2026-11-19T09:00Z, for: 9h, machine: hv-2, shutdown: true}
+                  - {from: 2026-11-19T10:00Z, for: 1h, cluster: hv, witness: offline}
+                  - {from: 2026-11-19T10:00Z, for: 1h, machine: hv-2, offline: true}
                   - {from: 2026-11-19T10:00Z, for: 1h, machine: hv-3, offline: true}
                 scenario: {from: 2026-11, expect: {groupsDown: 0}}
                 """);

@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
-/// Verdicts, assumptions and remedies for services whose members are virtual.
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -40,6 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/// Verdicts, assumptions and remedies for services whose members are virtual.
 class HostedServicesStressTest {
     private static final String CAREFUL = "policy: {failureGate: auto, healthFindings: hold, clusterSoak: 30m}\n";
     private static final String THREE_GUESTS = """

@@ -13,9 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-/// A small random estate with clustered, stand-alone and foreign hosts, to which a remedy can be applied.
 import java.util.stream.IntStream;
 
+/// A small random estate with clustered, stand-alone and foreign hosts, to which a remedy can be applied.
 final class VirtualEstate {
     private static final List<String> WINDOWS = List.of(
             "saturday 18:00-06:00 UTC",
@@ -170,7 +170,7 @@ final class VirtualEstate {
                             "runsOn",
                             host,
                             "migrates",
-                            host.startsWith("hv") && random.nextInt(8) == 0 ? false : null));
+                            (host.startsWith("hv") && random.nextInt(8) == 0) ? false : null));
         }
         return guests;
     }

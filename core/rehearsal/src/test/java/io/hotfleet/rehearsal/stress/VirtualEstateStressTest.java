@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-/// Holds the verdicts of generated estates against scenarios of the whole fleet, whose durations vary.
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+/// Holds the verdicts of generated estates against scenarios of the whole fleet, whose durations vary.
 @Tag("seeds")
 @Tag("thorough")
 class VirtualEstateStressTest {

@@ -9,8 +9,6 @@ import io.hotfleet.domain.message.StressText;
 import io.hotfleet.report.section.Section;
 import io.hotfleet.report.stress.StressReport.Place;
 import io.hotfleet.report.stress.StressReport.Subject;
-/// A card for each host, rack and site, with the members of each service that are there. `report/timeline.css` styles
-/// it.
 import io.quarkus.qute.RawString;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
+/// A card for each host, rack and site, with the members of each service that are there. `report/timeline.css` styles
+/// it.
 final class HostsPicture {
     private static final int CARDS_MAX = 48;
     private static final int LINES_MAX = 8;

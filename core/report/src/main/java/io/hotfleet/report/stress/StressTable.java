@@ -11,8 +11,6 @@ import io.hotfleet.report.scenario.TimelineSections;
 import io.hotfleet.report.section.Section;
 import io.hotfleet.report.stress.StressReport.Advice;
 import io.hotfleet.report.stress.StressReport.Subject;
-/// The answer of a stress test: each service, what stops it, the free remedy, and the risk that remains. Services with
-/// equal results share a row, as a cluster and its availability groups usually do.
 import io.hotfleet.report.wording.Words;
 import io.quarkus.qute.RawString;
 import java.util.ArrayList;
@@ -23,6 +21,8 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+/// The answer of a stress test: each service, what stops it, the free remedy, and the risk that remains. Services with
+/// equal results share a row, as a cluster and its availability groups usually do.
 public final class StressTable {
     private static final int NAMES_MAX = 12;
 

@@ -5,7 +5,6 @@ import io.hotfleet.node.workflow.Node;
 import io.hotfleet.rehearsal.scenario.MachineLog;
 import io.hotfleet.simulator.fleet.FleetService.Present;
 import io.hotfleet.simulator.fleet.SimulatedFleet.Place;
-/// Reads from a node's log the work that it was given. All methods block.
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
+/// Reads from a node's log the work that it was given. All methods block.
 @NullMarked
 @ApplicationScoped
 public class NodeRequests {
