@@ -1,14 +1,18 @@
 package io.hotfleet.cli.command;
 
 import io.hotfleet.assessment.Assessments;
+import io.hotfleet.cli.connection.ConnectionOptions;
+import io.hotfleet.cli.live.LiveStress;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.cli.output.ReportOutputs;
 import io.hotfleet.cli.vendor.LocalVendorData;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.rehearsal.stress.FleetStress;
+import io.hotfleet.rehearsal.stress.StressedFleet;
 import io.hotfleet.report.stress.StressReport;
 import io.hotfleet.report.stress.StressSections;
 import io.hotfleet.report.wording.Language;
+import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.client.InputFile;
 import io.hotfleet.stack.terminal.Messages;
 import io.hotfleet.stack.terminal.ProgressLine;
@@ -33,16 +37,23 @@ import picocli.CommandLine.Parameters;
         description = "Find the single failure that would stop a cluster or group on patch night.",
         footer = {
             "",
-            "It tries every single failure at every distinct moment of the night, and needs no services.",
+            "It tries each failure, one at a time, at every distinct moment of the night. Files need no services, and nothing is changed.",
             "",
             "Example: hotfleet stress examples/stress/two-sites.yaml --html two-sites.html"
         })
 final class StressCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FLEET",
-            arity = "1..*",
+            arity = "0..*",
             description = "files or folders that describe the fleet; later ones take precedence; - for standard input")
     private List<String> files = List.of();
+
+    @Option(
+            names = "--fleet",
+            paramLabel = "NAME",
+            description =
+                    "a live fleet in place of files, with its present votes, placements and machines that are down")
+    private @Nullable String fleet;
 
     @Option(
             names = "--month",
@@ -58,25 +69,29 @@ final class StressCommand implements Callable<Integer> {
 
     @Option(
             names = "--fail",
-            description = "exit with 1 if a subject fails or was not tested; pairs and faulty updates do not count")
+            description =
+                    "exit with 1 if a subject fails or was not tested; pairs, assumptions and faulty updates do not count")
     private boolean fail;
 
     @Mixin
     private SimulationOptions options = new SimulationOptions();
 
+    @Mixin
+    private ConnectionOptions connection = new ConnectionOptions();
+
     @Override
     public Integer call() {
-        List<InputFile> inputs = options.columns.files(files);
+        if (files.isEmpty() == (fleet == null)) {
+            throw Failure.badInput("name either the files of a fleet, or a live fleet with --fleet");
+        }
+        if (fleet == null && connection.namesDeployment()) {
+            throw Failure.badInput("--server and --kubectl require --fleet; files are tested on this machine");
+        }
+        List<InputFile> inputs = files.isEmpty() ? List.of() : options.columns.files(files);
         Optional<EvidenceFolder> folder = Optional.ofNullable(out).map(EvidenceFolder::create);
         Map<String, OutputFile> outputs = options.outputs(inputs);
         Language chosen = options.language.language();
-        VendorData vendor = LocalVendorData.current();
-        ProgressLine progress = new ProgressLine(options.quiet.on());
-        StressReport report = FleetStress.run(
-                new Assessments(vendor).fleet(LocalFiles.sources(inputs), false),
-                Optional.ofNullable(month),
-                vendor,
-                (percent, subject) -> progress.show(percent, subject, ""));
+        StressReport report = fleet == null ? ofFiles(inputs) : ofLiveFleet(fleet);
         Messages.clear();
         int written = folder.map(evidence -> evidence.write(report, inputs)).orElse(0);
         ReportOutputs.write(outputs, new StressSections(report).document(chosen));
@@ -85,5 +100,24 @@ final class StressCommand implements Callable<Integer> {
                     "wrote the scenarios to %s; replay one with 'hotfleet simulate FILE --in-memory'".formatted(out));
         }
         return fail && !report.passes() ? 1 : 0;
+    }
+
+    private StressReport ofFiles(List<InputFile> inputs) {
+        VendorData vendor = LocalVendorData.current();
+        return run(StressedFleet.of(new Assessments(vendor).fleet(LocalFiles.sources(inputs), false)), vendor);
+    }
+
+    private StressReport ofLiveFleet(String name) {
+        LiveStress live = LiveStress.fetch(connection, name);
+        return run(live.fleet(), live.vendor());
+    }
+
+    private StressReport run(StressedFleet stressed, VendorData vendor) {
+        ProgressLine progress = new ProgressLine(options.quiet.on());
+        return FleetStress.run(
+                stressed,
+                Optional.ofNullable(month),
+                vendor,
+                (percent, subject) -> progress.show(percent, subject, ""));
     }
 }

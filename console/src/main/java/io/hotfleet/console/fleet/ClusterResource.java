@@ -2,7 +2,9 @@ package io.hotfleet.console.fleet;
 
 import io.hotfleet.api.ClusterView;
 import io.hotfleet.api.GroupView;
+import io.hotfleet.api.HostRisks;
 import io.hotfleet.console.node.Pods;
+import io.hotfleet.console.page.Trouble;
 import io.hotfleet.rest.Page;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -34,7 +36,12 @@ class ClusterResource {
 
     /// @param owners nodes that own their cluster's role, as pods tell it
     record ClusterList(
-            String fleet, Page<ClusterView> clusters, boolean ofPods, List<String> owners, Page<GroupView> groups)
+            String fleet,
+            Page<ClusterView> clusters,
+            boolean ofPods,
+            List<String> owners,
+            Page<GroupView> groups,
+            HostRisks risks)
             implements TemplateInstance {}
 
     @GET
@@ -44,7 +51,9 @@ class ClusterResource {
                 .limit(CLUSTERS_ASKED_MAX)
                 .flatMap(cluster -> owner(fleet, cluster).stream())
                 .toList();
-        return new ClusterList(fleet, clusters, pods.run(fleet), owners, rollouts.groups(fleet));
+        // patch-service 0.6.0 lacks this list.
+        HostRisks risks = Trouble.unlessMissing(() -> rollouts.hostRisks(fleet)).orElse(new HostRisks(List.of()));
+        return new ClusterList(fleet, clusters, pods.run(fleet), owners, rollouts.groups(fleet), risks);
     }
 
     private Optional<String> owner(String fleet, ClusterView cluster) {

@@ -85,6 +85,8 @@ public record Operations(List<Operation> rows) {
             POST   /api/v1/setup operator
             POST   /api/v1/online-imports admin all-fleets
             GET    /api/v1/fleets/{fleet}/fleet.yaml viewer
+            GET    /api/v1/fleets/{fleet}/stress-input viewer
+            GET    /api/v1/fleets/{fleet}/host-risks viewer
             POST   /api/v1/fleets/{fleet}/change-preview viewer
             POST   /api/v1/fleets/{fleet}/machine-edits operator
             PUT    /api/v1/fleets/{fleet}/witnesses/{cluster} operator
@@ -265,6 +267,7 @@ public record Operations(List<Operation> rows) {
             POST   /api/v1/apply operator
             POST   /api/v1/checks viewer
             POST   /api/v1/stress-tests viewer
+            POST   /api/v1/fleets/{fleet}/stress-tests viewer
             POST   /api/v1/compliance viewer
             POST   /api/v1/explanations viewer
             GET    /api/v1/fleets viewer

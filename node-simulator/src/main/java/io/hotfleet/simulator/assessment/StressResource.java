@@ -1,24 +1,20 @@
 package io.hotfleet.simulator.assessment;
 
-import io.hotfleet.apply.ApplyRequest;
 import io.hotfleet.assessment.Assessments;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.Fleet;
-import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.Source;
-import io.hotfleet.rehearsal.RehearsalParameters;
-import io.hotfleet.rehearsal.stress.FleetStress;
+import io.hotfleet.rehearsal.stress.StressedFleet;
 import io.hotfleet.report.stress.StressReport;
 import io.hotfleet.report.stress.StressSections;
 import io.hotfleet.report.wording.Language;
-import io.hotfleet.rest.ProblemException;
-import io.hotfleet.rest.ProblemType;
 import io.hotfleet.rest.StrictForm;
 import io.hotfleet.simulator.upload.Documents;
 import io.hotfleet.simulator.upload.Uploads;
 import io.hotfleet.simulator.vendor.ServedVendorData;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.smallrye.common.annotation.RunOnVirtualThread;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
@@ -28,14 +24,9 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
-import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.LockSupport;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -52,16 +43,12 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 @RegisterForReflection(targets = StressReport.class, registerFullHierarchy = true)
 class StressResource {
-    /// Less than the time for which the console waits.
-    private static final Duration LONGEST = Duration.ofSeconds(100);
-
     private final ServedVendorData vendor;
-    private final Clock clock;
-    private final Semaphore turn = new Semaphore(1);
+    private final StressRunner runner;
 
-    StressResource(ServedVendorData vendor, Clock clock) {
+    StressResource(ServedVendorData vendor, StressRunner runner) {
         this.vendor = vendor;
-        this.clock = clock;
+        this.runner = runner;
     }
 
     public static final class StressForm {
@@ -106,34 +93,13 @@ class StressResource {
                 @Content(mediaType = MediaType.TEXT_PLAIN),
                 @Content(mediaType = MediaType.TEXT_HTML)
             })
-    public Response run(@BeanParam StressForm form, @Context Request request) {
+    public Response run(@BeanParam StressForm form, @Context Request request, @Context RoutingContext call) {
         Language language = Documents.language(form.lang);
-        Optional<YearMonth> month = Optional.ofNullable(ApplyRequest.given(form.month))
-                .map(text -> RehearsalParameters.month("month", text));
+        Optional<YearMonth> month = StressRunner.month(form.month);
         List<Source> sources = Uploads.sources(form.files, form.columns);
         VendorData data = vendor.current().withReleases(Uploads.releases(form.releases));
         Fleet files = Uploads.reading(() -> new Assessments(data).fleet(sources, false));
-        if (!turn.tryAcquire()) {
-            throw new ProblemException(
-                    ProblemType.OVERLOADED, "Another stress test is running. Retry later.", Duration.ofSeconds(2));
-        }
-        try {
-            Instant deadline = clock.instant().plus(LONGEST);
-            StressReport report = FleetStress.run(files, month, data, (percent, _) -> {
-                if (clock.instant().isAfter(deadline)) {
-                    throw new ProblemException(
-                            ProblemType.TOO_LARGE,
-                            "Only %d%% of the fleet could be tested in %d seconds. Run 'hotfleet stress', which has no time limit."
-                                    .formatted(percent, LONGEST.toSeconds()));
-                }
-                // Virtual threads are not time-sliced.
-                LockSupport.parkNanos(1);
-            });
-            return Documents.response(new StressSections(report).document(language), request);
-        } catch (FleetInvalid e) {
-            throw new ProblemException(ProblemType.FLEET_INVALID, String.valueOf(e.getMessage()));
-        } finally {
-            turn.release();
-        }
+        StressReport report = runner.run(() -> StressedFleet.of(files), month, data, call.response()::closed);
+        return Documents.response(new StressSections(report).document(language), request);
     }
 }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +62,17 @@ public final class Placements {
 
     public List<Guest> guests() {
         return guests;
+    }
+
+    /// The same without some guests on their hosts.
+    public Placements without(Predicate<Guest> hasLeft) {
+        List<Domain> kept = new ArrayList<>();
+        for (Domain domain : domains) {
+            List<Place> machines = new ArrayList<>(domain.machines());
+            guestsOf(domain.host()).stream().filter(hasLeft).map(Guest::place).forEach(machines::remove);
+            kept.add(new Domain(domain.spec(), machines, domain.witnesses(), domain.host(), domain.hostCluster()));
+        }
+        return new Placements(guests.stream().filter(hasLeft.negate()).toList(), kept, clusteredHosts);
     }
 
     public List<Domain> domains() {

@@ -67,7 +67,12 @@ public final class ServiceMap {
     ///
     /// @param restarting they first hand over their votes, and the guests that can migrate
     public Loss lossOf(Set<Integer> restarting, Set<Integer> failed) {
-        Loss loss = new Loss(new TreeSet<>(), new TreeSet<>(), new ArrayList<>());
+        return lossOf(restarting, failed, Set.of());
+    }
+
+    /// @param witnesses the units of the clusters whose witness fails too
+    public Loss lossOf(Set<Integer> restarting, Set<Integer> failed, Set<Integer> witnesses) {
+        Loss loss = new Loss(new TreeSet<>(), new TreeSet<>(witnesses), new ArrayList<>());
         failed.forEach(machine -> takeDown(machine, false, loss));
         restarting.forEach(machine -> takeDown(machine, true, loss));
         int stoppedBefore;

@@ -24,6 +24,7 @@ import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.problem.Problems;
 import io.hotfleet.planner.registry.Membership;
+import io.hotfleet.planner.registry.PresentServices;
 import io.hotfleet.planner.registry.ReportedGuests;
 import io.hotfleet.planner.restart.RestartSlot;
 import io.hotfleet.planner.slot.SlotCandidate;
@@ -34,6 +35,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -477,6 +479,39 @@ class HostsAndGuestsTest extends FleetStory {
                         .placements()
                         .isReportedStopped(number("dc-1")))
                 .isFalse();
+    }
+
+    @Test
+    void thePresentServicesFollowAMoveWithinAClusterAndAMemberThatIsDown() {
+        createHosts();
+        cluster("node", 3);
+        place("node-1", "dc-1", "dc-2");
+        assertThat(stoppingHosts()).containsExactly("node-1");
+
+        fleet.reportGuests(number("node-2"), List.of(new ReportedVm("dc-2", null, null, true, true, false)));
+        assertThat(stoppingHosts()).isEmpty();
+        assertThat(PresentServices.of(fleet, Set.of()).placements())
+                .containsExactly(
+                        Placement.on("node-1", List.of("dc-1"), List.of()),
+                        Placement.on("node-2", List.of("dc-2"), List.of()));
+
+        report("dc-1", NodeReport.Outcome.OFFLINE, null, null);
+        assertThat(stoppingHosts()).containsExactly("node-2");
+    }
+
+    @Test
+    void theReportOfAnotherHostDoesNotClearADeclaredDanger() {
+        createHosts();
+        place("esx-1", "dc-1", "dc-2");
+        lists("hv-2", "dc-2");
+
+        assertThat(stoppingHosts()).containsExactly("esx-1");
+    }
+
+    private List<String> stoppingHosts() {
+        return PresentServices.of(fleet, Set.of()).stoppingHosts().values().stream()
+                .flatMap(List::stream)
+                .toList();
     }
 
     private void notice(String machine, ReportMeaning.ReportCode code) {

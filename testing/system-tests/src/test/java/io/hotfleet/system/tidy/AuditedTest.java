@@ -39,6 +39,7 @@ class AuditedTest {
                         "ExplanationResource.explain",
                         "InventoryResource.merge",
                         "LintResource.lint",
+                        "LiveStressResource.runLive",
                         "NodeTokenResource.renew",
                         "SetupResource.propose",
                         "TrackResource.track",

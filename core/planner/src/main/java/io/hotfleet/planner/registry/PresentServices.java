@@ -1,0 +1,149 @@
+package io.hotfleet.planner.registry;
+
+import io.hotfleet.domain.cluster.Placement;
+import io.hotfleet.planner.cluster.Dependencies.Place;
+import io.hotfleet.planner.cluster.Placements;
+import io.hotfleet.planner.cluster.Service;
+import io.hotfleet.planner.cluster.ServiceMap;
+import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.machine.HostOutage;
+import io.hotfleet.planner.machine.Member;
+import io.hotfleet.planner.machine.Node;
+import io.hotfleet.planner.state.FleetTransaction;
+import io.hotfleet.planner.state.LiveContext;
+import io.hotfleet.planner.topology.Topology;
+import io.hotfleet.planner.unit.UnitSnapshot;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// The services of a live fleet as they stand now: where their members run, and what is down.
+///
+/// @param down the machines that are down or outside their cluster, other than for a restart that is on time
+/// @param failedWitnesses the units of their clusters
+public record PresentServices(Topology topology, ServiceMap map, Set<Integer> down, Set<Integer> failedWitnesses) {
+    /// This reads the whole fleet.
+    ///
+    /// @param neverSeen the names of the machines without an agent, which are down only if their host says so
+    public static PresentServices of(FleetTransaction in, Set<String> neverSeen) {
+        LiveContext context = in.context();
+        Topology topology = context.topology();
+        List<Service> services = topology.dependencies().serviceMap().services();
+        Placements placements = new ReportedGuests(in).current();
+        Set<Integer> units = new HashSet<>();
+        services.forEach(service -> service.participants().forEach(place -> units.add(place.unit())));
+        placements.guests().forEach(guest -> units.add(guest.host().unit()));
+        Set<Integer> down = new TreeSet<>();
+        Set<Integer> failedWitnesses = new TreeSet<>();
+        for (UnitSnapshot unit : context.load(units).values()) {
+            for (Member member : unit.unit().members()) {
+                Node node = unit.node(member.number());
+                boolean isAway = neverSeen.contains(member.name())
+                        ? placements.isReportedStopped(member.number())
+                        : (!node.online() || node.isOutsideCluster());
+                if (isAway && !restartsOnTime(context, unit, node)) {
+                    down.add(member.number());
+                }
+            }
+            if (unit.cluster() != null && unit.cluster().outages().hasFailedWitness()) {
+                failedWitnesses.add(unit.unit().number());
+            }
+        }
+        return new PresentServices(
+                topology,
+                new ServiceMap(services, placements.without(guest -> hasMoved(guest, placements, down))),
+                down,
+                failedWitnesses);
+    }
+
+    private static boolean restartsOnTime(LiveContext in, UnitSnapshot unit, Node node) {
+        Command open = unit.state().open();
+        HostOutage withHost = node.marks().hostOutage();
+        return (withHost != null && withHost.isOnTime())
+                || (open != null
+                        && open.restart()
+                        && open.machine() == node.machine()
+                        && in.minute()
+                                <= open.expectedEnd(in.plan().definition().assumptions()));
+    }
+
+    /// A clustered guest has left a node if it runs while that is down, or if only another node of the cluster reports
+    /// it.
+    private static boolean hasMoved(Placements.Guest guest, Placements placements, Set<Integer> down) {
+        if (guest.stays()) {
+            return false;
+        }
+        boolean outlivesHost = down.contains(guest.host().machine())
+                && !down.contains(guest.place().machine());
+        boolean isReportedInCluster = placements.hostsOf(guest.place().machine()).stream()
+                .anyMatch(other -> other.report() != null
+                        && other.host().unit() == guest.host().unit());
+        return outlivesHost || (guest.report() == null && isReportedInCluster);
+    }
+
+    /// The declared placements, followed by the reported ones. A machine can have several hosts.
+    public List<Placement> placements() {
+        List<Placement> all = new ArrayList<>();
+        for (Placements.Domain domain : map.placements().domains()) {
+            Placement spec = domain.spec();
+            all.add(new Placement(
+                    spec.kind(), spec.name(), spec.host(), names(domain.machines()), spec.witnesses(), spec.staying()));
+        }
+        for (Placements.Guest guest : map.placements().guests()) {
+            if (guest.report() != null) {
+                List<String> own = names(List.of(guest.place()));
+                all.add(Placement.on(name(guest.host().machine()), own, guest.stays() ? own : List.of()));
+            }
+        }
+        return all;
+    }
+
+    /// For each service that still serves, the hosts whose failure would stop it, inside and outside the fleet. Others
+    /// are omitted.
+    public Map<Service, List<String>> stoppingHosts() {
+        Map<String, Set<Integer>> machines = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        Map<String, Set<Integer>> witnesses = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        map.placements()
+                .guests()
+                .forEach(guest -> machines.put(
+                        name(guest.host().machine()), Set.of(guest.host().machine())));
+        for (Placements.Domain domain : map.placements().domains()) {
+            String host = domain.spec().host();
+            if (domain.host() != 0) {
+                machines.put(name(domain.host()), Set.of(domain.host()));
+            } else if (host != null && domain.hostCluster() == 0) {
+                machines.computeIfAbsent(host, absent -> new HashSet<>())
+                        .addAll(domain.machines().stream().map(Place::machine).toList());
+                witnesses
+                        .computeIfAbsent(host, absent -> new HashSet<>(failedWitnesses))
+                        .addAll(domain.witnesses());
+            }
+        }
+        // The machines that are down have lost their votes already, like those that restart.
+        Set<Service> stopped =
+                Set.copyOf(map.lossOf(down, Set.of(), failedWitnesses).services());
+        Map<Service, List<String>> found = new LinkedHashMap<>();
+        machines.forEach((host, failed) -> {
+            for (Service service : map.lossOf(down, failed, witnesses.getOrDefault(host, failedWitnesses))
+                    .services()) {
+                if (!stopped.contains(service)) {
+                    found.computeIfAbsent(service, absent -> new ArrayList<>()).add(host);
+                }
+            }
+        });
+        return found;
+    }
+
+    public List<String> names(List<Place> places) {
+        return places.stream().map(place -> name(place.machine())).toList();
+    }
+
+    public String name(int machine) {
+        return topology.machine(machine).name();
+    }
+}
