@@ -67,6 +67,15 @@ function Watch-ClusterMembership([pscustomobject] $State) {
     Set-StateValue $State mustProbe $true
 }
 
+# A paused node takes no roles, so the hosts of its peers must wait. A pause for an update is covered by its slot.
+function Watch-NodePause([pscustomobject] $State) {
+    if ($State.isOutside -or $State.work -or $State.cau) { return }
+    $isPaused = (Test-Clustered) -and (Get-LocalNode).State -eq 'Paused'
+    if ($isPaused -eq [bool] $State.isPaused) { return }
+    Set-StateValue $State isPaused $isPaused
+    Set-StateValue $State mustProbe $true
+}
+
 # The host of a virtual node cannot see the witness. A disk witness is briefly offline while its group moves.
 function Watch-Witness([pscustomobject] $State) {
     if ($State.isOutside -or -not (Test-Clustered) -or -not (Test-Settled $State)) { return }
@@ -110,6 +119,7 @@ function Send-ClusterAbsence {
 function Sync-PresentState([pscustomobject] $State, [string] $Restore) {
     if ($Restore -eq $State.restore) { $Restore = '' }
     Invoke-Optional 'Checking the Cluster service' { Watch-ClusterMembership $State }
+    Invoke-Optional 'Checking for a pause' { Watch-NodePause $State }
     $hasNews = (Get-VbsState) -ne $State.vbs -or $State.stated -ne $Capabilities
     if (-not ($hasNews -or $State.mustProbe -or (Test-PresentStateDue $State $Restore))) { return }
     Send-Probe $State

@@ -46,6 +46,7 @@ function Send-Probe($State) {
         $State.seq += $(if ($probe -le 2) { 1 } else { $ProbeStep })
         Save-State $State
         $report = @{ machine = (Get-Setting).machine; seq = $State.seq; outcome = 'PROGRESS'; state = 'reporting'; vbs = $vbs }
+        if ($State.isPaused) { $report.state = 'reporting; paused' }
         if ($State.isOutside) { $report.state = 'reporting; outside its cluster' }
         $answer = Invoke-PatchService POST 'reports' @($report)
         if ((Get-Body $answer).applied -eq 1) {

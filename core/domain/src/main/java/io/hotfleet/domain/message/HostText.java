@@ -15,6 +15,9 @@ public enum HostText implements MessageCode {
     GUEST_LACKS_WITNESS(
             "the witness of {0} is not online, and its node {1} runs on this host",
             "der Zeuge von {0} ist nicht online, und der Knoten {1} läuft auf diesem Host"),
+    PEER_OF_GUEST_PAUSED(
+            "{0} is paused, and another node of {1} runs on this host",
+            "{0} ist angehalten, und ein anderer Knoten von {1} läuft auf diesem Host"),
     RUNS_ON_THIS_HOST("it runs on this host", "er läuft auf diesem Host"),
     IS_THE_HOST("it is the host of this machine", "er ist der Host dieses Computers"),
     SHARES_SERVICE("both restarts affect {0}", "beide Neustarts betreffen {0}"),

@@ -106,7 +106,7 @@ public record OutageLog(OutageCount earlier, List<Outage> recent) {
         if (part == Part.MACHINE && ReportMeaning.OUTSIDE_CLUSTER.equals(report.state())) {
             return began(part, name, Kind.OUTSIDE_CLUSTER, at);
         }
-        if (part == Part.MACHINE && ReportMeaning.REPORTING.equals(report.state()) && isOutside(name)) {
+        if (part == Part.MACHINE && ReportMeaning.isInCluster(report.state()) && isOutside(name)) {
             return ending(one -> one.keepsOutside(name), at);
         }
         if (report.downMinutes() == 0) {

@@ -62,6 +62,7 @@ public record AppliedReport(NodeReport report, @Nullable Command answered, Node 
                 || report.concernsWitness()
                 || (report.command() != 0 && report.is(ReportCode.ROLLED_BACK))
                 || before.isOutsideCluster() != after.isOutsideCluster()
+                || before.isPaused() != after.isPaused()
                 || before.uninstalls() != after.uninstalls()
                 || before.memory().deniesVbs() != after.memory().deniesVbs();
     }

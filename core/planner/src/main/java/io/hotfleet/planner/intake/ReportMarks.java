@@ -85,7 +85,11 @@ public record ReportMarks(Supplier<FleetPlan> plan, ReportIntake.Sender sender, 
         if (ReportMeaning.OUTSIDE_CLUSTER.equals(report.state()) && !marks.has(Mark.Kind.OUTSIDE_CLUSTER)) {
             return marks.with(Mark.Kind.OUTSIDE_CLUSTER, applied.after().kb(), report.at());
         }
-        return ReportMeaning.REPORTING.equals(report.state()) ? marks.without(Mark.Kind.OUTSIDE_CLUSTER) : marks;
+        if (!ReportMeaning.isInCluster(report.state())) {
+            return marks;
+        }
+        Marks inside = marks.without(Mark.Kind.OUTSIDE_CLUSTER).without(Mark.Kind.PAUSED);
+        return ReportMeaning.PAUSED.equals(report.state()) ? inside.with(Mark.Kind.PAUSED, null, report.at()) : inside;
     }
 
     /// An OFFLINE report that names a failure is sent for a simulated machine that has fallen silent. One that is

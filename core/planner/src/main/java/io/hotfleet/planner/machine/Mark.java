@@ -47,6 +47,8 @@ public sealed interface Mark
         SILENT,
         /// The machine runs, but has reported that it is no active node of its cluster.
         OUTSIDE_CLUSTER,
+        /// Somebody has paused the node. It keeps its vote, but no role can move to it.
+        PAUSED,
         /// The machine has reported progress, but no result yet.
         STARTED,
         /// The machine gave its last command back.

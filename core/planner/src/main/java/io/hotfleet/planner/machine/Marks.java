@@ -368,6 +368,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
         return switch (mark) {
             case Event event ->
                 switch (event.kind()) {
+                    case PAUSED -> Importance.PRESENT_STATE;
                     case UNKNOWN_OFFER -> Importance.INFORMATION;
                     case STOP_ERROR,
                             POWER_LOSS,

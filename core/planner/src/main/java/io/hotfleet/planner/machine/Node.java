@@ -101,6 +101,10 @@ public record Node(
         return marks.has(Mark.Kind.OUTSIDE_CLUSTER);
     }
 
+    public boolean isPaused() {
+        return marks.has(Mark.Kind.PAUSED);
+    }
+
     public boolean canUninstall() {
         return uninstalls != Uninstalls.NOTHING;
     }

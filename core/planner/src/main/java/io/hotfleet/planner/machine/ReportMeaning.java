@@ -36,6 +36,9 @@ public record ReportMeaning(
     /// The same from a node whose Cluster service has stopped.
     public static final String OUTSIDE_CLUSTER = "reporting; outside its cluster";
 
+    /// The same from a node that somebody else has paused.
+    public static final String PAUSED = "reporting; paused";
+
     /// The Windows agents of all releases send these without a code.
     private static final Pattern CLUSTER_FAULT = Pattern.compile(
             "node \\S+ is (Down|Joining)|the witness .+ is not online|virtual disk .+ is being repaired");
@@ -90,6 +93,11 @@ public record ReportMeaning(
 
     public ReportMeaning(@Nullable ReportCode code, @Nullable String build) {
         this(code, build, null);
+    }
+
+    /// Whether the text says that the machine is in its cluster, or has none.
+    public static boolean isInCluster(@Nullable String state) {
+        return REPORTING.equals(state) || PAUSED.equals(state);
     }
 
     /// For a row of the history, which has no code if an earlier version wrote it.

@@ -24,7 +24,7 @@ import java.util.TreeSet;
 
 /// The services of a live fleet as they stand now: where their members run, and what is down.
 ///
-/// @param down the machines that are down or outside their cluster, other than for a restart that is on time
+/// @param down the machines that are down, paused or outside their cluster, other than for a restart that is on time
 /// @param failedWitnesses the units of their clusters
 public record PresentServices(Topology topology, ServiceMap map, Set<Integer> down, Set<Integer> failedWitnesses) {
     /// This reads the whole fleet.
@@ -45,7 +45,7 @@ public record PresentServices(Topology topology, ServiceMap map, Set<Integer> do
                 Node node = unit.node(member.number());
                 boolean isAway = neverSeen.contains(member.name())
                         ? placements.isReportedStopped(member.number())
-                        : (!node.online() || node.isOutsideCluster());
+                        : (!node.online() || node.isOutsideCluster() || node.isPaused());
                 if (isAway && !restartsOnTime(context, unit, node)) {
                     down.add(member.number());
                 }

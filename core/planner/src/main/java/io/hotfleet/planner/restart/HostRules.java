@@ -176,9 +176,27 @@ public record HostRules(RestartRules rules) {
                     WaitCode.NODE_DOWN,
                     HostText.GUEST_STOPPED.of(member(stopped.getFirst()).name()));
         }
+        Optional<Link> paused = pausedPeer(stake, partners);
+        if (paused.isPresent()) {
+            return new Obstacle(
+                    WaitCode.NODE_DOWN,
+                    HostText.PEER_OF_GUEST_PAUSED.of(
+                            member(paused.get()).name(), stake.service().name()));
+        }
         return stake.service().kind() == Service.Kind.CONTROLLERS_BY_ROLE
                 ? controllers(partners).refusal(minute).orElse(null)
                 : failedWitness(stake, partners);
+    }
+
+    /// The guest's roles could not fail over to it.
+    private Optional<Link> pausedPeer(Stake stake, List<Link> partners) {
+        List<Place> nodes =
+                stake.service().votes() == null ? List.of() : stake.service().members();
+        return partners.stream()
+                .filter(link -> node(link).isPaused()
+                        && nodes.contains(stake.via())
+                        && nodes.contains(new Place(link.machine(), link.unit())))
+                .findFirst();
     }
 
     /// A node's agent checks the witness before its own restart, but a host's agent cannot see it.

@@ -220,6 +220,22 @@ class HostsAndGuestsTest extends FleetStory {
     }
 
     @Test
+    void aHostWaitsWhileThePeerOfItsGuestIsPaused() {
+        createHosts();
+        fleet.register(new ClusterSpec("sql", true, null, null, names("sql", 2), List.of(), null, Quorum.Mode.DEFAULT));
+        register("sql", names("sql", 2));
+        lists("hv-1", "sql-1");
+        lists("hv-2", "sql-2");
+        report("sql-2", NodeReport.Outcome.PROGRESS, null, ReportMeaning.PAUSED);
+
+        assertThat(work()).containsExactly(SECOND_HOST);
+        assertThat(work()).isEmpty();
+        assertThat(Problems.of(fleet.context())).singleElement().asString().contains("hv-1", "sql-2 is paused");
+        report("sql-2", NodeReport.Outcome.PROGRESS, null, ReportMeaning.REPORTING);
+        assertThat(work()).containsExactly(FIRST_HOST);
+    }
+
+    @Test
     void aGuestThatIsOffLosesItsCommandWhenItsHostGoesAhead() {
         createHosts();
         installed = OLD;

@@ -185,6 +185,9 @@ public final class HostHistory {
             happen(dice.pick(estate.servers));
         } else {
             estate.services.stream().filter(estate.withoutWitness::contains).forEach(this::toggleWitness);
+            estate.servers.stream()
+                    .filter(server -> server.up && estate.paused.contains(server))
+                    .forEach(this::togglePause);
             estate.servers.stream().filter(server -> server.isHeld).forEach(this::toggleHold);
         }
         if (step % 15 == 0) {
@@ -230,7 +233,17 @@ public final class HostHistory {
                             && service.members().size() == 2
                             && service.witness() == null)
                     .forEach(this::toggleWitness);
+        } else if (hasFaults && server.up && server.cluster != null && dice.oneIn(6)) {
+            togglePause(server);
         }
+    }
+
+    private void togglePause(Server node) {
+        boolean pauses = !estate.paused.remove(node) && estate.paused.add(node);
+        String state = pauses ? ReportMeaning.PAUSED : ReportMeaning.REPORTING;
+        log(node, state);
+        fleet.report(
+                new NodeReport(node.number, ++node.seq, now, 0, null, Outcome.PROGRESS, state, 0, 0, 0, null), true);
     }
 
     private void toggleWitness(VirtualEstate.Redundancy cluster) {

@@ -33,6 +33,13 @@ record HostOracle(VirtualEstate estate) {
                     machine);
         }
         for (Server guest : down.subList(1, down.size())) {
+            check(
+                    !guest.up
+                            || estate.paused.stream()
+                                    .noneMatch(peer -> peer.cluster.equals(guest.cluster) && !down.contains(peer)),
+                    "no guest node goes down while a peer is paused",
+                    machine,
+                    guest);
             check(!guest.up || !isInstalling.test(guest), "a host waits for its guests", machine, guest);
             check(!guest.up || !guest.isHeld, "a hold on a running guest holds its host", machine, guest);
         }

@@ -18,6 +18,8 @@ final class VirtualEstate {
     /// The clusters whose cloud witness has failed.
     final Set<Redundancy> withoutWitness = new HashSet<>();
 
+    final Set<Server> paused = new HashSet<>();
+
     private final Dice dice;
 
     static final class Server {

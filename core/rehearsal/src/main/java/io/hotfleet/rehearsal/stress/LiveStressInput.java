@@ -18,7 +18,7 @@ public record LiveStressInput(
 
         @Schema(
                 description =
-                        "The machines that are down or outside their cluster, other than for a restart that is on time.")
+                        "The machines that are down, paused or outside their cluster, other than for a restart that is on time.")
         List<String> down,
 
         @Schema(description = "The machines that have no agent yet.")

@@ -43,6 +43,7 @@ class NodeCodecTest extends LiveTest {
         REPORT_ONLY 7 false -
         OVERDUE 8 false KB2
         OUTSIDE_CLUSTER 8 false KB2
+            PAUSED 8 false -
         WITH_HOST 23 true RETURNING 1736881200000 false
         CLAIM_TURN 90 false KB2
         RETURNED_WITHOUT 8 false KB2
@@ -96,6 +97,7 @@ class NodeCodecTest extends LiveTest {
                     new Mark.ReportOnly(7),
                     new Event(Kind.OVERDUE, "KB2", 8, false),
                     new Event(Kind.OUTSIDE_CLUSTER, "KB2", 8, false),
+                    new Event(Kind.PAUSED, null, 8, false),
                     new HostOutage(HostOutage.Phase.RETURNING, 23, 1_736_881_200_000L, true, false),
                     new Mark.ClaimTurn("KB2", 90),
                     new Event(Kind.RETURNED_WITHOUT, "KB2", 8, false),

@@ -82,6 +82,14 @@ class GuestReportTest {
                 .containsExactly("PROGRESS WITNESS_OFFLINE witness offline", "PROGRESS WITNESS_ONLINE witness online");
     }
 
+    @Test
+    void aNodeReportsAPauseAndItsEndOnce() throws IOException {
+        assertThat(onHost("""
+                Initialize-FakeAgent -InCluster; Invoke-FakeRun; $before = (Read-State).seq
+                foreach ($state in 'Paused', 'Paused', 'Up', 'Up') { $Fake.nodes[$Fake.name] = $state; Invoke-FakeRun }
+                $Fake.service.reports -join ", "; (Read-State).seq - $before""").lines()).containsExactly("PROGRESS reporting; paused", "2");
+    }
+
     /// `Look` lets each of its numbers of minutes pass, and does a run's regular look after each.
     private String onHost(String script) throws IOException {
         return Server.create(SHELL, folder, "hv-1").inModule("""
