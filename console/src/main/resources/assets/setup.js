@@ -7,6 +7,8 @@ const form = document.getElementById('setup');
 const files = document.querySelector('[name=files]');
 const byId = id => document.getElementById(id);
 let newest = 0;
+// The request that shows the present step again. It is never one that applies.
+export let lastStep;
 
 function unknownOutcome(fleet) {
   const notice = byId('unknown').content.cloneNode(true);
@@ -16,6 +18,7 @@ function unknownOutcome(fleet) {
 
 async function send(address, body) {
   const mine = ++newest;
+  const fields = [...body];
   [...files.files].forEach(file => body.append('files', file));
   form.inert = true;
   const { answer, page } = await load(address, { method: 'POST', body }).catch(() => ({}));
@@ -30,6 +33,8 @@ async function send(address, body) {
       showQuestion(0);
       step.focus();
       showOpenings();
+      lastStep = { address: address.replace('apply', 'preview'), fields };
+      document.dispatchEvent(new Event('step'));
     } else if (page?.getElementById('copy')) {
       byId('refusal').replaceChildren();
       byId('trial').replaceChildren(page.getElementById('copy'));
@@ -48,23 +53,27 @@ function withdrawPreview() {
 }
 
 export function beginSetup() {
-  if (files.files.length) {
-    // The answers survive a new upload, apart from a name that came from the earlier files.
-    const body = new FormData(form);
-    // A proposal that was only shown is no answer about other files.
-    body.delete('answer');
-    if (!body.has('fleet') || 'named' in byId('step').dataset) {
-      body.set('fleet', new URLSearchParams(location.search).get('fleet') ?? '');
-    }
-    byId('confirm')?.remove();
-    send('/setup/columns', body);
+  // The answers survive a new upload, apart from a name that came from the earlier files.
+  const body = new FormData(form);
+  // A proposal that was only shown is no answer about other files.
+  body.delete('answer');
+  if (!body.has('fleet') || 'named' in byId('step').dataset) {
+    body.set('fleet', new URLSearchParams(location.search).get('fleet') ?? '');
   }
+  lastStep = undefined;
+  send('/setup/columns', body);
 }
 
-byId('zone-names')?.append(...Intl.supportedValuesOf('timeZone').map(zone => new Option(zone)));
+export function repeatStep({ address, fields }) {
+  const body = new FormData();
+  fields.forEach(field => body.append(...field));
+  return send(address, body);
+}
+
+byId('zone-names').append(...Intl.supportedValuesOf('timeZone').map(zone => new Option(zone)));
 // The button applies what was previewed, so it is removed as soon as an answer changes.
-form?.addEventListener('input', ({ target }) => target.closest('#confirm') ?? withdrawPreview());
-form?.addEventListener('change', ({ target }) => {
+form.addEventListener('input', ({ target }) => target.closest('#confirm') ?? withdrawPreview());
+form.addEventListener('change', ({ target }) => {
   if (['prune', 'pace', 'keepApart'].includes(target.name)) {
     send('/setup/preview', new FormData(form));
   }
@@ -75,12 +84,12 @@ form?.addEventListener('change', ({ target }) => {
     places.filter(place => place !== target && place.value === target.value).forEach(place => place.value = free.value);
   }
 });
-form?.addEventListener('click', ({ target }) => {
+form.addEventListener('click', ({ target }) => {
   if (target.id === 'leave-out-all') {
     form.querySelectorAll('#omissions .missing input').forEach(box => box.checked = true);
   }
 });
-form?.addEventListener('submit', event => {
+form.addEventListener('submit', event => {
   event.preventDefault();
   const address = event.submitter?.getAttribute('formaction');
   if (address) {

@@ -48,7 +48,7 @@ import org.jspecify.annotations.NullMarked;
 final class LocalRun {
     private static final long PROGRESS_EVERY_MS = 100;
 
-    /// Larger files are not uploaded with the report, so the console cannot apply that rehearsal.
+    /// Larger files are not uploaded with the report, so that rehearsal cannot be applied.
     private static final long KEPT_BYTES_MAX = 64L << 20;
 
     private LocalRun() {}

@@ -34,7 +34,9 @@ class AssetResource {
             Map.entry("chores.js", "text/javascript"),
             Map.entry("setup.js", "text/javascript"),
             Map.entry("questions.js", "text/javascript"),
-            Map.entry("go-live.js", "text/javascript"),
+            Map.entry("upload.js", "text/javascript"),
+            Map.entry("answers.js", "text/javascript"),
+            Map.entry("upload.css", "text/css"),
             Map.entry("rehearse.js", "text/javascript"),
             Map.entry("timeline.js", "text/javascript"));
 

@@ -2,7 +2,9 @@ package io.hotfleet.console.page;
 
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.client.CallRefused;
+import io.hotfleet.rest.client.ServiceUnavailable;
 import io.quarkus.qute.TemplateData;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -21,7 +23,21 @@ public record Rejection(String problem, String field, String message) {
     /// The last name in a JSON pointer at the start of a message, such as `/rings/0/name: is missing`.
     private static final Pattern FIELD = Pattern.compile("[\\w/]*/([A-Za-z]\\w*)(?:/\\d+)?: ");
 
-    static Rejection of(CallRefused refused) {
+    /// The console has its own words and forms for these, while their messages may advise the command's options.
+    private static final Set<String> OF_FILES = Set.of("fleet-invalid", "fleet-differs", "window-missing");
+
+    private static final Pattern OPTION = Pattern.compile("(^| )--[a-z]");
+
+    /// Whether the message is written for users of the command, so that a page folds it.
+    public boolean advisesOption() {
+        return OF_FILES.contains(problem) && OPTION.matcher(message).find();
+    }
+
+    public static Rejection of(ServiceUnavailable away) {
+        return of("", String.valueOf(away.getMessage()));
+    }
+
+    public static Rejection of(CallRefused refused) {
         return of(refused.type(), refused.detail());
     }
 

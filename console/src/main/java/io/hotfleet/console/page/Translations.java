@@ -172,7 +172,9 @@ final class Translations {
     }
 
     static List<String> inWords(Report report, @TemplateAttribute("locale") Object locale) {
-        return Headline.of(report, language(locale));
+        return Headline.of(report, language(locale)).stream()
+                .map(sentence -> sentence.replace(" (--next)", ""))
+                .toList();
     }
 
     private static Language language(Object locale) {

@@ -32,8 +32,7 @@ class TroubleMappers {
 
     @ServerExceptionMapper(priority = BEFORE_OTHERS)
     public Response away(ServiceUnavailable e, ContainerRequestContext request) {
-        return (mayHaveWritten(request) ? Trouble.OUTCOME_UNKNOWN : Trouble.SERVICE_AWAY)
-                .answer(Rejection.of("", String.valueOf(e.getMessage())));
+        return (mayHaveWritten(request) ? Trouble.OUTCOME_UNKNOWN : Trouble.SERVICE_AWAY).answer(Rejection.of(e));
     }
 
     @ServerExceptionMapper(priority = BEFORE_OTHERS)
@@ -67,7 +66,7 @@ class TroubleMappers {
         return request.getMethod().equals("POST")
                 && !request.getUriInfo()
                         .getPath()
-                        .matches(".*/preview|/setup/(columns|questions)|/start(/download/.*)?|/sign-in.*");
+                        .matches(".*/preview|/setup/(columns|questions)|/start(/download/.*|/stress)?|/sign-in.*");
     }
 
     private static Trouble of(int status) {

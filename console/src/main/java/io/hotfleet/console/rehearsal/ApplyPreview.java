@@ -132,7 +132,11 @@ public record ApplyPreview(ApplyResult result) {
 
     /// The rows that the user leaves out, and those whose system Hotfleet cannot update.
     public List<String> leftOut() {
-        return result.diagnostics().stream()
+        return leftOut(result.diagnostics());
+    }
+
+    static List<String> leftOut(List<Diagnostic> diagnostics) {
+        return diagnostics.stream()
                 .filter(one -> LEAVING_OUT.contains(one.code()))
                 .flatMap(one -> one.machines().stream())
                 .distinct()

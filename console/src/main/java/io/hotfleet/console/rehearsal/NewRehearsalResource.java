@@ -4,11 +4,15 @@ import io.hotfleet.console.fleet.Prices;
 import io.hotfleet.console.fleet.WorkCard;
 import io.hotfleet.console.page.Address;
 import io.hotfleet.console.page.CsvDownload;
+import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.domain.pricing.PricePlan;
 import io.hotfleet.domain.time.ComingYear;
+import io.hotfleet.report.Format;
 import io.hotfleet.report.check.CheckReport;
 import io.hotfleet.report.check.Explanation;
+import io.hotfleet.report.plan.PlanReport;
 import io.hotfleet.report.stress.StressReport;
+import io.hotfleet.report.wording.Language;
 import io.quarkus.qute.TemplateInstance;
 import io.quarkus.runtime.annotations.RegisterResources;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -22,18 +26,22 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.io.IOException;
+import java.io.InputStream;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jboss.resteasy.reactive.client.api.ClientMultipartForm;
 
-/// The one page that takes files. It leads to a check and a rehearsal, or to the steps of [SetupResource]. Nothing is
-/// stored in between: the browser sends the files again with each request.
+/// The one page that takes files. It leads through the steps of [SetupResource] to the answers of [AnswerResource], a
+/// check and a rehearsal. Nothing is stored in between: the browser sends the files again with each request.
 @Path("/start")
 @Produces(MediaType.TEXT_HTML)
 @RunOnVirtualThread
@@ -55,34 +63,44 @@ class NewRehearsalResource {
         this.clock = clock;
     }
 
-    /// @param checked null before files were sent
-    record NewRehearsal(
-            List<PricePlan> plans, LocalDate today, YearMonth from, YearMonth to, boolean example, Checked checked)
+    record NewRehearsal(List<PricePlan> plans, LocalDate today, YearMonth from, YearMonth to)
             implements TemplateInstance {}
 
-    record Checked(CheckReport report, ResultReader.Listing machines, List<WorkCard> work, List<Explained> explained) {}
+    /// @param singleFacts the cards that each read one fact, if another card collects the inventory
+    record Checked(
+            CheckReport check,
+            ResultReader.Listing machines,
+            List<WorkCard> work,
+            List<WorkCard> singleFacts,
+            List<Explained> explained)
+            implements TemplateInstance {}
 
     record Explained(Explanation why, List<WorkCard.Instruction> steps) {}
 
-    /// @param check if present, the template selects the check instead of the setup
-    /// @param fleet the one to update, which the script passes on
+    /// The page's script reads the parameters.
+    ///
+    /// @param check if present, the page begins with the work list
+    /// @param fleet the one to update
     @GET
     public TemplateInstance ask(@RestQuery boolean example, @RestQuery String check, @RestQuery String fleet) {
-        return page(example, example ? check(RehearsalForm.ofExample(), new MachineSelection(), null) : null);
+        Instant now = clock.instant();
+        return new NewRehearsal(prices.plans().items(), LocalDate.now(clock), ComingYear.from(now), ComingYear.to(now));
     }
 
     @GET
     @Path("example.yaml")
     @Produces("application/yaml")
-    public Response example() {
-        return CsvDownload.attachment(RehearsalForm.EXAMPLE_FILE, "application/yaml", RehearsalForm.exampleFile());
+    public Response example() throws IOException {
+        try (InputStream file = NewRehearsalResource.class.getResourceAsStream("/example/woodgrove.yaml")) {
+            return CsvDownload.attachment("woodgrove.yaml", "application/yaml", file.readAllBytes());
+        }
     }
 
     @POST
     @Consumes(MediaType.MULTIPART_FORM_DATA)
     public TemplateInstance preview(
             @BeanParam RehearsalForm form, @BeanParam MachineSelection selection, @RestQuery String explain) {
-        return page(form.usesExample(), check(form, selection, explain));
+        return check(form, selection, explain);
     }
 
     @POST
@@ -103,6 +121,12 @@ class NewRehearsalResource {
                         MediaType.TEXT_HTML,
                         rehearsals.stressAsPage(
                                 form.uploads().attribute("lang", "de".equals(lang) ? "de" : "en", null)));
+            case "plan" ->
+                CsvDownload.attachment(
+                        "plan.csv",
+                        CsvDownload.MEDIA_TYPE,
+                        PlanReport.of(rehearsals.comingMonth(form.uploads()).received(), Language.EN)
+                                .render(Format.CSV));
             case "xlsx" -> CsvDownload.attachment("check.xlsx", Rehearsals.XLSX, rehearsals.checkAsWorkbook(request));
             case "ps1" -> CsvDownload.attachment("fix.ps1", Rehearsals.POWERSHELL, rehearsals.checkAsScript(request));
             default -> throw new NotFoundException();
@@ -138,18 +162,16 @@ class NewRehearsalResource {
         List<Explained> explained = form.question(explain).map(rehearsals::explain).orElse(List.of()).stream()
                 .map(why -> new Explained(why, WorkCard.nextSteps(why)))
                 .toList();
-        return new Checked(
-                result.report(), result.machines(), WorkCard.of(result.report().workList()), explained);
+        List<WorkCard> cards = WorkCard.of(result.report().workList());
+        boolean collects = cards.stream().anyMatch(card -> card.remedy().equals(Remedy.COLLECT_INVENTORY.name()));
+        Map<Boolean, List<WorkCard>> folded =
+                cards.stream().collect(Collectors.partitioningBy(card -> collects && readsOneFact(card)));
+        return new Checked(result.report(), result.machines(), folded.get(false), folded.get(true), explained);
     }
 
-    private TemplateInstance page(boolean example, Checked checked) {
-        Instant now = clock.instant();
-        return new NewRehearsal(
-                prices.plans().items(),
-                LocalDate.now(clock),
-                ComingYear.from(now),
-                ComingYear.to(now),
-                example,
-                checked);
+    private static boolean readsOneFact(WorkCard card) {
+        return Remedy.named(card.remedy())
+                .filter(remedy -> remedy.readsAFact() && remedy != Remedy.COLLECT_INVENTORY)
+                .isPresent();
     }
 }

@@ -3,12 +3,10 @@ package io.hotfleet.console.rehearsal;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.console.page.Address;
+import io.hotfleet.domain.eligibility.HotpatchAnswer;
 import io.hotfleet.rest.ProblemException;
 import io.vertx.core.buffer.Buffer;
 import jakarta.ws.rs.core.MediaType;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,8 +16,6 @@ import org.jboss.resteasy.reactive.multipart.FileUpload;
 
 /// What a person hands in. The simulator judges all of it; a field that is left empty says nothing.
 public final class RehearsalForm {
-    static final String EXAMPLE_FILE = "woodgrove.yaml";
-
     private static final String SETTINGS_FILE = "form.yaml";
 
     @RestForm
@@ -28,9 +24,17 @@ public final class RehearsalForm {
     @RestForm
     public FileUpload releases;
 
-    /// Whether the example stands in where no file is chosen.
+    /// The fleet file that the set-up has written for the tables.
     @RestForm
-    public boolean example;
+    public FileUpload setup;
+
+    /// The set-up's choices of columns and rows, and the answer about hotpatching.
+    @RestForm
+    public List<String> mapping = List.of();
+
+    /// Whether a rehearsal takes hotpatching to be enabled wherever the files do not say otherwise.
+    @RestForm
+    public boolean assumeHotpatching;
 
     /// The day of the check; empty for today.
     @RestForm
@@ -85,25 +89,6 @@ public final class RehearsalForm {
     @RestForm
     public String machine;
 
-    static RehearsalForm ofExample() {
-        RehearsalForm form = new RehearsalForm();
-        form.example = true;
-        return form;
-    }
-
-    static byte[] exampleFile() {
-        try (InputStream file = RehearsalForm.class.getResourceAsStream("/example/woodgrove.yaml")) {
-            return file.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /// Whether the example is what is checked.
-    boolean usesExample() {
-        return example && chosenFiles().isEmpty();
-    }
-
     /// The request to explain one machine, if one is named.
     ///
     /// @param selected from the list of machines; it takes precedence over the form's field
@@ -111,14 +96,22 @@ public final class RehearsalForm {
         return told(selected).or(() -> told(machine)).map(named -> check().attribute("machines", named, null));
     }
 
+    /// The answer Yes assumes the prerequisites, which would leave nothing on the work list.
     ClientMultipartForm check() {
-        ClientMultipartForm parts = uploads();
+        ClientMultipartForm parts = uploads(mappingsWithout(HotpatchAnswer.YES));
         told(at).ifPresent(day -> parts.attribute("at", day, null));
         return parts;
     }
 
+    /// Whoever has not enabled hotpatching yet wants to know what it would save.
+    ClientMultipartForm savings() {
+        return assumeHotpatching
+                ? uploads(mappingsWithout(HotpatchAnswer.NO)).attribute("columns", HotpatchAnswer.YES.choice(), null)
+                : uploads();
+    }
+
     ClientMultipartForm rehearsal() {
-        ClientMultipartForm parts = uploads();
+        ClientMultipartForm parts = savings();
         told(from).ifPresent(value -> parts.attribute("from", value, null));
         told(to).ifPresent(value -> parts.attribute("to", value, null));
         told(pricePlan).ifPresent(value -> parts.attribute("pricePlan", value, null));
@@ -128,14 +121,25 @@ public final class RehearsalForm {
     }
 
     ClientMultipartForm uploads() {
-        if (!example && chosenFiles().isEmpty()) {
+        return uploads(mapping);
+    }
+
+    private List<String> mappingsWithout(HotpatchAnswer answer) {
+        return mapping.stream()
+                .filter(choice -> !choice.equals(answer.choice()))
+                .toList();
+    }
+
+    private ClientMultipartForm uploads(List<String> mappings) {
+        if (chosenFiles().isEmpty()) {
             throw ProblemException.invalid("/files", "is missing; select at least one inventory file");
         }
         ClientMultipartForm parts = ClientMultipartForm.create();
-        if (usesExample()) {
+        if (setup != null) {
             parts.binaryFileUpload(
-                    "files", EXAMPLE_FILE, Buffer.buffer(exampleFile()), MediaType.APPLICATION_OCTET_STREAM);
+                    "files", setup.fileName(), setup.uploadedFile().toString(), MediaType.APPLICATION_OCTET_STREAM);
         }
+        mappings.forEach(choice -> parts.attribute("columns", choice, null));
         told(columns).stream()
                 .flatMap(String::lines)
                 .filter(line -> !line.isBlank())

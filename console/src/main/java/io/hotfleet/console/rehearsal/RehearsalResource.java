@@ -67,7 +67,14 @@ class RehearsalResource {
     /// If it goes on as it went so far.
     record Pace(long reportsPerSecond, long secondsLeft) {}
 
-    record Compared(String name, Strategy figures) {}
+    record Compared(String name, Strategy figures) {
+        static List<Compared> all(Report report) {
+            return STRATEGIES.stream()
+                    .filter(report.strategies()::containsKey)
+                    .map(name -> new Compared(name, report.strategies().get(name)))
+                    .toList();
+        }
+    }
 
     @GET
     public TemplateInstance list(@RestQuery String after) {
@@ -83,10 +90,7 @@ class RehearsalResource {
         }
         ResultReader.Result<Report> result = reader.read(rehearsals.figures(id), Report.class, new MachineSelection());
         Report report = result.report();
-        List<Compared> strategies = STRATEGIES.stream()
-                .filter(report.strategies()::containsKey)
-                .map(name -> new Compared(name, report.strategies().get(name)))
-                .toList();
+        List<Compared> strategies = Compared.all(report);
         return new RehearsalFigures(
                 rehearsal,
                 report,
@@ -132,6 +136,19 @@ class RehearsalResource {
         String report = rehearsals.report(id, lang);
         String back = new BackLink(rehearsals.one(id)).render();
         return report.replaceFirst("<body>", Matcher.quoteReplacement("<body>" + back));
+    }
+
+    /// An address of version 0.6. Fleets are now created from the upload, which asks what a table leaves open.
+    /// Its parameters are declared because unknown ones are refused.
+    @GET
+    @Path("{id}/go-live")
+    public Response goLive(
+            @PathParam("id") String id,
+            @RestQuery String fleet,
+            @RestQuery boolean simulate,
+            @RestQuery boolean prune,
+            @RestQuery List<String> keepEdits) {
+        return Address.seeOther("/start");
     }
 
     /// The same call would remove one that has ended while the page was open.

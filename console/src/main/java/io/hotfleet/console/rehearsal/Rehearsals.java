@@ -2,6 +2,7 @@ package io.hotfleet.console.rehearsal;
 
 import io.hotfleet.console.session.AsViewer;
 import io.hotfleet.domain.apply.ApplyResult;
+import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.report.check.Explanation;
 import io.hotfleet.report.rehearsal.RehearsalView;
 import io.hotfleet.report.stress.StressReport;
@@ -97,6 +98,20 @@ interface Rehearsals {
     @Produces(MediaType.TEXT_HTML)
     @Repeated(service = "node-simulator", wholeFleet = true)
     byte[] stressAsPage(ClientMultipartForm files);
+
+    @POST
+    @Path("forecasts/year")
+    @Consumes(MediaType.MULTIPART_FORM_DATA)
+    @Produces(MediaType.APPLICATION_JSON)
+    @Repeated(service = "node-simulator", wholeFleet = true)
+    byte[] comingYear(ClientMultipartForm files);
+
+    @POST
+    @Path("forecasts/month")
+    @Consumes(MediaType.MULTIPART_FORM_DATA)
+    @Produces(MediaType.APPLICATION_JSON)
+    @Repeated(service = "node-simulator", wholeFleet = true)
+    UpdatePlan comingMonth(ClientMultipartForm files);
 
     @POST
     @Path("apply")

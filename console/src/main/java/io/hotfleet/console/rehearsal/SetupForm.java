@@ -3,6 +3,7 @@ package io.hotfleet.console.rehearsal;
 import io.hotfleet.console.page.Address;
 import io.hotfleet.domain.apply.SetupProposal;
 import io.hotfleet.domain.apply.SetupProposal.PatchGroup;
+import io.hotfleet.domain.eligibility.HotpatchAnswer;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.domain.fleet.Pace;
@@ -128,8 +129,12 @@ public final class SetupForm {
                 .attribute("window", Objects.toString(window, ""), null)
                 .attribute("testWindow", Objects.toString(testWindow, ""), null)
                 .attribute("approval", String.valueOf(approval), null)
-                .attribute("hotpatching", Objects.toString(Address.orNull(hotpatching), hotpatchingByDefault), null)
                 .attribute("pace", chosenPace(), null);
+        // Among the mappings and not in the fleet file, so that the savings and the work list can each replace it.
+        String enabled = Objects.toString(Address.orNull(hotpatching), hotpatchingByDefault);
+        if (!enabled.isEmpty()) {
+            parts.attribute("columns", HotpatchAnswer.parse(enabled).choice(), null);
+        }
         Address.names(test).forEach(entry -> parts.attribute("test", entry, null));
         keepApart.forEach(role -> parts.attribute("keepApart", role, null));
         for (String cluster : surveyed.withoutWitness()) {
@@ -182,6 +187,11 @@ public final class SetupForm {
         return proposal.omissions().stream()
                 .filter(row -> !(asksProducts && row.lacksProduct()))
                 .toList();
+    }
+
+    /// For a viewer, who gets no preview.
+    public List<String> leftOut(SetupProposal answered) {
+        return ApplyPreview.leftOut(answered.diagnostics());
     }
 
     public int unusableRows(SetupProposal proposal) {

@@ -2,13 +2,16 @@ package io.hotfleet.console.rehearsal;
 
 import io.hotfleet.console.fleet.Rollouts;
 import io.hotfleet.console.page.Address;
+import io.hotfleet.console.page.Rejection;
 import io.hotfleet.console.page.Trouble;
 import io.hotfleet.console.policy.NewFleets;
+import io.hotfleet.console.session.Viewer;
 import io.hotfleet.domain.apply.ApplyResult;
 import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.apply.SetupProposal;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
+import io.hotfleet.rest.client.CallRefused;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.BeanParam;
@@ -25,7 +28,9 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// The steps from uploaded files to a live fleet: columns, questions, preview. Only tables for a new fleet need the
-/// questions. Nothing is stored in between: the browser sends the files and all answers with each step.
+/// questions. A viewer takes the same steps, but cannot create the fleet.
+///
+/// Nothing is stored in between: the browser sends the files and all answers with each step.
 @NullMarked
 @Path("/setup")
 @Produces(MediaType.TEXT_HTML)
@@ -36,6 +41,10 @@ class SetupResource {
     private static final String PREVIEW = "preview";
     private static final String APPLY = "apply";
 
+    /// For a viewer, who creates no fleet and is not asked for a name.
+    private static final String UNNAMED = "my-fleet";
+
+    private final Viewer viewer;
     private final AppliedFiles patch;
     private final Rollouts rollouts;
     private final NewFleets newFleets;
@@ -45,7 +54,9 @@ class SetupResource {
             @RestClient AppliedFiles patch,
             @RestClient Rollouts rollouts,
             NewFleets newFleets,
-            PracticeFleets practice) {
+            PracticeFleets practice,
+            Viewer viewer) {
+        this.viewer = viewer;
         this.practice = practice;
         this.patch = patch;
         this.rollouts = rollouts;
@@ -55,6 +66,7 @@ class SetupResource {
     /// @param proposal what the files contain, before any answer
     /// @param answered the same with the answers
     /// @param asks whether the questions are among the steps
+    /// @param refused why the files cannot be applied under this name
     /// @param unconfirmed whether the user wanted to apply, but had not confirmed every risk of this preview
     record Step(
             String step,
@@ -64,6 +76,7 @@ class SetupResource {
             SetupProposal answered,
             boolean asks,
             @Nullable ApplyPreview shown,
+            Rejection refused,
             boolean unconfirmed)
             implements TemplateInstance {}
 
@@ -72,9 +85,11 @@ class SetupResource {
     @Consumes(MediaType.MULTIPART_FORM_DATA)
     public Response step(@PathParam("step") String step, @BeanParam SetupForm form) {
         SetupProposal found = patch.propose(form.survey());
-        String fleet = Objects.toString(Address.orNull(form.fleet), Objects.toString(found.namedFleet(), ""));
+        String fleet = Objects.toString(
+                Address.orNull(form.fleet), Objects.toString(found.namedFleet(), viewer.operates() ? "" : UNNAMED));
         boolean asks = found.namedFleet() == null
                 && (fleet.isEmpty()
+                        || !viewer.operates()
                         || Trouble.unlessMissing(() -> rollouts.fleet(fleet)).isEmpty());
         boolean hasChoices = !found.columns().isEmpty()
                 || !found.omissions().isEmpty()
@@ -82,19 +97,32 @@ class SetupResource {
         if (fleet.isEmpty()
                 || !found.questions().stream().allMatch(form::hasSeen)
                 || (step.equals(COLUMNS) && hasChoices)
-                || (found.problem() != null && (asks || hasChoices))) {
-            return page(new Step(COLUMNS, fleet, form, found, found, asks, null, false));
+                || found.problem() != null) {
+            return page(new Step(COLUMNS, fleet, form, found, found, asks, null, Rejection.NONE, false));
         }
         if (asks && (step.equals(COLUMNS) || step.equals(QUESTIONS) || Address.orNull(form.zone) == null)) {
-            return page(new Step(QUESTIONS, fleet, form, found, found, true, null, false));
+            return page(new Step(QUESTIONS, fleet, form, found, found, true, null, Rejection.NONE, false));
         }
         SetupProposal proposal = asks ? patch.propose(form.answers(fleet, found, "")) : found;
         if (asks && proposal.problem() != null) {
             throw new ProblemException(ProblemType.FLEET_INVALID, proposal.problem());
         }
-        ApplyPreview shown = new ApplyPreview(patch.apply(form.apply(fleet, proposal, true)));
+        if (!viewer.operates() && !step.equals(APPLY)) {
+            return page(new Step(PREVIEW, fleet, form, found, proposal, asks, null, Rejection.NONE, false));
+        }
+        ApplyPreview shown;
+        try {
+            shown = new ApplyPreview(patch.apply(form.apply(fleet, proposal, true)));
+        } catch (CallRefused e) {
+            if (step.equals(APPLY)) {
+                throw e;
+            }
+            // The answers need no fleet, and the step has the field for another name.
+            return page(new Step(PREVIEW, fleet, form, found, proposal, asks, null, Rejection.of(e), false));
+        }
         if (!step.equals(APPLY) || !shown.isConfirmedBy(form.accepted)) {
-            return page(new Step(PREVIEW, fleet, form, found, proposal, asks, shown, step.equals(APPLY)));
+            return page(
+                    new Step(PREVIEW, fleet, form, found, proposal, asks, shown, Rejection.NONE, step.equals(APPLY)));
         }
         ApplyResult applied = newFleets.withGate(patch.apply(form.apply(fleet, proposal, false)));
         // New servers need agents, and an answer about hotpatching.

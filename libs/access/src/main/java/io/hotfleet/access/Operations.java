@@ -82,7 +82,7 @@ public record Operations(List<Operation> rows) {
 
     private static final String PATCH = """
             POST   /api/v1/apply operator
-            POST   /api/v1/setup operator
+            POST   /api/v1/setup viewer
             POST   /api/v1/online-imports admin all-fleets
             GET    /api/v1/fleets/{fleet}/fleet.yaml viewer
             GET    /api/v1/fleets/{fleet}/stress-input viewer
@@ -294,6 +294,8 @@ public record Operations(List<Operation> rows) {
             POST   /api/v1/fleets/{fleet}/nodes/{id}/updates operator
             POST   /api/v1/fleets/{fleet}/nodes/{id}/vbs operator
             POST   /api/v1/fleets/{fleet}/nodes/{id}/withdrawal operator
+            POST   /api/v1/forecasts/month viewer
+            POST   /api/v1/forecasts/year viewer
             POST   /api/v1/inventories viewer
             POST   /api/v1/lints viewer
             POST   /api/v1/rehearsal-reports operator all-fleets

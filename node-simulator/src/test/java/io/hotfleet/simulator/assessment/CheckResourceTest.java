@@ -13,6 +13,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.specification.RequestSpecification;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -175,6 +176,18 @@ class CheckResourceTest {
                 .post("/api/v1/explanations")
                 .then()
                 .body("type", equalTo("urn:hotfleet:problem:unknown-machine"));
+    }
+
+    @Test
+    void aForecastOfTooManyMachinesNamesItsLimit() {
+        byte[] fleet = "servers: [{name: 'a-[00001-10001]'}]".getBytes(StandardCharsets.UTF_8);
+
+        Map.of("year", "limited to 5000", "month", "limited to 10000")
+                .forEach((period, limit) -> given().multiPart("files", "fleet.yaml", fleet)
+                        .post("/api/v1/forecasts/" + period)
+                        .then()
+                        .statusCode(413)
+                        .body(containsString(limit)));
     }
 
     @Test

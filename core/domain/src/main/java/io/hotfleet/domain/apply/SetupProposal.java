@@ -7,6 +7,7 @@ import io.hotfleet.domain.fleet.PatchNight;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.SetupText;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// @param hotpatchingUnknown the servers of the tables that need an answer about hotpatching
 /// @param withoutWitness the clusters whose witness is unknown
 /// @param problemMessage the code of `problem`, unless that lists doubtful rows
+/// @param spellings by the name in `groups`, how the tables write a patch group, if that differs
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SetupProposal(
         List<TableColumn> columns,
@@ -52,9 +54,11 @@ public record SetupProposal(
         List<PatchNight> nights,
         long hotpatchingUnknown,
         List<String> withoutWitness,
-        @Nullable Message problemMessage) {
+        @Nullable Message problemMessage,
+        Map<String, String> spellings) {
     public SetupProposal {
         withoutWitness = Objects.requireNonNullElse(withoutWitness, List.of());
+        spellings = Objects.requireNonNullElse(spellings, Map.of());
         nights = Objects.requireNonNullElse(nights, List.of());
         questions = Objects.requireNonNullElse(questions, List.of());
         omissions = Objects.requireNonNullElse(omissions, List.of());

@@ -20,8 +20,8 @@ public enum PageText implements MessageCode {
             "add a ring for such a group to the policy, or leave it out",
             "fügen Sie der Richtlinie einen Ring für eine solche Gruppe hinzu, oder lassen Sie sie aus"),
     PAGE_OPEN_QUESTION(
-            "{0} You can answer when you upload the table for a live fleet.",
-            "{0} Sie können antworten, wenn Sie die Tabelle für eine Live-Flotte hochladen."),
+            "{0} You can answer when you upload the table.",
+            "{0} Sie können antworten, wenn Sie die Tabelle hochladen."),
     PAGE_WITHOUT_OPTION("{0}{2}", "{0}{2}");
 
     /// Each replacement takes the same arguments.

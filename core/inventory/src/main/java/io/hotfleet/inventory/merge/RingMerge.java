@@ -10,6 +10,7 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.TableChoices;
 import io.hotfleet.domain.fleet.Window;
+import io.hotfleet.domain.message.ColumnText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.domain.ring.RingUnit;
@@ -104,16 +105,16 @@ record RingMerge(
         if (ringOf.isEmpty()
                 && (usesLiveRings
                         || rings.stream().allMatch(ring -> assigned(ring).isEmpty()))) {
-            reject(
-                    rings.stream()
-                            .filter(ring -> !usesLiveRings && ring.assigned() != null)
-                            .filter(ring ->
-                                    files.stream().anyMatch(file -> file.settings.bareRings.contains(ring.name())))
-                            .map(
-                                    ring -> ringsPlace()
-                                            .invalid(
-                                                    "gives " + ring.name()
-                                                            + " no share, machines or roles; add one, or read each machine's ring from a table with --column ring=HEADING")));
+            reject(rings.stream()
+                    .filter(ring -> !usesLiveRings && ring.assigned() != null)
+                    .filter(ring -> files.stream().anyMatch(file -> file.settings.bareRings.contains(ring.name())))
+                    .map(ring -> ringsPlace()
+                            .invalid(ColumnText.WITH_OPTION.of(
+                                    Message.english(
+                                            "gives " + ring.name()
+                                                    + " no share, machines or roles; add one, or read each machine's ring from a table"),
+                                    Message.english(" with --column ring=HEADING"),
+                                    ""))));
             return stated;
         }
         Set<String> described = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);

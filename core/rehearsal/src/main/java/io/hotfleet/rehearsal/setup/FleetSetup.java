@@ -237,7 +237,8 @@ public record FleetSetup(
                 written == null ? List.of() : written.nights(),
                 tables == null ? 0 : hotpatchingUnknown(tables),
                 result == null ? List.of() : ServiceAnswers.withoutWitness(result),
-                problemMessage);
+                problemMessage,
+                scheduled == null ? Map.of() : reading.spellings(scheduled.order()));
     }
 
     private static long hotpatchingUnknown(Fleet tables) {

@@ -159,6 +159,19 @@ final class TableReading {
         return PatchGroups.of(cells);
     }
 
+    /// The most frequent cell of each group, unless that is the name of its ring.
+    Map<String, String> spellings(List<String> groups) {
+        Map<String, String> spellings = new TreeMap<>();
+        columns.stream()
+                .filter(column -> column.meaning().equals(RING))
+                .flatMap(column -> column.values().entrySet().stream())
+                .sorted(Map.Entry.comparingByValue())
+                .forEach(cell ->
+                        RingCells.rings(groups, cell.getKey()).forEach(group -> spellings.put(group, cell.getKey())));
+        spellings.entrySet().removeIf(entry -> entry.getKey().equals(entry.getValue()));
+        return spellings;
+    }
+
     /// A word such as "anytime" in place of a window is the name of a schedule, which a new fleet then gets.
     private Map<String, String> schedules() {
         Map<String, String> schedules = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);

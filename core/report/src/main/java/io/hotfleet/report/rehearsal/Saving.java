@@ -54,6 +54,11 @@ public record Saving(
         return new Saving(name, true, median, Math.min(low, median), Math.max(planned, median), minutes);
     }
 
+    /// The restarts with cumulative updates only.
+    public static long restartsWithout(Report report) {
+        return expectedRestarts(report.strategy(Words.CUMULATIVE));
+    }
+
     public boolean assumesWorkList() {
         return strategy.equals(Words.AFTER_FIXES);
     }

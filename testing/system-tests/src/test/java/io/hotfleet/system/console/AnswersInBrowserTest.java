@@ -152,7 +152,8 @@ class AnswersInBrowserTest {
     /// Returns the address of a simulated copy with a stopped rollout and a freeze.
     private String practise(Visitor visitor, String fleet) {
         preview();
-        checkFirstScreen(".nights", "#pace", "#create");
+        SetupSteps.answers(page);
+        checkFirstScreen("#answers", "#pace", "#create");
         assertThat(page.innerText(".nights")).as("no merged ring").doesNotContain("+");
         assertThat(page.innerText("#confirm")).containsPattern("Left out: .*(NF-SCADA01|old-1)");
         assertThat(visitor.barriers(page, fleet + "-setup")).isEmpty();

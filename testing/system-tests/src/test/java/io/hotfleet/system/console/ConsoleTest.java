@@ -45,7 +45,7 @@ class ConsoleTest {
         "fleet, /fleets/looked-at/summary",
         "fleets, /fleets",
         "all-rollouts, /rollouts?all=true",
-        "example, /start?example=true",
+        "upload, /start",
         "plans, /fleets/looked-at/costs/plans?year=2025",
         "costs, /fleets/looked-at/costs?year=2025",
         "plan, /fleets/looked-at/plan",
@@ -285,7 +285,7 @@ class ConsoleTest {
                 "/rollouts?all=true",
                 "/calendar",
                 "/costs",
-                "/start?example=true",
+                "/start",
                 "/releases/windows-server-2025/KB5070881",
                 "/fleets/looked-at/summary",
                 "/fleets/looked-at/machines",
@@ -318,7 +318,7 @@ class ConsoleTest {
         page.navigate("/start?check");
 
         assertThat(page.locator("body").innerText())
-                .contains("Check and rehearse", "Viewer")
+                .contains("Work list and rehearsal", "Viewer")
                 .doesNotContain("Administration", "Start rehearsal");
         assertThat(page.request().get("/administration").status()).isEqualTo(403);
         assertThat(page.request().get("/administration/settings/console").status())

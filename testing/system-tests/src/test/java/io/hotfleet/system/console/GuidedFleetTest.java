@@ -155,6 +155,7 @@ class GuidedFleetTest {
         reach(page, "#witnesses input").fill("FS01");
         reach(page, "[name=hotpatching][value=yes]").check();
         step(page, "preview");
+        SetupSteps.answers(page);
         assertThat(page.innerText("#confirm")).contains("MES01", "OLDFAX", "MON01", "Quorum");
         assertThat(page.innerHTML("#step")
                         .replaceAll("<code>hotfleet .*?</code>", "")
@@ -180,6 +181,7 @@ class GuidedFleetTest {
         String preview = page.innerText("#step");
 
         assertThat(visitor.barriers(page, "corp-newer")).isEmpty();
+
         assertThat(preview).contains("APP09", "PRINT01", "RDS01");
         assertThat(page.textContent("#step")).doesNotContain("and to its maintenance window");
         assertThat(preview.split("\\s+", -1)).hasSizeLessThanOrEqualTo(200);

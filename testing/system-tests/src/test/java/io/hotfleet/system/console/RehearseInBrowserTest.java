@@ -158,7 +158,7 @@ class RehearseInBrowserTest {
         Download workbook = page.waitForDownload(
                 () -> page.locator("#preview").getByText("Excel").click());
         page.locator("[name=files]").setInputFiles(new FilePayload("servers.csv", "text/csv", table));
-        assertThat(page.innerText("#preview .trouble")).contains("Kiste");
+        assertThat(page.textContent("#preview .trouble")).contains("Kiste");
         visitor.complaints().removeIf(complaint -> complaint.contains("400"));
         page.fill("[name=columns]", "name=Kiste");
         page.locator("[name=columns]").blur();

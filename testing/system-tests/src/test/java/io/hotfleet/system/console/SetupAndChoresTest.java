@@ -162,7 +162,7 @@ class SetupAndChoresTest {
         assertThat(visitor.barriers(page, "omissions")).isEmpty();
         reach(page, "[name=leaveOut]").uncheck();
         step(page, "questions");
-        assertThat(page.textContent("#step")).contains("3. Mittwoch 22:00-04:00", "Do-not-patch");
+        assertThat(page.textContent("#step")).contains("3. Mittwoch 22:00-04:00", "Do not patch (1");
         step(page, "preview");
         step(page, "apply");
         page.waitForURL("**/fleets/*/setup");

@@ -4,6 +4,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.WaitForSelectorState;
 import java.nio.file.Path;
+import java.util.List;
 
 /// Walks through the guided set-up, which shows one question at a time.
 final class SetupSteps {
@@ -34,6 +35,12 @@ final class SetupSteps {
             reach(page, "[formaction='/setup/questions']").click();
             awaitStep(page);
         }
+    }
+
+    /// Waits for all three, and returns their figures.
+    static List<String> answers(Page page) {
+        page.locator("#answers:not(:has([data-state=busy]))").waitFor();
+        return page.locator("#answers .result").allInnerTexts();
     }
 
     /// The previous step stays on the page until the response has arrived.

@@ -1,5 +1,7 @@
 package io.hotfleet.system.console;
 
+import static io.hotfleet.system.console.SetupSteps.reach;
+import static io.hotfleet.system.console.SetupSteps.step;
 import static io.hotfleet.system.console.Visitor.follow;
 import static io.hotfleet.system.console.Visitor.press;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,18 +9,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.FilePayload;
+import io.hotfleet.domain.time.PatchTuesday;
+import io.hotfleet.system.stack.Cli;
+import io.hotfleet.system.stack.Json;
 import io.hotfleet.system.stack.SharedStack;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
-/// From the first page to a live fleet.
+/// From the first page to the three answers and a live fleet.
 @ExtendWith({SharedStack.class, Visit.class})
 @Tag("slow")
-class GoLiveInBrowserTest {
+class UploadInBrowserTest {
     /// Ten servers took November's cumulative update, eight also lack VBS, and six cannot be hotpatched at all.
     private static final String FABRIKAM = """
             fleet: fabrikam
@@ -33,6 +42,8 @@ class GoLiveInBrowserTest {
               - {name: "old-[01-06]", product: windows-server-2022, kb: KB5131090}
             """;
 
+    private static final Path EXAMPLE = Cli.ROOT.resolve("examples/patch-list.csv");
+
     private static Page page;
 
     @BeforeAll
@@ -44,24 +55,32 @@ class GoLiveInBrowserTest {
     void theExampleLeadsFromTheFirstPageToAPausedFleetThatCanBeResumed(Visitor visitor) {
         page.navigate("/");
         assertThat(page.innerText("#role")).isEqualTo("Operator");
-        assertThat(page.textContent("main")).contains("Check your inventory", "Rehearse the coming year", "Go live");
+        assertThat(page.textContent("main")).contains("What does hotpatching save?");
         assertThat(visitor.barriers(page, "first-page")).isEmpty();
         page.navigate(page.getAttribute("a:has-text('Try the example fleet')", "href"));
+        assertThat(SetupSteps.answers(page)).hasSize(3).doesNotContain("Unknown");
+        follow(page, "Open the work list");
+        page.locator("#eligibility").waitFor();
         assertThat(page.locator("#eligibility dd").allInnerTexts()).containsExactly("39", "30", "9", "0");
 
         rehearse();
         assertThat(page.innerText("#headline")).startsWith("Forecast:");
-        follow(page, "Go live");
-        page.getByLabel("Use simulated machines").check();
-        page.waitForURL("**simulate=true**");
-        assertThat(page.innerText("main")).contains("creates a paused fleet", "Add machines: 39", "Add clusters: 2");
+        assertThat(page.request().get(page.url() + "/go-live?simulate=true").url())
+                .endsWith("/start");
+        page.goBack();
+        follow(page, "Set-up");
+        assertThat(page.textContent("#confirm"))
+                .contains("creates a paused fleet", "Add machines: 39", "Add clusters: 2");
         assertThat(page.request().get("/fleets/woodgrove").status()).isEqualTo(404);
-        assertThat(visitor.barriers(page, "go-live")).isEmpty();
-        String preview = page.url();
-        press(page, "Go live with simulated machines");
+
+        press(page, "Create the paused fleet");
+        page.waitForURL("**/fleets/woodgrove/setup");
+        page.navigate("/start?example=true");
+        assertThat(page.innerText("#confirm")).contains("already matches");
+        page.navigate("/fleets/woodgrove");
 
         assertThat(page.innerText(".paused")).contains("This fleet is paused");
-        assertThat(page.request().get(preview).text()).contains("already matches");
+
         assertThat(visitor.barriers(page, "fleet-paused")).isEmpty();
         follow(page, "Resume fleet");
         assertThat(visitor.barriers(page, "resume")).isEmpty();
@@ -77,48 +96,134 @@ class GoLiveInBrowserTest {
             assertThat(viewer.innerText("main")).contains("paused").doesNotContain("Resume fleet");
             assertThat(viewer.request().post("/fleets/woodgrove/resume").status())
                     .isEqualTo(403);
-            assertThat(viewer.request().get(preview).status()).isEqualTo(403);
-        }
-        try (Page german = visitor.beside(page, new NewContextOptions().setLocale("de-DE"))) {
-            german.navigate(preview.replace("fleet=woodgrove", "fleet=zweite"));
-            assertThat(Visitor.englishOn(german)).isEmpty();
-            follow(german, "woodgrove");
-            assertThat(Visitor.englishOn(german)).isEmpty();
         }
         page.navigate("/calendar");
         AppliedFleet.delete("woodgrove");
     }
 
     @Test
-    void machinesWithoutAWindowGoLiveOnlyIfThatIsAccepted(Visitor visitor) {
-        upload("{fleet: unscheduled, servers: [{name: 'srv-[1-2]', kb: KB5131077}]}", "2026-11-30", "2026-12");
-        rehearse();
-        follow(page, "Go live");
+    void oneUploadGivesTheAnswersOfTheCommandsAndCreatesNothing(Visitor visitor, @TempDir Path folder) {
+        Path workbook = Path.of("src/test/resources/live/estate.xlsx").toAbsolutePath();
+        String table = workbook.toString();
+        String file = folder.resolve("fleet.yaml").toString();
+        run(
+                "init",
+                file,
+                "--fleet=corp",
+                "--zone=Europe/Berlin",
+                "--window=Sat 22:00-04:00",
+                "--hotpatching=yes",
+                "--accept-proposals",
+                "--from",
+                table);
+        String saving = Json.parse(run("rehearse", file, table, "--next", "--json=-"))
+                .at("/headline/0")
+                .asText();
+        List<String> stopping = Json.parse(run("stress", file, table, "--json=-"))
+                .path("subjects")
+                .valueStream()
+                .filter(one -> !one.path("survives").asBoolean(true))
+                .map(one -> one.path("name").asText() + " stops "
+                        + one.at("/failure/text").asText())
+                .toList();
+        String rehearsals = page.request().get("/downloads/rehearsals.csv").text();
 
-        assertThat(page.request()
-                        .post(page.url(), Visitor.form("fleet=unscheduled"))
-                        .status())
-                .isEqualTo(422);
-        page.getByLabel("Machines without a maintenance window: 2").check();
-        press(page, "Go live");
+        SetupSteps.upload(page, "corp", workbook);
+        step(page, "questions");
+        reach(page, "[name=zone]").fill("Europe/Berlin");
+        reach(page, "[name=window]").fill("Sat 22:00-04:00");
+        reach(page, "[name=hotpatching][value=yes]").check();
+        step(page, "preview");
 
-        assertThat(page.innerText(".paused")).contains("This fleet is paused");
-        assertThat(visitor.barriers(page, "fleet-real")).isEmpty();
-        page.navigate("/calendar");
-        AppliedFleet.delete("unscheduled");
+        List<String> answers = SetupSteps.answers(page);
+        assertThat(answers.getFirst()).startsWith("up to");
+        assertThat(saving).contains("saves " + number(answers.getFirst()) + " restarts");
+        assertThat(answers.get(1)).startsWith(stopping.size() + " of");
+        assertThat(page.innerText("[data-answer=failures]")).contains(stopping);
+        assertThat(page.innerText("#answers .nights"))
+                .contains("Wave 1", "Wave 2")
+                .doesNotContain("Wave-");
+        follow(page, "The time of each server");
+        assertThat(Visitor.download(page, "Download CSV"))
+                .isEqualTo(run("plan", file, table, "--csv=-", "--month=" + PatchTuesday.nextMonth(Instant.now())));
+        for (String view : List.of("nights", "savings", "failures", "check")) {
+            page.click("#views [href='#" + view + "']");
+            page.locator("[data-view=" + view + "] [data-page]").waitFor();
+            assertThat(visitor.barriers(page, "answer-" + view)).isEmpty();
+        }
+        assertThat(page.innerText("#preview")).as("what the saving assumes").contains("Collect the inventory");
+        assertThat(page.request().get("/fleets/corp").status()).isEqualTo(404);
+        assertThat(page.request().get("/downloads/rehearsals.csv").text()).isEqualTo(rehearsals);
     }
 
     @Test
-    void filesAreAppliedWithoutARehearsal(Visitor visitor) {
+    void aViewerWithoutHotpatchingLearnsWhatItWouldSaveAlsoAfterAReload(Visitor visitor) {
+        try (Page viewer = visitor.signedIn("viewer", new NewContextOptions().setLocale("de-DE"))) {
+            viewer.navigate("/start");
+            viewer.setInputFiles("[name=files]", EXAMPLE);
+            step(viewer, "questions");
+            reach(viewer, "[name=hotpatching][value=no]").check();
+            step(viewer, "preview");
+            List<String> answers = SetupSteps.answers(viewer);
+
+            viewer.reload();
+
+            assertThat(SetupSteps.answers(viewer)).isEqualTo(answers).contains("1 von 2 Diensten");
+            assertThat(answers.getFirst()).startsWith("bis zu");
+            assertThat(viewer.locator("#create").count()).isZero();
+            // A stress test quotes the warnings about its files in English.
+            assertThat(Visitor.englishOn(viewer)).allMatch(text -> text.startsWith("patch-list.csv:"));
+            assertThat(visitor.barriers(viewer, "answers-de")).isEmpty();
+        }
+    }
+
+    @Test
+    void aNameThatIsTakenStillGetsTheAnswersAndCanBeChanged() throws IOException {
+        String fleet = "{fleet: taken, servers: [{name: a, window: 'saturday 22:00-04:00 UTC'}]}";
+        AppliedFleet.apply("taken", fleet, "--from=2026-12");
+        page.navigate("/start");
+        page.setInputFiles(
+                "[name=files]",
+                new FilePayload("fleet.yaml", "application/yaml", fleet.getBytes(StandardCharsets.UTF_8)));
+
+        assertThat(SetupSteps.answers(page).getFirst()).contains("restarts a year");
+        assertThat(page.innerText("#step")).contains("Choose another name").doesNotContain("--");
+        page.fill("[name=fleet]", "free");
+        step(page, "preview");
+        assertThat(page.innerText("#create")).contains("Create the paused fleet");
+        SetupSteps.answers(page);
+        AppliedFleet.delete("taken");
+    }
+
+    @Test
+    void theExampleSpreadsheetShowsItsHiddenDanger(Visitor visitor) {
+        SetupSteps.upload(page, "contoso", EXAMPLE);
+        step(page, "questions");
+        reach(page, "[name=zone]").fill("Europe/Berlin");
+        reach(page, "[name=hotpatching][value=yes]").check();
+        step(page, "preview");
+
+        assertThat(SetupSteps.answers(page)).contains("1 of 2 services");
+        assertThat(page.innerText("#answers")).contains("SQLCL01 stops if esx01 fails");
+        assertThat(visitor.barriers(page, "answers")).isEmpty();
+    }
+
+    @Test
+    void machinesWithoutAWindowAreCreatedOnlyIfThatIsAccepted(Visitor visitor) {
         byte[] yaml =
                 "{fleet: direct, clusters: [{name: c, nodes: 2, kb: up-to-date}]}".getBytes(StandardCharsets.UTF_8);
         page.navigate("/fleets");
         follow(page, "Upload your servers");
         page.waitForLoadState();
         page.locator("[name=files]").setInputFiles(new FilePayload("fleet.yaml", "application/yaml", yaml));
+        SetupSteps.answers(page);
+        page.evaluate("document.getElementById('setup').noValidate = true");
+        step(page, "apply");
+        assertThat(page.innerText("#refusal")).contains("no maintenance window").doesNotContain("--any-time");
+        visitor.complaints().removeIf(complaint -> complaint.contains("400"));
         page.getByLabel("Machines without a maintenance window: 2").check();
 
-        assertThat(page.innerText("#confirm"))
+        assertThat(page.textContent("#confirm"))
                 .contains("Missing protections", "Add machines: 2", "Soak time between cluster nodes");
         assertThat(page.request().get("/fleets/direct").status()).isEqualTo(404);
         assertThat(visitor.barriers(page, "apply")).isEmpty();
@@ -183,6 +288,12 @@ class GoLiveInBrowserTest {
         page.click(link);
         assertThat(number(page.innerText("#total"))).as(page.url()).isEqualTo(count);
         return count;
+    }
+
+    private static String run(String... arguments) {
+        Cli.Result result = SharedStack.CLI.run(arguments);
+        assertThat(result.exitCode()).as("%s", result.err()).isZero();
+        return result.out();
     }
 
     private static int number(String text) {

@@ -1,0 +1,146 @@
+package io.hotfleet.console.rehearsal;
+
+import io.hotfleet.console.page.Rejection;
+import io.hotfleet.console.rehearsal.RehearsalResource.Compared;
+import io.hotfleet.domain.fleet.PatchNight;
+import io.hotfleet.domain.fleet.UpdatePlan;
+import io.hotfleet.report.rehearsal.Report;
+import io.hotfleet.report.rehearsal.Saving;
+import io.hotfleet.report.stress.StressReport;
+import io.hotfleet.report.stress.StressReport.Subject;
+import io.hotfleet.rest.client.CallRefused;
+import io.hotfleet.rest.client.ServiceUnavailable;
+import io.quarkus.qute.TemplateInstance;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.jboss.resteasy.reactive.RestForm;
+import org.jspecify.annotations.NullMarked;
+
+/// The three answers to an upload. Each response has a summary for the answer's card, and its full page.
+@NullMarked
+@Path("/start/answers")
+@Consumes(MediaType.MULTIPART_FORM_DATA)
+@Produces(MediaType.TEXT_HTML)
+@RunOnVirtualThread
+class AnswerResource {
+    private static final int NIGHTS_ON_CARD = 6;
+    private static final int SERVERS_ON_PAGE = 200;
+
+    private final Rehearsals simulator;
+    private final ResultReader reader;
+
+    AnswerResource(@RestClient Rehearsals simulator, ResultReader reader) {
+        this.simulator = simulator;
+        this.reader = reader;
+    }
+
+    /// @param upTo whether the saving rests on prerequisites that are unknown, or not met yet
+    /// @param without the restarts without hotpatching
+    record Savings(
+            Report report, Saving saving, boolean upTo, long without, List<Compared> strategies, RestartPlot plot)
+            implements TemplateInstance {}
+
+    /// @param stopping those that one failure stops, the most endangered first
+    record Failures(StressReport report, List<Subject> stopping, int tested) implements TemplateInstance {}
+
+    record Nights(UpdatePlan plan, List<PatchNight> nights, List<PatchNight> first, List<UpdatePlan.Entry> rows)
+            implements TemplateInstance {}
+
+    record Unanswered(Rejection error) implements TemplateInstance {}
+
+    @POST
+    @Path("savings")
+    public TemplateInstance savings(@BeanParam RehearsalForm form) {
+        return orReason(() -> {
+            Report report = reader.read(simulator.comingYear(form.savings()), Report.class, new MachineSelection())
+                    .report();
+            Saving saving = Saving.headline(report);
+            boolean upTo = saving.assumesWorkList() || report.eligibility().assumed() != null;
+            List<Compared> strategies = Compared.all(report).stream()
+                    .filter(one ->
+                            one.name().equals(saving.strategy()) || one.name().equals("CUMULATIVE"))
+                    .toList();
+            return new Savings(
+                    report, saving, upTo, Saving.restartsWithout(report), strategies, RestartPlot.of(strategies));
+        });
+    }
+
+    @POST
+    @Path("failures")
+    public TemplateInstance failures(@BeanParam RehearsalForm form) {
+        return orReason(() -> {
+            StressReport report = simulator.stress(form.uploads());
+            List<Subject> tested = report.subjects().stream()
+                    .filter(one -> one.survives() != null)
+                    .toList();
+            return new Failures(
+                    report,
+                    tested.stream()
+                            .filter(one -> Boolean.FALSE.equals(one.survives()))
+                            .toList(),
+                    tested.size());
+        });
+    }
+
+    /// @param group the names of rings whose patch groups the tables write differently
+    /// @param spelling for each of them, the words of the tables
+    @POST
+    @Path("nights")
+    public TemplateInstance nights(
+            @BeanParam RehearsalForm form, @RestForm List<String> group, @RestForm List<String> spelling) {
+        Map<String, String> spellings = new HashMap<>();
+        for (int i = 0; i < Math.min(group.size(), spelling.size()); i++) {
+            spellings.put(group.get(i), spelling.get(i));
+        }
+        return orReason(() -> {
+            UpdatePlan plan = simulator.comingMonth(form.uploads()).received();
+            List<PatchNight> nights = PatchNight.of(plan).stream()
+                    .map(night -> spelled(night, spellings))
+                    .toList();
+            // Held machines need attention, so they come first.
+            List<UpdatePlan.Entry> rows = plan.machines().stream()
+                    .sorted(Comparator.comparing(entry -> entry.held() == null))
+                    .limit(SERVERS_ON_PAGE)
+                    .toList();
+            return new Nights(
+                    plan, nights, nights.stream().limit(NIGHTS_ON_CARD).toList(), rows);
+        });
+    }
+
+    private static PatchNight spelled(PatchNight night, Map<String, String> spellings) {
+        List<String> groups = night.groups().stream()
+                .map(group -> spellings.getOrDefault(group, group))
+                .distinct()
+                .toList();
+        return new PatchNight(
+                night.date(),
+                night.machines(),
+                night.restarting(),
+                groups,
+                night.names(),
+                night.awaitsApproval(),
+                night.afterMidnight());
+    }
+
+    /// The reason takes the place of one answer, and leaves the others and the set-up usable.
+    private static TemplateInstance orReason(Supplier<TemplateInstance> answer) {
+        try {
+            return answer.get();
+        } catch (CallRefused e) {
+            return new Unanswered(Rejection.of(e));
+        } catch (ServiceUnavailable e) {
+            return new Unanswered(Rejection.of(e));
+        }
+    }
+}
