@@ -37,6 +37,8 @@ class AuditedTest {
                         "EligibilityResource.decide",
                         "EntitlementResource.sign",
                         "ExplanationResource.explain",
+                        "ForecastResource.month",
+                        "ForecastResource.year",
                         "InventoryResource.merge",
                         "LintResource.lint",
                         "LiveStressResource.runLive",
