@@ -19,7 +19,7 @@ async function send(address) {
   } else if (mine === newest) {
     const result = page?.querySelector('[data-page], .trouble');
     preview.replaceChildren(result ?? preview.dataset.failed);
-    const target = document.getElementById(new URL(address, location).hash.slice(1) || 'explained');
+    const target = preview.querySelector(new URL(address, location).hash || '#explained');
     if (target) {
       target.focus();
       target.scrollIntoView();

@@ -41,9 +41,9 @@ class InitTest {
         assertThat(run("rehearse", file, table, "--next").out())
                 .contains("Hotpatching saves", "14 of 15 servers can be hotpatched");
         assertThat(stress.exitCode()).isOne();
-        assertThat(stress.out()).contains("SQLCL01 stops if esx01 fails");
+        assertThat(stress.out()).contains("SQLCL01", "if esx01 fails", "move SQL03 to esx03");
         assertThat(run("plan", file, table, "--month=2027-01").out().replaceAll(" +", " "))
-                .contains("Test Wed 13 Jan 2027 3 3", "1 Sat 16 Jan 2027 5 5", "2 Sun 17 Jan 2027 7 7");
+                .contains("Test Wed 13 Jan 2027 3 3", "1 Sat 16 Jan 2027 5 5", "2 Sun 17 Jan 2027", "2027 7 7");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.hotfleet.console.rehearsal;
 
 import io.hotfleet.console.page.Rejection;
 import io.hotfleet.console.rehearsal.RehearsalResource.Compared;
+import io.hotfleet.domain.cluster.GroupNames;
 import io.hotfleet.domain.fleet.PatchNight;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.report.rehearsal.Report;
@@ -52,7 +53,11 @@ class AnswerResource {
             implements TemplateInstance {}
 
     /// @param stopping those that one failure stops, the most endangered first
-    record Failures(StressReport report, List<Subject> stopping, int tested) implements TemplateInstance {}
+    /// @param assumed how many of the others survive only on an assumption, such as separate hosts
+    record Failures(StressReport report, List<Stopping> stopping, int tested, int assumed)
+            implements TemplateInstance {}
+
+    record Stopping(String name, Subject result) {}
 
     record Nights(UpdatePlan plan, List<PatchNight> nights, List<PatchNight> first, List<UpdatePlan.Entry> rows)
             implements TemplateInstance {}
@@ -84,12 +89,15 @@ class AnswerResource {
             List<Subject> tested = report.subjects().stream()
                     .filter(one -> one.survives() != null)
                     .toList();
-            return new Failures(
-                    report,
-                    tested.stream()
-                            .filter(one -> Boolean.FALSE.equals(one.survives()))
-                            .toList(),
-                    tested.size());
+            List<Stopping> stopping = tested.stream()
+                    .filter(one -> Boolean.FALSE.equals(one.survives()))
+                    .map(one -> new Stopping(GroupNames.readable(one.name()), one))
+                    .toList();
+            int assumed = (int) tested.stream()
+                    .filter(one -> Boolean.TRUE.equals(one.survives())
+                            && !one.assumes().isEmpty())
+                    .count();
+            return new Failures(report, stopping, tested.size(), assumed);
         });
     }
 

@@ -113,6 +113,8 @@ class ProposalsTest {
                 .satisfies(sql -> {
                     assertThat(sql.survives()).isFalse();
                     assertThat(sql.failure()).asString().contains("esx01.corp.example");
+                    assertThat(sql.freeRemedy().text()).matches("move sql-[12] to esx03.corp.example");
+                    assertThat(sql.freeRemedy().survives()).isTrue();
                 });
     }
 

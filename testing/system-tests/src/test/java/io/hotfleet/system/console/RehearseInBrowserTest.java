@@ -80,7 +80,7 @@ class RehearseInBrowserTest {
 
         page.click("[formaction^='/start/stress']");
 
-        assertThat(page.locator("#stress").innerText()).contains("sql stops if", "add a", "witness");
+        assertThat(page.locator("#stress").innerText()).contains("sql", "It stops if", "add a", "witness");
         assertThat(page.locator("#stress svg").count()).isPositive();
     }
 

@@ -204,7 +204,7 @@ class UploadInBrowserTest {
         step(page, "preview");
 
         assertThat(SetupSteps.answers(page)).contains("1 of 2 services");
-        assertThat(page.innerText("#answers")).contains("SQLCL01 stops if esx01 fails");
+        assertThat(page.innerText("#answers")).contains("SQLCL01 stops if esx01 fails", "move SQL03 to esx03");
         assertThat(visitor.barriers(page, "answers")).isEmpty();
     }
 
