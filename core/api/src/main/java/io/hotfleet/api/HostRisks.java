@@ -1,5 +1,6 @@
 package io.hotfleet.api;
 
+import io.hotfleet.domain.cluster.GroupNames;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
@@ -13,7 +14,15 @@ public record HostRisks(List<HostRisk> items) {
             boolean cluster,
 
             @Schema(description = "The hosts, each of which would stop it.")
-            List<String> hosts) {}
+            List<String> hosts) {
+        public String readableName() {
+            return GroupNames.readable(service);
+        }
+
+        public String hostNames() {
+            return String.join(", ", hosts);
+        }
+    }
 
     public boolean hasCluster(String name) {
         return items.stream().anyMatch(risk -> risk.cluster() && risk.service().equals(name));

@@ -252,8 +252,7 @@ public enum DiagnosticCode {
                     + "set witnessHost to {otherCluster}"),
     STORAGE_POOL_WITHOUT_WITNESS(
             WARNING,
-            "{cluster}: Storage Spaces Direct on two nodes needs a witness, or the volumes go offline when a"
-                    + " node restarts; restarts are held until you add a witness"),
+            "{cluster}: Microsoft requires a witness for Storage Spaces Direct on two nodes; restarts are held until you add a witness"),
     STATIC_QUORUM_WITHOUT_MARGIN(
             WARNING,
             "{cluster}: dynamic quorum is off, so restarting one of {machines} would stop the cluster; these"

@@ -2,7 +2,7 @@ package io.hotfleet.domain.message;
 
 /// The sentences of a stress test.
 public enum StressText implements MessageCode {
-    STRESS_TITLE("Stress test of {0}, {1}", "Stresstest von {0}, {1}"),
+    STRESS_TITLE("Stress test of {0}, with the updates of {1}", "Stresstest von {0} mit den Updates vom {1}"),
     STRESS_NO_SUBJECTS(
             "The files state no cluster and no group, so there is nothing to test. List clusters under `clusters`, or in a table's column Cluster, and servers that back each other up under `neverTogether`.",
             "Die Dateien nennen weder Cluster noch Gruppen, daher gibt es nichts zu testen. Nennen Sie Cluster unter `clusters` oder in der Spalte Cluster einer Tabelle, und Server, die einander vertreten, unter `neverTogether`."),
@@ -21,6 +21,7 @@ public enum StressText implements MessageCode {
     STRESS_INSTALLS("{0} installs", "{0} installiert"),
     STRESS_RESTARTS("{0} restarts", "{0} neu startet"),
     STRESS_IS_DOWN("{0} is down with its host", "{0} mit dem Host aus ist"),
+    STRESS_ARE_DOWN("{0} are down with their host", "{0} mit dem Host aus sind"),
     STRESS_RESYNCHRONISES("{0} resynchronises", "{0} synchronisiert"),
     STRESS_FIRST_MINUTE("{0} (first minute)", "{0} (erste Minute)"),
     STRESS_REMEDY("Remedy: {0}.", "Abhilfe: {0}."),
@@ -91,8 +92,8 @@ public enum StressText implements MessageCode {
     STRESS_STOPS("It stops {0}.", "Er fällt aus, {0}."),
     STRESS_STOPS_FOR("It stops for {0} {0|minute|minutes} {1}.", "Er fällt {0} {0|Minute|Minuten} aus, {1}."),
     STRESS_AS_PAIR(
-            "It stops only if something fails while a member, the witness or their host is patched.",
-            "Er fällt nur aus, wenn etwas versagt, während ein Mitglied, der Zeuge oder deren Host gepatcht wird."),
+            "It stops only if something fails while a member, or what it depends on, is patched.",
+            "Er fällt nur aus, wenn etwas versagt, während ein Mitglied oder ein von ihm benötigter Computer gepatcht wird."),
     STRESS_NOT_NEEDED("not needed", "nicht nötig"),
     STRESS_NONE_FOUND("none found", "keine gefunden"),
     STRESS_NO_RISK("none", "keines"),
@@ -117,6 +118,7 @@ public enum StressText implements MessageCode {
     STRESS_ALREADY_DOWN(
             "{0} {1|is|are} down, so the service cannot be patched",
             "{0} {1|ist|sind} ausgefallen, daher lässt sich der Dienst nicht patchen"),
+    STRESS_GIVE_VOTES("give {0} a vote", "{0} eine Stimme geben"),
     STRESS_BRING_BACK("bring {0} back", "{0} wieder in Betrieb nehmen"),
     STRESS_MOVE_TO("move {0} to {1}", "{0} auf {1} verschieben"),
     STRESS_MOVE_OUT("move {0} out of {1}", "{0} von {1} wegverschieben"),

@@ -109,6 +109,10 @@ public enum WaitText implements MessageCode {
     WITNESS_OFFLINE(
             "the witness is offline, so the cluster or its storage pool needs {0} for quorum",
             "der Zeuge ist offline, daher braucht der Cluster oder sein Speicherpool {0} für das Quorum"),
+    POOL_NEEDS_WITNESS(
+            "Microsoft requires a witness for this Storage Spaces Direct pool before {0} restarts; add a witness",
+            "Microsoft verlangt für diesen Pool von „Direkte Speicherplätze“ einen Zeugen, bevor {0} neu startet; fügen Sie einen Zeugen hinzu"),
+    /// Only earlier versions have stored it.
     POOL_QUORUM(
             "the Storage Spaces Direct pool would lose quorum without {0}; add a witness",
             "der Pool von „Direkte Speicherplätze“ würde ohne {0} das Quorum verlieren; fügen Sie einen Zeugen hinzu"),

@@ -154,7 +154,7 @@ public record ClusterState(Quorum quorum, OutageLog outages, long work, long wor
             return WaitText.WITNESS_OFFLINE.of(node.name());
         }
         if (quorum.drained(node.position(), quorum.since()).hasQuorum()) {
-            return WaitText.POOL_QUORUM.of(node.name());
+            return WaitText.POOL_NEEDS_WITNESS.of(node.name());
         }
         return WaitText.CLUSTER_QUORUM.of(
                 node.name(), quorum.mode().dynamic() ? WaitText.ADD_VOTE.of() : WaitText.ENABLE_DYNAMIC_QUORUM.of());

@@ -16,6 +16,7 @@ import io.hotfleet.planner.unit.UnitSnapshot;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -125,18 +126,30 @@ public record PresentServices(Topology topology, ServiceMap map, Set<Integer> do
             }
         }
         // The machines that are down have lost their votes already, like those that restart.
-        Set<Service> stopped =
-                Set.copyOf(map.lossOf(down, Set.of(), failedWitnesses).services());
+        Set<Service> stopped = stoppedIn(map.lossOf(down, Set.of(), failedWitnesses));
         Map<Service, List<String>> found = new LinkedHashMap<>();
         machines.forEach((host, failed) -> {
-            for (Service service : map.lossOf(down, failed, witnesses.getOrDefault(host, failedWitnesses))
-                    .services()) {
+            for (Service service : stoppedIn(map.lossOf(down, failed, witnesses.getOrDefault(host, failedWitnesses)))) {
                 if (!stopped.contains(service)) {
                     found.computeIfAbsent(service, absent -> new ArrayList<>()).add(host);
                 }
             }
         });
         return found;
+    }
+
+    /// An availability group stops with the cluster that has all its replicas.
+    private Set<Service> stoppedIn(ServiceMap.Loss loss) {
+        Set<Service> stopped = new LinkedHashSet<>(loss.services());
+        for (Service cluster : loss.services()) {
+            for (Place node : cluster.votes() == null ? List.<Place>of() : cluster.members()) {
+                map.servicesOf(node.machine()).stream()
+                        .filter(group -> group.kind() == Service.Kind.AVAILABILITY_GROUP
+                                && cluster.members().containsAll(group.members()))
+                        .forEach(stopped::add);
+            }
+        }
+        return stopped;
     }
 
     public List<String> names(List<Place> places) {

@@ -5,6 +5,8 @@ import io.hotfleet.assessment.SimulatedStart;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
+import io.hotfleet.domain.diagnostic.Severity;
+import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.StressText;
 import io.hotfleet.domain.vendor.VendorData;
@@ -15,6 +17,7 @@ import io.hotfleet.rehearsal.scenario.CheckedScenario;
 import io.hotfleet.rehearsal.scenario.EndedScenario;
 import io.hotfleet.rehearsal.scenario.InMemoryScenario;
 import io.hotfleet.report.stress.StressReport;
+import io.hotfleet.report.wording.Language;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -100,12 +103,14 @@ public final class FleetStress {
                 .takeWhile(subject -> subject.stoppedByPatching() || subject.minutesAtRisk() == null)
                 .count();
         subjects.addAll((int) worse, untested);
+        List<Diagnostic> warnings = warnings(files);
         return new StressReport(
                 files.name(),
                 months.tested().toString(),
                 subjects,
                 StressYear.of(results, files.policy(), months.tested(), vendor.catalogue()),
-                warnings(files));
+                Diagnostic.messages(warnings),
+                notes(warnings));
     }
 
     /// In the order of the beds.
@@ -189,13 +194,20 @@ public final class FleetStress {
                 .findFirst();
     }
 
-    private static List<String> warnings(Fleet files) {
+    private static List<Message> notes(List<Diagnostic> warnings) {
+        return warnings.stream()
+                .filter(warning -> warning.severity() != Severity.INFO)
+                .map(warning -> CommonText.BILINGUAL.of(warning.message(), Language.DE.message(warning)))
+                .toList();
+    }
+
+    private static List<Diagnostic> warnings(Fleet files) {
         Stream<Diagnostic> pools = files.clusters().stream()
                 .filter(cluster ->
                         cluster.storageSpacesDirect() && files.assumptions().storageResync() == null)
                 .limit(1)
                 .map(cluster -> Diagnostic.of(DiagnosticCode.STORAGE_RESYNC_NOT_ASSUMED, cluster.name()));
-        return Diagnostic.messages(Assessment.sorted(
-                Stream.concat(pools, files.diagnostics().stream()).toList()));
+        return Assessment.sorted(
+                Stream.concat(pools, files.diagnostics().stream()).toList());
     }
 }

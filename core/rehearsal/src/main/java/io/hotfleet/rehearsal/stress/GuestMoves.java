@@ -19,6 +19,7 @@ final class GuestMoves {
     private final TestBeds beds;
     private final TestBed bed;
     private final Set<String> down;
+    private final List<GuestMove> moves = new ArrayList<>();
     /// By the name of each domain, its participants after the moves so far.
     private final Map<String, Integer> load = new HashMap<>();
 
@@ -37,23 +38,40 @@ final class GuestMoves {
         bed.domains()
                 .forEach(domain ->
                         load.put(domain.name(), participantsIn(domain).size() + (isParticipant(domain) ? 1 : 0)));
-        List<GuestMove> moves = new ArrayList<>();
         for (Domain from : bed.domains()) {
             for (String guest : participantsIn(from).reversed()) {
-                if (loadOf(from) > 1 && moves.size() < MOVES_MAX) {
-                    move(guest, from).ifPresent(move -> {
-                        moves.add(move);
-                        load.merge(from.name(), -1, Integer::sum);
-                        move.to().ifPresent(to -> load.merge(to.name(), 1, Integer::sum));
-                    });
+                if (loadOf(from) > 1) {
+                    add(move(guest, from, loadOf(from) - 2));
                 }
+            }
+        }
+        for (Domain from : bed.domains().reversed()) {
+            if (loadOf(from) == 1 && !participantsIn(from).isEmpty() && hasNoFreeNode(from)) {
+                add(move(participantsIn(from).getFirst(), from, 0));
             }
         }
         return moves;
     }
 
+    private void add(Optional<GuestMove> found) {
+        found.filter(move -> moves.size() < MOVES_MAX).ifPresent(move -> {
+            moves.add(move);
+            load.merge(move.from().name(), -1, Integer::sum);
+            move.to().ifPresent(to -> load.merge(to.name(), 1, Integer::sum));
+        });
+    }
+
+    /// Every drain in the host's cluster then joins two participants.
+    private boolean hasNoFreeNode(Domain host) {
+        return bed.hostCluster(host)
+                .filter(cluster -> cluster.nodes().stream().allMatch(node -> loadOf(beds.domains.onHost(node)) > 0))
+                .isPresent();
+    }
+
     /// An entry of `failsTogether` without a host may be one, unless the machine's host is stated elsewhere.
-    private Optional<GuestMove> move(String guest, Domain from) {
+    ///
+    /// @param loadMax how many participants the new host may have already
+    private Optional<GuestMove> move(String guest, Domain from, int loadMax) {
         Optional<GuestMove> out = Optional.of(new GuestMove(guest, from, Optional.empty(), List.of()));
         if (from.type() != Domain.Type.HOST) {
             boolean mayBeHost = from.type() == Domain.Type.WRITTEN
@@ -71,7 +89,7 @@ final class GuestMoves {
         Set<String> otherPartners = beds.partnersOf(guest);
         bed.participants().forEach(otherPartners::remove);
         return others.stream()
-                .filter(host -> loadOf(host) + 1 < loadOf(from) && canTake(host, otherPartners))
+                .filter(host -> loadOf(host) <= loadMax && canTake(host, otherPartners))
                 .min(nearestTo(from))
                 .map(host -> new GuestMove(guest, from, Optional.of(host), newLocations(from, host)));
     }

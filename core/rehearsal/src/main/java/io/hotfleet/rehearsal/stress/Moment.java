@@ -3,6 +3,7 @@ package io.hotfleet.rehearsal.stress;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.StressText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -66,11 +67,20 @@ record Moment(long from, long to, SortedMap<String, Phase> phases, boolean isOns
 
     /// Work that takes nothing down is named only if there is no other.
     Message activities(UnaryOperator<String> naming) {
-        List<Message> all = (reducesMargin() ? absences() : phases)
-                .entrySet().stream()
-                        .sorted(Map.Entry.comparingByValue())
-                        .map(phase -> phase.getValue().text.of(naming.apply(phase.getKey())))
-                        .toList();
+        List<Message> all = new ArrayList<>();
+        List<String> guests = new ArrayList<>();
+        (reducesMargin() ? absences() : phases)
+                .entrySet().stream().sorted(Map.Entry.comparingByValue()).forEach(phase -> {
+                    if (phase.getValue() == Phase.IS_DOWN) {
+                        guests.add(naming.apply(phase.getKey()));
+                    } else {
+                        all.add(phase.getValue().text.of(naming.apply(phase.getKey())));
+                    }
+                });
+        if (!guests.isEmpty()) {
+            all.add((guests.size() == 1 ? Phase.IS_DOWN.text : StressText.STRESS_ARE_DOWN)
+                    .of(String.join(", ", guests)));
+        }
         Message named = Message.joined(CommonText.AND.of(), all.subList(0, Math.min(all.size(), NAMES_MAX)));
         return StressText.STRESS_WHILE.of(
                 all.size() > NAMES_MAX

@@ -26,7 +26,7 @@ record Remedy(TestBed bed, List<Message> steps) {
 
     /// The changes that need no further machine, apart from moves, the cheapest first.
     static final List<UnaryOperator<Remedy>> FREE =
-            List.of(Remedy::bringBack, Remedy::group, Remedy::dynamicQuorum, Remedy::witness);
+            List.of(Remedy::bringBack, Remedy::group, Remedy::dynamicQuorum, Remedy::witness, Remedy::votes);
 
     /// @param moves their positions among the subject's
     static Remedy moving(StressSubject subject, List<Integer> moves) {
@@ -105,6 +105,16 @@ record Remedy(TestBed bed, List<Message> steps) {
                 .filter(own -> !own.dynamicQuorum())
                 .findFirst()
                 .map(own -> then(bed.with(ClusterEdits.withDynamicQuorum(own)), StressText.STRESS_DYNAMIC_QUORUM.of()))
+                .orElse(this);
+    }
+
+    private Remedy votes() {
+        return bed.ownClusters().stream()
+                .filter(own -> !own.withoutVote().isEmpty() && bed.down().isEmpty())
+                .findFirst()
+                .map(own -> then(
+                        bed.with(ClusterEdits.withoutVotes(own, List.of())),
+                        StressText.STRESS_GIVE_VOTES.of(String.join(", ", own.withoutVote()))))
                 .orElse(this);
     }
 

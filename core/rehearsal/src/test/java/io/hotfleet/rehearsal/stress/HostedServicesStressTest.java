@@ -94,6 +94,19 @@ class HostedServicesStressTest {
     }
 
     @Test
+    void aGuestLeavesAClusterWithoutASpareNodeIfAnotherHostExists() {
+        Subject web = subject(run("""
+                clusters: [{name: hv, nodes: 3, witness: cloud}]
+                servers: [{name: a, runsOn: hv-1}, {name: b, runsOn: hv-2}, {name: c, runsOn: hv-3}, {name: solo, roles: [hyper-v]}]
+                neverTogether: [{name: web, machines: [a, b, c]}]
+                order: [{first: [a], then: [b]}]
+                """), "web");
+
+        assertThat(web.freeRemedy().text()).isEqualTo("move c to solo");
+        assertThat(web.freeRemedy().survives()).isTrue();
+    }
+
+    @Test
     void aSpareNodeHelpsOnlyWithAntiAffinity() {
         StressReport report = run(CAREFUL + THREE_GUESTS.formatted(4, "sunday"));
 
@@ -263,7 +276,7 @@ class HostedServicesStressTest {
 
         assertThat(subject.outageMinutes()).isEqualTo(8);
         assertThat(subject.minutesAtRisk()).isEqualTo(2 * 8);
-        assertThat(subject.failure().text()).contains("host restarts", "a is down", "b is down");
+        assertThat(subject.failure().text()).contains("while host restarts and a, b are down");
         assertThat(subject.picture().timeline().losses().getFirst().from().toString())
                 .startsWith("2026-10-24");
     }
@@ -291,7 +304,7 @@ class HostedServicesStressTest {
     @Test
     void aLiveFleetHasItsVotesItsClaimsAndItsFailedWitnesses() {
         String file = DEFAULTS
-                + "servers: [x, y, p, q]\nclusters: [{name: voted, nodes: 3, witness: cloud}, {name: bare, nodes: 2, witness: cloud}]";
+                + "servers: [x, y, p, q, r]\nclusters: [{name: voted, nodes: 3, witness: cloud}, {name: bare, nodes: 2, witness: cloud}]";
         LiveStressInput live = new LiveStressInput(
                 file,
                 1,
@@ -300,7 +313,7 @@ class HostedServicesStressTest {
                 List.of(),
                 List.of("voted-3"),
                 List.of("bare"),
-                Map.of("XY", List.of("x", "y"), "PQ", List.of("p", "q")));
+                Map.of("XY", List.of("x", "y"), "PQ", List.of("p", "q", "r")));
 
         StressReport report =
                 FleetStress.run(StressedFleet.of(live, VENDOR), Optional.of(MONTH), VENDOR, (percent, name) -> {});

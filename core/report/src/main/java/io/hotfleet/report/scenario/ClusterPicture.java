@@ -44,7 +44,7 @@ final class ClusterPicture {
     }
 
     /// @param episodesMax how many are enlarged, the worst first
-    String html(int episodesMax, boolean open) {
+    String html(int episodesMax, boolean open, String subtitle) {
         String enlarged = episodes.stream()
                 .sorted(Comparator.comparing(TimelineEpisode::severity))
                 .limit(episodesMax)
@@ -63,14 +63,14 @@ final class ClusterPicture {
                 """.formatted(
                         open ? " open" : "",
                         escaped(cluster.cluster()),
-                        escaped(members()),
+                        escaped(subtitle),
                         outcome(),
                         strip(),
                         enlarged,
                         note.isEmpty() ? "" : "<p class='note'>" + note + "</p>");
     }
 
-    private String members() {
+    String members() {
         int nodes = cluster.nodes().size();
         return hasWitness() ? tr("Nodes: %s. Witness: %s.", nodes, witness()) : tr("Nodes: %s. No witness.", nodes);
     }

@@ -55,13 +55,21 @@ public final class TimelineSections {
                 .toList();
     }
 
-    public static String html(Instant from, Instant to, String zone, List<ClusterTimeline> clusters) {
+    /// For one service of a stress test, whose lanes include its hosts.
+    public static String ofService(Instant from, Instant to, String zone, ClusterTimeline service) {
+        int episodesMax = ROWS_MAX / Math.max(1, service.nodes().size());
+        return legend()
+                + new ClusterPicture(service, new TimeAxis(from, to, ZoneId.of(zone))).html(episodesMax, true, "");
+    }
+
+    private static String html(Instant from, Instant to, String zone, List<ClusterTimeline> clusters) {
         TimeAxis whole = new TimeAxis(from, to, ZoneId.of(zone));
         int rows = clusters.stream().mapToInt(cluster -> cluster.nodes().size()).sum();
         int episodesMax = Math.max(1, ROWS_MAX / Math.max(1, rows));
         StringBuilder html = new StringBuilder("<div class='scenario-time'>").append(legend());
         for (int i = 0; i < clusters.size(); i++) {
-            html.append(new ClusterPicture(clusters.get(i), whole).html(episodesMax, i < OPEN_CLUSTERS_MAX));
+            ClusterPicture picture = new ClusterPicture(clusters.get(i), whole);
+            html.append(picture.html(episodesMax, i < OPEN_CLUSTERS_MAX, picture.members()));
         }
         return html.append("</div>").toString();
     }

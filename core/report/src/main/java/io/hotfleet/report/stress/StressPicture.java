@@ -38,7 +38,7 @@ record StressPicture(StressReport.Subject subject, StressReport.Picture picture)
         if (subject.failure() != null) {
             html.append(paragraph(StressText.STRESS_WORST.of(subject.failure().message())));
         }
-        html.append(TimelineSections.html(picture.from(), picture.to(), picture.zone(), List.of(picture.timeline())));
+        html.append(TimelineSections.ofService(picture.from(), picture.to(), picture.zone(), picture.timeline()));
         return html.append("</details>").toString();
     }
 

@@ -23,7 +23,15 @@ public record StressReport(
         Year year,
 
         @Schema(description = "What was wrong with the files.")
-        List<String> warnings) {
+        List<String> warnings,
+
+        @Schema(description = "Those of the warnings that are more than information, in each language.")
+        List<Message> notes) {
+    /// node-simulator 0.6.0 sends no notes.
+    public StressReport {
+        notes = Objects.requireNonNullElse(
+                notes, warnings.stream().map(Message::english).toList());
+    }
 
     @Schema(name = "StressSubject")
     @JsonInclude(JsonInclude.Include.ALWAYS)
@@ -144,9 +152,9 @@ public record StressReport(
                     places);
         }
 
-        /// A claimed cluster that could not be tested passes, because nobody has declared it.
+        /// A claimed cluster that could not be tested passes, unless a failure is known to stop it.
         public boolean passes() {
-            return survives == null ? claimed : survives || pair;
+            return survives == null ? (claimed && !failsWithoutPatching) : survives || pair;
         }
     }
 

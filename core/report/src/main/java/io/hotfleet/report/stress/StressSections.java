@@ -54,7 +54,7 @@ public record StressSections(StressReport report) {
     }
 
     public String title() {
-        return text(StressText.STRESS_TITLE.of(report.fleet(), report.month()));
+        return text(StressText.STRESS_TITLE.of(report.fleet(), Words.period(report.month(), report.month())));
     }
 
     public List<String> verdict() {
@@ -68,9 +68,11 @@ public record StressSections(StressReport report) {
             lines.add(StressText.STRESS_PATCHING_STOPS.of(Words.names(stopped, NAMES_MAX)));
         }
         List<Message> counts = new ArrayList<>();
-        Predicate<Subject> isEndangered = subject -> Boolean.FALSE.equals(subject.survives()) && !subject.pair();
-        count(counts, StressText.STRESS_COUNT_ENDANGERED, isEndangered);
-        count(counts, StressText.STRESS_COUNT_UNTESTED, subject -> subject.survives() == null);
+        count(counts, StressText.STRESS_COUNT_ENDANGERED, subject -> subject.failure() != null && !subject.pair());
+        count(
+                counts,
+                StressText.STRESS_COUNT_UNTESTED,
+                subject -> StressVerdict.of(subject) == StressVerdict.NOT_TESTED);
         count(counts, StressText.STRESS_COUNT_PAIRS, Subject::pair);
         count(counts, StressText.STRESS_COUNT_SAFE, subject -> Boolean.TRUE.equals(subject.survives()));
         lines.add(StressText.STRESS_SUMMARY.of(all.size(), Message.joined("; ", counts)));
@@ -109,20 +111,19 @@ public record StressSections(StressReport report) {
 
     private List<Section> advice() {
         List<Section> sections = new ArrayList<>();
-        add(sections, "machines", StressText.STRESS_MORE_MACHINES.of(), sharedLines(StressSections::addedMachines));
+        add(sections, "additions", StressText.STRESS_MORE_MACHINES.of(), sharedLines(StressSections::addedMachines));
         add(sections, "faulty", StressText.STRESS_FAULTY.of(), sharedLines(StressSections::faultyUpdate));
         add(sections, "year", StressText.STRESS_YEAR.of(), year());
         return sections;
     }
 
     private List<Section> notes() {
-        List<Message> notes = new ArrayList<>(
-                limited(report.warnings().stream().map(Message::english).toList(), WARNINGS_MAX));
+        List<Message> notes = new ArrayList<>(limited(report.notes(), WARNINGS_MAX));
         if (!report.subjects().isEmpty()) {
             notes.add(StressText.STRESS_LIMITS.of());
         }
         List<Section> sections = new ArrayList<>();
-        add(sections, "notes", ScenarioText.SCENARIO_NOTES.of(), notes);
+        add(sections, "limits", ScenarioText.SCENARIO_NOTES.of(), notes);
         return sections;
     }
 

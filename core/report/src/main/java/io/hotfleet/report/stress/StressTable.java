@@ -82,9 +82,23 @@ public final class StressTable {
     }
 
     private List<Section.Block> withRest(Section.Block table, int rowsMax) {
-        return rows.size() <= rowsMax
-                ? List.of(table)
-                : List.of(table, new Section.Paragraph(text(ScenarioText.SCENARIO_MORE.of(rows.size() - rowsMax))));
+        List<Section.Block> blocks = new ArrayList<>(List.of(table));
+        if (rows.size() > rowsMax) {
+            blocks.add(new Section.Paragraph(text(ScenarioText.SCENARIO_MORE.of(rows.size() - rowsMax))));
+        }
+        rows.values().stream()
+                .flatMap(List::stream)
+                .flatMap(subject -> subject.assumes().stream())
+                .filter(StressTable::isAboutAgents)
+                .findFirst()
+                .ifPresent(assumption ->
+                        blocks.add(new Section.Paragraph(text(StressText.STRESS_ASSUMES.of(assumption.message())))));
+        return blocks;
+    }
+
+    /// In a new fleet, every row would have it.
+    private static boolean isAboutAgents(StressReport.Assumption assumption) {
+        return assumption.message().is(StressText.STRESS_UNSEEN_RUN);
     }
 
     private static List<String> headings() {
@@ -106,8 +120,10 @@ public final class StressTable {
     }
 
     private static Result result(Subject subject) {
-        List<Message> assumed =
-                subject.assumes().stream().map(StressReport.Assumption::message).toList();
+        List<Message> assumed = subject.assumes().stream()
+                .filter(assumption -> !isAboutAgents(assumption))
+                .map(StressReport.Assumption::message)
+                .toList();
         Advice free = subject.freeRemedy();
         StressVerdict verdict = StressVerdict.of(subject);
         StressText noRemedy =

@@ -23,11 +23,11 @@ enum StressVerdict {
         if (subject.stoppedByPatching()) {
             return OUTAGE;
         }
-        if (subject.survives() == null) {
-            return NOT_TESTED;
-        }
         if (subject.failsWithoutPatching()) {
             return SINGLE_POINT;
+        }
+        if (subject.survives() == null) {
+            return NOT_TESTED;
         }
         if (subject.pair()) {
             return PAIR;

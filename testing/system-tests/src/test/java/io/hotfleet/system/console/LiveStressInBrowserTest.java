@@ -71,7 +71,7 @@ class LiveStressInBrowserTest {
                 .containsExactlyInAnyOrder(
                         "sql false move sql-2 to esx-2",
                         "sql.sales false move sql-2 to esx-2",
-                        "files false",
+                        "files false give fs-3 a vote",
                         "hv true",
                         "domain-controllers false",
                         "web null bring web-1 back");
@@ -83,7 +83,8 @@ class LiveStressInBrowserTest {
         Page page = visitor.signedIn("viewer", new NewContextOptions());
         page.navigate("/fleets/stressed/clusters");
         assertThat(page.locator("#host-risks li").allInnerTexts())
-                .containsExactly("sql: esx-1", "sql.sales: esx-1", "web: esx-2");
+                .containsExactly(
+                        "sql stops if esx-1 fails.", "sql.sales stops if esx-1 fails.", "web stops if esx-2 fails.");
         assertThat(visitor.barriers(page, "host-risks")).isEmpty();
 
         Visitor.press(page, "Stress test");
