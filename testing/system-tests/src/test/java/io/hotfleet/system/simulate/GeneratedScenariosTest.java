@@ -98,6 +98,23 @@ class GeneratedScenariosTest {
         assertThat(verdict.at("/figures/notUpdated").asInt()).isZero();
     }
 
+    /// hv-2 has taken sql-1 from hv-1, which is still up and installs.
+    @Test
+    void theyAgreeOnADrainedGuestThatStopsWithItsNewNode() {
+        JsonNode verdict = assertAgreement("""
+                fleet: generated
+                defaults: {kb: up-to-date, window: "saturday 20:00-02:00 UTC"}
+                clusters:
+                  - {name: hv, nodes: 2, witness: cloud, window: "sunday 20:00-02:00 UTC"}
+                  - {name: sql, witness: cloud, nodes: [{name: sql-1, runsOn: hv-1}, {name: sql-2, runsOn: hv-2}]}
+                policy: {outOfBand: none}
+                events: [{whenInstalling: hv-1, for: 2h, machine: hv-2, offline: true}]
+                scenario: {from: 2026-10}
+                """);
+
+        assertThat(verdict.at("/figures/quorumLosses").asInt()).isEqualTo(1);
+    }
+
     private JsonNode assertAgreement(String file) {
         Path written = Simulation.write(folder, file);
         JsonNode verdict = Simulation.verdict(written);
