@@ -3,6 +3,7 @@ package io.hotfleet.domain.cluster;
 import io.hotfleet.domain.Names;
 import io.hotfleet.domain.cluster.Placement.Kind;
 import io.hotfleet.windows.HostName;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +79,24 @@ public final class PlacementLists {
 
     private static String id(Placement placement) {
         return placement.kind() + " " + lower(placement.name());
+    }
+
+    /// One spelling for each host that the placements name. A name without a domain means the only one that has it with
+    /// a domain. This is for hosts outside the fleet, whose names no machine decides.
+    public static UnaryOperator<String> hostSpelling(List<Placement> placements) {
+        Map<String, String> spelled = new HashMap<>();
+        Map<String, List<String>> qualified = new HashMap<>();
+        for (Placement placement : placements) {
+            String host = placement.host();
+            if (host != null && spelled.putIfAbsent(lower(host), host) == null && host.contains(".")) {
+                qualified
+                        .computeIfAbsent(lower(host.substring(0, host.indexOf('.'))), absent -> new ArrayList<>())
+                        .add(host);
+            }
+        }
+        qualified.values().removeIf(hosts -> hosts.size() > 1);
+        qualified.forEach((label, hosts) -> spelled.put(label, hosts.getFirst()));
+        return host -> spelled.getOrDefault(lower(host), host);
     }
 
     /// What is wrong with the list of a request. It may name machines that are registered later.

@@ -74,7 +74,7 @@ public enum StressText implements MessageCode {
             "{0} can be stopped by one failure", "{0} {0|kann|können} durch einen einzigen Fehler ausfallen"),
     STRESS_COUNT_UNTESTED("{0} could not be tested", "{0} {0|ließ|ließen} sich nicht testen"),
     STRESS_COUNT_PAIRS(
-            "{0} {0|is a pair|are pairs}, at risk only during a restart",
+            "{0} {0|is a pair|are pairs}, which one failure stops only during a restart",
             "{0} {0|ist als Paar|sind als Paare} nur während eines Neustarts gefährdet"),
     STRESS_COUNT_SAFE("{0} {0|survives|survive} any one failure", "{0} {0|übersteht|überstehen} jeden Einzelausfall"),
     STRESS_FAILURES("One failure on patch night", "Ein Ausfall in der Patchnacht"),
@@ -119,6 +119,16 @@ public enum StressText implements MessageCode {
             "{0} {1|is|are} down, so the service cannot be patched",
             "{0} {1|ist|sind} ausgefallen, daher lässt sich der Dienst nicht patchen"),
     STRESS_GIVE_VOTES("give {0} a vote", "{0} eine Stimme geben"),
+    STRESS_ALREADY_STOPPED(
+            "{0} {1|is|are} down, which has stopped the service",
+            "{0} {1|ist|sind} ausgefallen, und damit auch der Dienst"),
+    STRESS_IS_STOPPED("Down now", "Ausgefallen"),
+    STRESS_COUNT_STOPPED("{0} {0|is|are} down now", "{0} {0|ist|sind} ausgefallen"),
+    STRESS_HOST_HELD(
+            "For that reason, {0} cannot restart for updates.", "Deshalb kann {0} nicht für Updates neu starten."),
+    STRESS_HOTPATCH_MONTH(
+            "In this hotpatch month, servers that may be eligible do not restart. A baseline month has more risks.",
+            "In diesem Hotpatch-Monat starten möglicherweise berechtigte Server nicht neu. Ein Baseline-Monat birgt mehr Risiken."),
     STRESS_BRING_BACK("bring {0} back", "{0} wieder in Betrieb nehmen"),
     STRESS_MOVE_TO("move {0} to {1}", "{0} auf {1} verschieben"),
     STRESS_MOVE_OUT("move {0} out of {1}", "{0} von {1} wegverschieben"),

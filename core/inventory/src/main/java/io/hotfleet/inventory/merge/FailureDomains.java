@@ -2,6 +2,7 @@ package io.hotfleet.inventory.merge;
 
 import io.hotfleet.domain.Spelling;
 import io.hotfleet.domain.cluster.Placement;
+import io.hotfleet.domain.cluster.PlacementLists;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.inventory.FailureDomain;
@@ -10,6 +11,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -59,6 +62,31 @@ final class FailureDomains {
         ofMachines.stream()
                 .filter(placement -> placement.host() != null && !hosts.isCluster(placement.name()))
                 .forEach(placement -> byName.putIfAbsent(NameIndex.lower(placement.name()), domain(placement, hosts)));
+        joinForeignHosts(hosts);
+    }
+
+    /// A host outside the fleet takes all its guests down, whichever entries and spellings state them.
+    private void joinForeignHosts(Hosts hosts) {
+        List<Placement> foreign = placements.stream()
+                .filter(one -> one.host() != null && !hosts.isMachine(one.host()) && !hosts.isCluster(one.host()))
+                .toList();
+        UnaryOperator<String> spelling = PlacementLists.hostSpelling(foreign);
+        for (List<Placement> alike : foreign.stream()
+                .collect(Collectors.groupingBy(one -> spelling.apply(Objects.requireNonNull(one.host()))))
+                .values()) {
+            List<String> machines = alike.stream()
+                    .flatMap(one -> one.machines().stream())
+                    .distinct()
+                    .toList();
+            List<String> witnesses = alike.stream()
+                    .flatMap(one -> one.witnesses().stream())
+                    .distinct()
+                    .toList();
+            alike.forEach(one -> byName.replace(
+                    NameIndex.lower(one.name()),
+                    domain(one, hosts),
+                    new FailureDomain(one.name(), machines, witnesses, null)));
+        }
     }
 
     private static FailureDomain domain(Placement placement, Hosts hosts) {

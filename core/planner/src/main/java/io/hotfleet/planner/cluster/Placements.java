@@ -1,6 +1,7 @@
 package io.hotfleet.planner.cluster;
 
 import io.hotfleet.domain.cluster.Placement;
+import io.hotfleet.domain.cluster.PlacementLists;
 import io.hotfleet.planner.cluster.Dependencies.Place;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +75,12 @@ public final class Placements {
             kept.add(new Domain(domain.spec(), machines, domain.witnesses(), domain.host(), domain.hostCluster()));
         }
         return new Placements(guests.stream().filter(hasLeft.negate()).toList(), kept, clusteredHosts);
+    }
+
+    /// See [PlacementLists#hostSpelling].
+    public UnaryOperator<String> foreignHostSpelling() {
+        return PlacementLists.hostSpelling(
+                domainsOn(0).stream().map(Domain::spec).toList());
     }
 
     public List<Domain> domains() {

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /// The services of a live fleet as they stand now: where their members run, and what is down.
 ///
@@ -109,6 +110,7 @@ public record PresentServices(Topology topology, ServiceMap map, Set<Integer> do
     public Map<Service, List<String>> stoppingHosts() {
         Map<String, Set<Integer>> machines = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         Map<String, Set<Integer>> witnesses = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        UnaryOperator<String> spelling = map.placements().foreignHostSpelling();
         map.placements()
                 .guests()
                 .forEach(guest -> machines.put(
@@ -118,10 +120,10 @@ public record PresentServices(Topology topology, ServiceMap map, Set<Integer> do
             if (domain.host() != 0) {
                 machines.put(name(domain.host()), Set.of(domain.host()));
             } else if (host != null && domain.hostCluster() == 0) {
-                machines.computeIfAbsent(host, absent -> new HashSet<>())
+                machines.computeIfAbsent(spelling.apply(host), absent -> new HashSet<>())
                         .addAll(domain.machines().stream().map(Place::machine).toList());
                 witnesses
-                        .computeIfAbsent(host, absent -> new HashSet<>(failedWitnesses))
+                        .computeIfAbsent(spelling.apply(host), absent -> new HashSet<>(failedWitnesses))
                         .addAll(domain.witnesses());
             }
         }

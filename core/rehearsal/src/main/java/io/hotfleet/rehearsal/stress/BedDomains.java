@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ final class BedDomains {
     private final Topology topology;
     private final Placements placements;
     private final List<Cluster> clusters;
+    private final UnaryOperator<String> foreignHosts;
     private final Set<String> taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     /// By the name of the host, because several placements can state the same one. None has members.
     private final Map<String, Domain> hosts = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -40,6 +42,7 @@ final class BedDomains {
         this.topology = topology;
         this.placements = topology.dependencies().serviceMap().placements();
         this.clusters = clusters;
+        this.foreignHosts = placements.foreignHostSpelling();
         placements.domains().forEach(this::add);
         addEmptyHosts();
     }
@@ -110,7 +113,9 @@ final class BedDomains {
         if (type(placed) != Domain.Type.HOST) {
             return emptyDomain(written, written, type(placed), host);
         }
-        String label = host == null ? Objects.requireNonNull(placed.spec().host()) : host;
+        String label = host == null
+                ? foreignHosts.apply(Objects.requireNonNull(placed.spec().host()))
+                : host;
         return hosts.computeIfAbsent(label, absent -> emptyDomain(written, label, Domain.Type.HOST, host));
     }
 

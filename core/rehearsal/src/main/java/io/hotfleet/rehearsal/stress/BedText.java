@@ -11,6 +11,7 @@ import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.inventory.setup.FleetText;
 import io.hotfleet.windows.MachineRole;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.ArrayList;
@@ -105,12 +106,23 @@ record BedText(TestBed bed, UnaryOperator<String> naming) {
         return text.toString();
     }
 
+    /// They begin a minute apart, so that dynamic quorum has adapted to each.
     private List<Map<String, Object>> lastingOutages(YearMonth month) {
         Instant start = PatchTuesday.releaseInstant(PatchTuesday.of(month));
         String end = start.plus(PatchNight.HORIZON).toString();
-        return bed.down().stream()
-                .map(machine -> fields("from", start.toString(), "to", end, "machine", name(machine), "offline", true))
-                .toList();
+        List<Map<String, Object>> events = new ArrayList<>();
+        for (String machine : bed.down()) {
+            events.add(fields(
+                    "from",
+                    start.plus(Duration.ofMinutes(events.size())).toString(),
+                    "to",
+                    end,
+                    "machine",
+                    name(machine),
+                    "offline",
+                    true));
+        }
+        return events;
     }
 
     private Map<String, Object> cluster(Cluster cluster) {

@@ -42,7 +42,8 @@ public final class FleetStress {
     private static final int PERCENT_BEFORE_PICTURES = 95;
     private static final Comparator<SubjectResult> WORST_FIRST = Comparator.comparing(
             SubjectResult::grid,
-            Comparator.comparing((FailureGrid grid) -> !grid.isStoppedByPatching())
+            Comparator.comparing((FailureGrid grid) -> !grid.night.isStoppedAlready())
+                    .thenComparing(grid -> !grid.isStoppedByPatching())
                     .thenComparing(grid -> grid.minutesAtRisk().isPresent())
                     .thenComparing(FailureGrid::grade, Comparator.reverseOrder())
                     .thenComparingLong(grid -> -grid.minutesAtRisk().orElse(0L)));
@@ -110,7 +111,8 @@ public final class FleetStress {
                 subjects,
                 StressYear.of(results, files.policy(), months.tested(), vendor.catalogue()),
                 Diagnostic.messages(warnings),
-                notes(warnings));
+                notes(warnings),
+                !months.tested().equals(months.baseline()));
     }
 
     /// In the order of the beds.

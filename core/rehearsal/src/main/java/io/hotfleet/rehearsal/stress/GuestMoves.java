@@ -18,12 +18,14 @@ final class GuestMoves {
 
     private final TestBeds beds;
     private final TestBed bed;
+    private final List<String> participants;
     private final Set<String> down;
     private final List<GuestMove> moves = new ArrayList<>();
     /// By the name of each domain, its participants after the moves so far.
     private final Map<String, Integer> load = new HashMap<>();
 
-    private GuestMoves(TestBeds beds, TestBed bed, Set<String> down) {
+    private GuestMoves(TestBeds beds, TestBed bed, List<String> participants, Set<String> down) {
+        this.participants = participants;
         this.beds = beds;
         this.bed = bed;
         this.down = down;
@@ -31,7 +33,9 @@ final class GuestMoves {
 
     /// @param down the machines of the fleet that are
     static List<GuestMove> of(TestBeds beds, TestBed bed, Set<String> down) {
-        return new GuestMoves(beds, bed, down).find();
+        List<GuestMove> moves = new GuestMoves(beds, bed, bed.participants(), down).find();
+        // A cluster can be spread evenly, and still have all replicas of a group on one host.
+        return moves.isEmpty() ? new GuestMoves(beds, bed, bed.members(), down).find() : moves;
     }
 
     private List<GuestMove> find() {
@@ -86,8 +90,7 @@ final class GuestMoves {
         if (others.isEmpty()) {
             return out;
         }
-        Set<String> otherPartners = beds.partnersOf(guest);
-        bed.participants().forEach(otherPartners::remove);
+        Set<String> otherPartners = beds.otherPartnersOf(guest, bed);
         return others.stream()
                 .filter(host -> loadOf(host) <= loadMax && canTake(host, otherPartners))
                 .min(nearestTo(from))
@@ -142,12 +145,12 @@ final class GuestMoves {
     }
 
     private boolean isParticipant(Domain host) {
-        return host.host() != null && bed.participants().contains(host.host());
+        return host.host() != null && participants.contains(host.host());
     }
 
     private List<String> participantsIn(Domain domain) {
         return domain.machines().stream()
-                .filter(bed.participants()::contains)
+                .filter(participants::contains)
                 .sorted()
                 .toList();
     }

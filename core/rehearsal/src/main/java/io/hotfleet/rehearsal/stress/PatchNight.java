@@ -91,7 +91,8 @@ final class PatchNight {
     private Message whyNotUpdated(String machine, InMemoryScenario run) {
         List<String> down = bed.down();
         if (!down.isEmpty()) {
-            return StressText.STRESS_ALREADY_DOWN.of(String.join(", ", down), down.size());
+            return (isStoppedAlready() ? StressText.STRESS_ALREADY_STOPPED : StressText.STRESS_ALREADY_DOWN)
+                    .of(String.join(", ", down), down.size());
         }
         Message cause = run.missingUpdates().stream()
                 .filter(missing -> missing.machines().contains(machine))
@@ -103,8 +104,12 @@ final class PatchNight {
 
     /// Whether the machines that are down have stopped the subject before any patching.
     boolean isStoppedAlready() {
-        return !ownLosses.isEmpty()
-                && !ownLosses.getFirst().from().isAfter(scenario.terms().start());
+        return !ownLosses.isEmpty() && Minutes.of(ownLosses.getFirst().from()) < firstMinute();
+    }
+
+    /// The machines that stay down have gone down before it.
+    long firstMinute() {
+        return Minutes.of(scenario.terms().start()) + bed.down().size() + 1;
     }
 
     private List<FileEvent> ownEvents() {
@@ -195,7 +200,9 @@ final class PatchNight {
 
     /// A minute in which all patching is over.
     long quietMinute() {
-        return Minutes.of(lastChange) + bed.assumed().storageResyncMinutes() + QUIET_AFTER_MINUTES;
+        return Math.max(firstMinute(), Minutes.of(lastChange))
+                + bed.assumed().storageResyncMinutes()
+                + QUIET_AFTER_MINUTES;
     }
 
     MachineLog log(String machine) {

@@ -14,7 +14,7 @@ record StressSubject(TestBeds beds, TestBed bed, List<GuestMove> moves) {
         List<String> hosts = chosen.stream()
                 .flatMap(move -> move.to().map(TestBed.Domain::host).stream())
                 .toList();
-        TestBed next = beds.including(bed, hosts);
+        TestBed next = hosts.isEmpty() ? bed : beds.including(bed, hosts);
         for (GuestMove move : chosen) {
             next = move.applyTo(next);
         }

@@ -37,9 +37,7 @@ final class SubjectEvidence {
     /// The minute in which a run has the failure. What stops the subject at any time comes before the patching, so that
     /// no remedy moves a restart into it.
     static long minuteOf(PatchNight night, FailureGrid.Case worst) {
-        return worst.moment().isQuiet()
-                ? Minutes.of(night.scenario.terms().start()) + 1
-                : worst.moment().minute();
+        return worst.moment().isQuiet() ? night.firstMinute() : worst.moment().minute();
     }
 
     Optional<Weakness> failure(StressSubject subject) {

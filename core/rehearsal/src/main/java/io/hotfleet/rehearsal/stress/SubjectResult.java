@@ -67,7 +67,8 @@ record SubjectResult(
                             .map(cure ->
                                     advice(subject, cure, found -> found.steps().getLast()))
                             .orElse(null),
-                    places(subject, grid));
+                    places(subject, grid),
+                    subject.beds().hostsHeldBy(bed));
             return new SubjectResult(
                     subject,
                     grid,

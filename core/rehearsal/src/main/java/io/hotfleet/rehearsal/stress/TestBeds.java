@@ -72,13 +72,33 @@ final class TestBeds {
         return beds;
     }
 
-    /// The same subject with further machines of the fleet.
+    /// The same subject with further hosts of the fleet.
     TestBed including(TestBed bed, List<String> machines) {
-        return machines.isEmpty() ? bed : bed(bed.name(), bed.kind(), bed.members(), machines);
+        return bed(bed.name(), bed.kind(), bed.members(), machines);
+    }
+
+    List<String> hostsHeldBy(TestBed bed) {
+        List<String> own = TestBed.union(
+                List.of(bed.name()),
+                bed.ownClusters().stream().map(Cluster::name).toList());
+        return withDependencies(bed.members()).stream()
+                .filter(host ->
+                        model.hosts().heldBy(number(host)).stream().anyMatch(service -> own.contains(service.name())))
+                .toList();
+    }
+
+    /// The machines from which other services keep one of the subject's participants apart.
+    Set<String> otherPartnersOf(String machine, TestBed bed) {
+        Set<String> partners = partnersOf(machine);
+        bed.participants().forEach(partners::remove);
+        groupsOf.getOrDefault(machine, List.of()).stream()
+                .filter(group -> !group.machines().containsAll(bed.members()))
+                .forEach(group -> partners.addAll(group.machines()));
+        return partners;
     }
 
     /// The machines that share any service with this one.
-    Set<String> partnersOf(String machine) {
+    private Set<String> partnersOf(String machine) {
         Set<String> partners = new HashSet<>();
         model.serviceMap()
                 .servicesOf(number(machine))
@@ -126,7 +146,7 @@ final class TestBeds {
                 domains(members, machines),
                 policy(machines),
                 usual(isSoft));
-        return withSpareHost(spread(bed));
+        return further.isEmpty() ? withSpareHost(spread(bed)) : spread(bed);
     }
 
     /// They decide where a drain moves the guest. One for each node is enough.

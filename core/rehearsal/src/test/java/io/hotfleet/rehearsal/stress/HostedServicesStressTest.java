@@ -234,13 +234,59 @@ class HostedServicesStressTest {
         assertThat(subject.assumes()).isEmpty();
     }
 
-    @Test
-    void twoEntriesWithOneForeignHostFailTogether() {
-        assertThat(only("""
-                servers: [{name: a, runsOn: esx-1}, b]
-                failsTogether: [{name: rest, host: ESX-1, machines: [b]}]
+    @ParameterizedTest
+    @CsvSource({"esx-1, ESX-1, true", "esx-1, esx-1.corp.example, true", "esx-1.lab.example, esx-1.corp.example, false"
+    })
+    void twoSpellingsOfAForeignHostFailTogether(String first, String second, boolean isOneHost) {
+        String file = """
+                servers: [{name: a, runsOn: %s}, b]
+                failsTogether: [{name: rest, host: %s, machines: [b]}]
                 neverTogether: [{name: both, machines: [a, b]}]
-                """).failsWithoutPatching()).isTrue();
+                events: [{from: 2026-10-14T10:00Z, for: 1h, failsTogether: rest, offline: true}]
+                scenario: {from: 2026-10}
+                """.formatted(first, second);
+
+        assertThat(only(file).failsWithoutPatching()).isEqualTo(isOneHost);
+        assertThat(replay(DEFAULTS + file).passed()).isEqualTo(!isOneHost);
+    }
+
+    @Test
+    void replicasMoveApartAlthoughTheirClusterIsSpreadEvenly() {
+        Subject subject = subject(run("""
+                clusters:
+                  - name: db
+                    witness: cloud
+                    nodes: [{name: [n1, n2], runsOn: esx-1}, {name: n3, runsOn: esx-2}, {name: n4, runsOn: esx-3}]
+                    availabilityGroups: [{name: mail, replicas: [n1, n2]}, {name: shop, replicas: [n2, n3]}]
+                """), "db.mail");
+
+        assertThat(subject.freeRemedy().text()).isEqualTo("move n2 to esx-3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"c-1 c-2, It stops if c-3 crashes", "c-1 c-2 c-3, Down now"})
+    void aBadDayShowsWhatIsDownAndWhatIsLeft(String down, String expected) {
+        LiveStressInput live = new LiveStressInput(
+                DEFAULTS + "clusters: [{name: c, nodes: 3, witness: cloud}]",
+                1,
+                List.of(),
+                List.of(down.split(" ", -1)),
+                List.of(),
+                List.of(),
+                List.of(),
+                Map.of());
+
+        assertThat(page(FleetStress.run(
+                        StressedFleet.of(live, VENDOR), Optional.of(MONTH), VENDOR, (percent, name) -> {})))
+                .contains(expected);
+    }
+
+    @Test
+    void aHeldHostIsNamedWithTheServiceThatHoldsIt() {
+        assertThat(only(CAREFUL
+                                + "servers: [{name: [h1, h2], roles: [hyper-v]}, {name: [a, b], roles: [domain-controller], runsOn: h1}]")
+                        .heldHosts())
+                .containsExactly("h1");
     }
 
     @Test

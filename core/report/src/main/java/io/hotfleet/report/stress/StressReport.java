@@ -26,7 +26,10 @@ public record StressReport(
         List<String> warnings,
 
         @Schema(description = "Those of the warnings that are more than information, in each language.")
-        List<Message> notes) {
+        List<Message> notes,
+
+        @Schema(description = "Whether eligible machines need no restart in the tested month.")
+        boolean hotpatchMonth) {
     /// node-simulator 0.6.0 sends no notes.
     public StressReport {
         notes = Objects.requireNonNullElse(
@@ -111,18 +114,22 @@ public record StressReport(
             Advice addedMachines,
 
             @Schema(description = "The hosts, racks and sites of its members and witness, as far as they are known.")
-            List<Place> places) {
+            List<Place> places,
+
+            @Schema(description = "The hosts that may not restart, because that would stop it.")
+            List<String> heldHosts) {
         /// node-simulator 0.6.0 sends none of the lists.
         public Subject {
             members = Objects.requireNonNullElse(members, List.of());
             assumes = Objects.requireNonNullElse(assumes, List.of());
             places = Objects.requireNonNullElse(places, List.of());
+            heldHosts = Objects.requireNonNullElse(heldHosts, List.of());
         }
 
         public static Subject untested(String name, String kind, List<String> members, boolean claimed, Message why) {
             return new Subject(
                     name, kind, null, false, false, false, null, 0, 0, null, null, why, null, null, null, members,
-                    claimed, List.of(), 0, null, null, null, List.of());
+                    claimed, List.of(), 0, null, null, null, List.of(), List.of());
         }
 
         public Subject with(Picture drawn) {
@@ -149,12 +156,15 @@ public record StressReport(
                     faultyUpdateMinutes,
                     freeRemedy,
                     addedMachines,
-                    places);
+                    places,
+                    heldHosts);
         }
 
         /// A claimed cluster that could not be tested passes, unless a failure is known to stop it.
         public boolean passes() {
-            return survives == null ? (claimed && !failsWithoutPatching) : survives || pair;
+            return survives == null
+                    ? (claimed && StressVerdict.of(this) == StressVerdict.NOT_TESTED)
+                    : survives || pair;
         }
     }
 

@@ -68,6 +68,7 @@ public record StressSections(StressReport report) {
             lines.add(StressText.STRESS_PATCHING_STOPS.of(Words.names(stopped, NAMES_MAX)));
         }
         List<Message> counts = new ArrayList<>();
+        count(counts, StressText.STRESS_COUNT_STOPPED, subject -> StressVerdict.of(subject) == StressVerdict.STOPPED);
         count(counts, StressText.STRESS_COUNT_ENDANGERED, subject -> subject.failure() != null && !subject.pair());
         count(
                 counts,
@@ -76,6 +77,9 @@ public record StressSections(StressReport report) {
         count(counts, StressText.STRESS_COUNT_PAIRS, Subject::pair);
         count(counts, StressText.STRESS_COUNT_SAFE, subject -> Boolean.TRUE.equals(subject.survives()));
         lines.add(StressText.STRESS_SUMMARY.of(all.size(), Message.joined("; ", counts)));
+        if (report.hotpatchMonth()) {
+            lines.add(StressText.STRESS_HOTPATCH_MONTH.of());
+        }
         return lines.stream().map(StressSections::text).toList();
     }
 

@@ -150,12 +150,15 @@ public final class StressTable {
                             ? StressText.STRESS_STOPS_FOR.of(subject.outageMinutes(), when)
                             : StressText.STRESS_STOPS.of(when));
         }
+        if (!subject.heldHosts().isEmpty()) {
+            sentences.add(StressText.STRESS_HOST_HELD.of(String.join(", ", subject.heldHosts())));
+        }
         return sentences.stream().map(StressSections::text).collect(Collectors.joining(" "));
     }
 
     private static Message presentRisk(Subject subject) {
         return switch (StressVerdict.of(subject)) {
-            case OUTAGE -> StressText.STRESS_OUTAGE_STAYS.of();
+            case STOPPED, OUTAGE -> StressText.STRESS_OUTAGE_STAYS.of();
             case SINGLE_POINT -> StressText.STRESS_ALWAYS.of();
             case NOT_TESTED -> StressText.STRESS_UNKNOWN.of();
             case AT_RISK, PAIR -> StressText.STRESS_MINUTES.of(Objects.requireNonNullElse(subject.minutesAtRisk(), 0L));

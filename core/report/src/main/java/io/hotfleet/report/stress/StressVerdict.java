@@ -4,6 +4,7 @@ import io.hotfleet.domain.message.StressText;
 
 /// A subject's result in a word or two, the worst first.
 enum StressVerdict {
+    STOPPED(StressText.STRESS_IS_STOPPED, "fails"),
     OUTAGE(StressText.STRESS_IS_OUTAGE, "fails"),
     SINGLE_POINT(StressText.STRESS_IS_SINGLE_POINT, "fails"),
     AT_RISK(StressText.STRESS_IS_AT_RISK, "at-risk"),
@@ -20,6 +21,9 @@ enum StressVerdict {
     }
 
     static StressVerdict of(StressReport.Subject subject) {
+        if (subject.notTested() != null && subject.notTested().is(StressText.STRESS_ALREADY_STOPPED)) {
+            return STOPPED;
+        }
         if (subject.stoppedByPatching()) {
             return OUTAGE;
         }
