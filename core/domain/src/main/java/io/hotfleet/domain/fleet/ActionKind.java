@@ -3,6 +3,7 @@ package io.hotfleet.domain.fleet;
 import io.hotfleet.domain.message.ActionText;
 import io.hotfleet.domain.message.ClaimText;
 import io.hotfleet.domain.message.EmergencyText;
+import io.hotfleet.domain.message.ExposureText;
 import io.hotfleet.domain.message.MessageCode;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -68,6 +69,18 @@ public enum ActionKind {
             "rollout abort {fleet} {rollout}",
             "POST rollouts/{rollout}/abort",
             "rollouts/{rollout}/abort"),
+    IMPORT_RELEASES(
+            ExposureText.LABEL_IMPORT_RELEASES,
+            ExposureText.WHEN_IMPORT_RELEASES,
+            "import --online",
+            "POST /online-imports",
+            "/administration/import"),
+    INSTALL_CUMULATIVE(
+            ExposureText.LABEL_INSTALL_CUMULATIVE,
+            ExposureText.WHEN_INSTALL_CUMULATIVE,
+            "rollout cumulative {fleet} {rollout}",
+            "POST rollouts/{rollout}/cumulative",
+            "rollouts/{rollout}/cumulative"),
     CONFIRM_RELEASE(
             EmergencyText.LABEL_CONFIRM_RELEASE,
             EmergencyText.WHEN_CONFIRM_RELEASE,

@@ -39,8 +39,8 @@ public enum ClaimText implements MessageCode {
             "VBS no longer runs, so it is unknown whether the installed hotpatch is in effect.",
             "VBS läuft nicht mehr; daher ist unbekannt, ob der installierte Hotpatch wirkt."),
     DO_RESTORE_VBS(
-            "Get VBS running again, or install the month's cumulative update by hand. Otherwise the next month's update ends this.",
-            "Bringen Sie VBS wieder zum Laufen, oder installieren Sie das kumulative Update des Monats von Hand. Andernfalls endet dies mit dem Update des nächsten Monats."),
+            "Get VBS running again, or install the month's cumulative update. Otherwise the next month's update ends this.",
+            "Bringen Sie VBS wieder zum Laufen, oder installieren Sie das kumulative Update des Monats. Andernfalls endet dies mit dem Update des nächsten Monats."),
     LABEL_RECORD_CLAIMS("Record", "Eintragen"),
     WHEN_RECORD_CLAIMS("If the machines are right", "Wenn die Angabe der Computer stimmt"),
     LABEL_DISMISS_CLAIMS("Dismiss", "Verwerfen"),

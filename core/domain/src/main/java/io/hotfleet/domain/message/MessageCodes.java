@@ -13,6 +13,7 @@ final class MessageCodes {
             ConditionText.values(),
             EmergencyText.values(),
             ClaimText.values(),
+            ExposureText.values(),
             HostText.values(),
             HealthText.values(),
             HoldText.values(),

@@ -33,6 +33,11 @@ public record CumulativeRollout(LiveContext in) {
     ///
     /// @param month as it was before its undo. If it was undone already, nobody expects further restarts from it
     public Optional<Rollout> begin(Rollout month) {
+        return begin(month, !month.state().halted() || month.state() instanceof RolloutState.Stopped);
+    }
+
+    /// @param wanted false to begin it paused
+    Optional<Rollout> begin(Rollout month, boolean wanted) {
         List<Rollout> all = new ArrayList<>(in.state().rollouts().all().get());
         Rollout paused = candidate(month).orElse(null);
         if (paused == null || all.stream().anyMatch(other -> other.key().equals(paused.key()))) {
@@ -46,7 +51,7 @@ public record CumulativeRollout(LiveContext in) {
         if (count.progress().outstanding() == 0) {
             return Optional.empty();
         }
-        boolean wanted = !month.state().halted() || month.state() instanceof RolloutState.Stopped;
+
         // A finding does not say which of the two updates it concerns.
         boolean suspected = month.findings().hold(in.policy()) != null
                 && count.progress().total().done() > 0;

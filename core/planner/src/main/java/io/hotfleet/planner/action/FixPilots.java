@@ -52,6 +52,12 @@ final class FixPilots {
             pilots.chooseFor(ring, true);
             pilots.chooseFor(ring, false);
         }
+        pilots.machines.values().stream()
+                .filter(one -> pilots.scope.pilots().get(one.number()) && one.trial() == ScopedMachine.Trial.UPDATED)
+                .forEach(one -> pilots.scope
+                        .lacking()
+                        .computeIfAbsent(0L, absent -> new BitSet())
+                        .set(one.number()));
         return pilots;
     }
 

@@ -39,7 +39,10 @@ public record FixSteering(LiveContext in, String fix, Remark remark) {
         List<Message> notes = new ArrayList<>(missing.notes());
         List<String> expedited = new ArrayList<>();
         for (String id : missing.rollouts()) {
-            Rollout rollout = all.get(id);
+            Rollout rollout = all.containsKey(id)
+                    ? new Steering(in, all.get(id), remark)
+                            .withDoubtful(urgency, member -> missing.machines().containsKey(member.name()))
+                    : null;
             if (rollout == null || rollout.state().ended() || rollout.state().undoes()) {
                 notes.add(EmergencyText.FIX_NOT_EXPEDITED.of(
                         id, (rollout == null ? MonthText.MONTH_NOT_BEGUN : MonthText.MONTH_ENDED).of()));
@@ -60,6 +63,9 @@ public record FixSteering(LiveContext in, String fix, Remark remark) {
             }
         }
         missing.orderWaits().ifPresent(notes::add);
+        if (urgency.restartMinutes() == 0 || expedited.isEmpty()) {
+            missing.doubts().ifPresent(notes::add);
+        }
         if (!expedited.isEmpty()) {
             urgency.freeze(in).ifPresent(notes::addFirst);
         }

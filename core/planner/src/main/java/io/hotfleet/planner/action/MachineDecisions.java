@@ -135,6 +135,8 @@ public record MachineDecisions(LiveContext in, UnitReader reader, Rollout rollou
             for (String kb : kbs) {
                 marks = marks.without(Mark.Kind.REMOVED, kb)
                         .without(Mark.Kind.RETURNED_WITHOUT, kb)
+                        .without(Mark.Kind.REVERTED, kb)
+                        .without(Mark.Kind.REVERTED_AGAIN, kb)
                         .without(Mark.Kind.SUPERSEDED, kb);
             }
             // A machine that takes the month's other rollout has no stage in this one.

@@ -4,6 +4,7 @@ import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.catalog.Vulnerabilities;
 import io.hotfleet.domain.message.EmergencyText;
+import io.hotfleet.domain.message.ExposureText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.machine.Member;
@@ -14,6 +15,7 @@ import io.hotfleet.planner.progress.UnitReader;
 import io.hotfleet.planner.ring.RolloutGates;
 import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.rollout.Rollout;
+import io.hotfleet.planner.selection.CumulativeChoice;
 import io.hotfleet.planner.selection.Selection;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.unit.SelectedUpdate;
@@ -45,6 +47,8 @@ public final class MissingFix {
     private final Map<String, Long> machines = new HashMap<>();
     private final SortedSet<String> rollouts = new TreeSet<>();
     private final Map<String, Long> neededByProduct = new HashMap<>();
+    private final SortedSet<String> doubtful = new TreeSet<>();
+    private final SortedSet<String> needVbs = new TreeSet<>();
     private final List<Message> gaps = new ArrayList<>();
     private final Set<Message> notes = new LinkedHashSet<>();
 
@@ -80,6 +84,9 @@ public final class MissingFix {
                     .ifPresent(own -> missing.add(member, unit.node(member.number()), own, isCve)));
         });
         missing.addUncatalogued(wanted);
+        if (!missing.needVbs.isEmpty()) {
+            missing.notes.add(ExposureText.FIX_NEEDS_VBS.of(ChangeWords.names(missing.needVbs)));
+        }
         return missing;
     }
 
@@ -95,6 +102,13 @@ public final class MissingFix {
     /// Whether a machine can have the fix and still lack the rollout's update.
     boolean isReplacedBy(Rollout rollout) {
         return rollout.appeared() > neededByProduct.getOrDefault(rollout.key().product(), 0L);
+    }
+
+    /// Names the machines whose hotpatch may have no effect.
+    Optional<Message> doubts() {
+        return doubtful.isEmpty()
+                ? Optional.empty()
+                : Optional.of(ExposureText.FIX_NEEDS_RESTARTS.of(ChangeWords.names(doubtful)));
     }
 
     /// Names the machines whose update the catalogue lacks.
@@ -189,9 +203,14 @@ public final class MissingFix {
         return new Wanted(required.stream().max(Comparator.comparing(Release::releaseDate)), all);
     }
 
-    private void add(Member member, Node node, Wanted wanted, boolean anyWillDo) {
-        Offer.Dated has = in.plan().row(member.product(), node.kb());
+    private void add(Member member, Node stored, Wanted wanted, boolean anyWillDo) {
+        Node node = CumulativeChoice.ifUrgent(in.plan(), stored, member.product(), in.minute());
+        Offer.Dated has = in.plan().row(member.product(), node.certainUpdate(in.plan(), member.product()));
         long hasFrom = has == null ? 0 : has.appears();
+        if (CumulativeChoice.awaits(in.plan(), node, member.product(), hasFrom)) {
+            // Its undone hotpatch counts only for the months before.
+            hasFrom--;
+        }
         long needs =
                 wanted.required().map(release -> Minutes.of(release.appears())).orElse(0L);
         if (anyWillDo && hasFrom >= needs) {
@@ -206,10 +225,21 @@ public final class MissingFix {
                 needs = Math.max(needs, appears);
             }
         }
+        boolean doubts = node.doubtsHotpatch(in.plan(), member.product());
+        if (doubts && hasFrom >= needs) {
+            needs = wanted.releases().stream()
+                    .filter(release -> release.kb().equals(node.kb()))
+                    .mapToLong(release -> Minutes.of(release.appears()))
+                    .max()
+                    .orElse(needs);
+        }
         if (hasFrom < needs) {
             machines.put(member.name(), needs);
-            neededByProduct.merge(member.product(), needs, Math::max);
             Offer newest = in.plan().monthAt(member.product(), in.minute());
+            if (doubts) {
+                (newest != null && newest.appears() >= needs ? doubtful : needVbs).add(member.name());
+            }
+            neededByProduct.merge(member.product(), needs, Math::max);
             if (newest != null && newest.appears() > needs) {
                 addSteps(newest, member, node);
             }

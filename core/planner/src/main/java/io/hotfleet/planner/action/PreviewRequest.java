@@ -13,6 +13,11 @@ import org.jspecify.annotations.Nullable;
 public record PreviewRequest(Map<String, Object> body) {
 
     public static PreviewRequest of(RolloutAction action, String rollout) {
+        if (action instanceof RolloutAction.Cumulative chosen) {
+            return named(action.kind().name())
+                    .with("rollout", rollout)
+                    .with("machines", chosen.machines().isEmpty() ? null : chosen.machines());
+        }
         return named(action.kind().name())
                 .withOptionsOf(action)
                 .with("rollout", rollout)
@@ -35,6 +40,10 @@ public record PreviewRequest(Map<String, Object> body) {
 
     public static PreviewRequest setPolicy(Object policy) {
         return named("SET_POLICY").with("policy", policy);
+    }
+
+    public static PreviewRequest placeHold(String name, Object hold) {
+        return named("PLACE_HOLD").with("name", name).with("hold", hold);
     }
 
     public static PreviewRequest addFreeze(Object freeze) {

@@ -10,6 +10,7 @@ import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.machine.RequestStep;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.rollout.MachineRequest.RequestState;
+import io.hotfleet.planner.selection.CumulativeChoice;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.LiveState;
 import io.hotfleet.planner.state.RequestStore;
@@ -95,7 +96,16 @@ public record RequestEndings(LiveContext in, WorkingSet units) {
     }
 
     private boolean isDone(RequestStep step, UnitSnapshot unit, Node node, String product) {
-        Offer.Dated has = in.plan().row(product, node.kb());
+        Offer.Regular chosen = CumulativeChoice.of(in.plan(), node, product);
+        if (chosen != null && CumulativeChoice.kb(chosen).equals(step.kb())) {
+            return false;
+        }
+        Offer.Dated has = in.plan()
+                .row(
+                        product,
+                        in.plan().isCumulative(product, step.kb())
+                                ? node.certainUpdate(in.plan(), product)
+                                : node.kb());
         Offer.Dated wanted = in.plan().row(product, step.kb());
         if (wanted == null && step.action() == Command.Action.INSTALL) {
             return node.marks().others().hasInstalled(Objects.requireNonNull(step.kb()));

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// the routes and the preview build it again and apply it.
 @NullMarked
 public sealed interface RolloutAction
-        permits RolloutAction.Plain, RolloutAction.ForMachines, RolloutAction.Undo, Urgency {
+        permits RolloutAction.Plain, RolloutAction.ForMachines, RolloutAction.Undo, RolloutAction.Cumulative, Urgency {
 
     /// It has the route, and its name is that of the action in a preview.
     ActionKind kind();
@@ -92,6 +92,30 @@ public sealed interface RolloutAction
         @Override
         public Map<String, List<Object>> parameters() {
             return passFreeze ? Map.of("passFreeze", List.of(true)) : Map.of();
+        }
+    }
+
+    /// See [CumulativeSteering#choose].
+    record Cumulative(List<String> machines, @Nullable String confirmed) implements RolloutAction {
+        @Override
+        public ActionKind kind() {
+            return ActionKind.INSTALL_CUMULATIVE;
+        }
+
+        @Override
+        public Rollout applyTo(Steering steering) {
+            return new CumulativeSteering(steering).choose(machines, confirmed);
+        }
+
+        @Override
+        public Map<String, List<Object>> parameters() {
+            return Map.of(
+                    "machine", List.copyOf(machines), "confirmed", confirmed == null ? List.of() : List.of(confirmed));
+        }
+
+        @Override
+        public String note(@Nullable String reason) {
+            return explained("cumulative " + (machines.isEmpty() ? "all" : String.join(", ", machines)), reason);
         }
     }
 }

@@ -8,6 +8,7 @@ import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.ring.ExpediteGrant;
 import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.rollout.Findings;
+import io.hotfleet.planner.rollout.HarmRecord;
 import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.rollout.RingState;
 import io.hotfleet.planner.rollout.Rollout;
@@ -19,6 +20,7 @@ import io.hotfleet.planner.wait.WaitCode;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +97,15 @@ public record Steering(LiveContext in, Rollout before, Remark remark) {
         }
 
         boolean accepted = machines.accept(members(names));
-        return touchedIf(machines.abandon(members(names)) || accepted);
+        boolean changed = machines.abandon(members(names)) || accepted;
+        HarmRecord harm = before.harm();
+        if (!accepted || harm == null || before.state().wasUndone() || harm.hasRetired(in.topology())) {
+            return touchedIf(changed);
+        }
+        // An undo before the next round would otherwise keep them on record.
+        return save(before.withHarm(
+                        harm.without(members(names).stream().map(Member::number).toList()))
+                .touched());
     }
 
     /// Keeps the rollout's update from these machines. A command that has been started may finish.
@@ -112,13 +122,20 @@ public record Steering(LiveContext in, Rollout before, Remark remark) {
 
     /// Replaces an earlier expedite of the rollout itself. It neither resumes nor approves the rollout.
     public Rollout expedite(Urgency urgency) {
-        if (before.state().ended() || before.state().undoes()) {
+        Rollout widened = withDoubtful(urgency, member -> true);
+        if (widened.state().ended() || widened.state().undoes()) {
             throw new ActionRefused(
                     ActionRefused.Why.ROLLOUT_ENDED,
                     "The rollout is %s, so it cannot be expedited."
                             .formatted(before.state().name()));
         }
-        return expedite(urgency.grant(in, null));
+        return new Steering(in, widened, remark).expedite(urgency.grant(in, null));
+    }
+
+    /// An expedite with restarts also sends the cumulative update to those of these machines whose hotpatch is
+    /// doubtful.
+    Rollout withDoubtful(Urgency urgency, Predicate<Member> covered) {
+        return urgency.restartMinutes() == 0 ? before : save(new CumulativeSteering(this).withDoubtful(covered));
     }
 
     Rollout expedite(ExpediteGrant grant) {
@@ -180,7 +197,7 @@ public record Steering(LiveContext in, Rollout before, Remark remark) {
         return save(now);
     }
 
-    private List<Member> members(List<String> names) {
+    List<Member> members(List<String> names) {
         return names.stream()
                 .distinct()
                 .map(name -> in.topology()
@@ -275,7 +292,7 @@ public record Steering(LiveContext in, Rollout before, Remark remark) {
         }
     }
 
-    private Rollout save(Rollout now) {
+    Rollout save(Rollout now) {
         if (!now.equals(before)) {
             in.state().rollouts().write(now);
             if (now.version() != before.version()) {

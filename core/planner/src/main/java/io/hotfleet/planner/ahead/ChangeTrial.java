@@ -48,6 +48,7 @@ public final class ChangeTrial {
     private final FleetSettings after;
     private final List<Text> risks;
     private final boolean wasPaused;
+    private final boolean changesHolds;
     private final ProtectionTimes protection;
     private final List<Message> undoFreeze;
     private final Optional<UndoOutlook> undoOutlook;
@@ -73,7 +74,9 @@ public final class ChangeTrial {
         this.undoOutlook = change instanceof FleetChange.Steer(RolloutId id, RolloutAction.Undo undo)
                 ? Optional.of(outlook(undo, changed.steer(id, FleetChange.REMARK)))
                 : Optional.empty();
+        List<FleetHold> holds = List.copyOf(changed.holds().all());
         List<Message> accepted = change.applyTo(changed);
+        this.changesHolds = !holds.equals(changed.holds().all());
         this.after = FleetSettings.of(changed);
         this.risks = texts(Stream.of(
                         new LostProtections(before, after, changed.holds().all()).all(),
@@ -146,7 +149,7 @@ public final class ChangeTrial {
     /// @param unknown the machines whose installed update was unknown when the plans began
     private List<Message> causes(UpdatePlan plan, List<ChangePreview.Move> moves, List<String> unknown) {
         List<Message> causes = new ArrayList<>(guestsOfMovedHosts(plan, moves));
-        if (change instanceof FleetChange.Edit && moves.isEmpty() && before.isSameAs(after)) {
+        if (change instanceof FleetChange.Edit && moves.isEmpty() && before.isSameAs(after) && !changesHolds) {
             causes.add(ChangeText.EFFECT_SAME_SETTINGS.of());
         }
         if (change instanceof FleetChange.ResumeFleet && !wasPaused && risks.isEmpty()) {

@@ -25,6 +25,7 @@ import io.hotfleet.planner.machine.OtherResult;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.memory.VirtualTime;
 import io.hotfleet.planner.policy.Offer;
+import io.hotfleet.planner.progress.Shortfall;
 import io.hotfleet.planner.progress.UnitProgress;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.Waiting;
@@ -76,7 +77,7 @@ public final class DeadlineWatch implements VirtualTime.Observer {
     }
 
     record Delay(LateCause cause, @Nullable Message reason) {
-        static Delay of(Leftovers.Why why, UnitProgress unit) {
+        static Delay of(Shortfall why, UnitProgress unit) {
             Rollout rollout = unit.rollout();
             Unit own = unit.facts().snapshot().unit();
             if (why.settled() || rollout.state().halted() || rollout.failedHealthCheck()) {
@@ -201,8 +202,8 @@ public final class DeadlineWatch implements VirtualTime.Observer {
         if (obligation.other()) {
             return delayOfOther(member, obligation, leftovers);
         }
-        Offer.Dated has =
-                start.plan().row(member.product(), fleet.node(member.number()).kb());
+        Offer.Dated has = start.plan()
+                .row(member.product(), fleet.node(member.number()).certainUpdate(start.plan(), member.product()));
         boolean past = obligation.minute() < start.minute();
         if ((has != null && has.appears() >= obligation.released())
                 || (past

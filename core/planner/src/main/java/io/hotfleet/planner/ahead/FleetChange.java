@@ -5,8 +5,10 @@ import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.message.ChangeText;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.EmergencyText;
+import io.hotfleet.domain.message.ExposureText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.planner.action.Approvals;
+import io.hotfleet.planner.action.CumulativeSteering;
 import io.hotfleet.planner.action.FixSteering;
 import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.action.MonthSteering;
@@ -19,6 +21,7 @@ import io.hotfleet.planner.rollout.MonthDecision;
 import io.hotfleet.planner.rollout.Remark;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
+import io.hotfleet.planner.state.LiveContext;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +69,9 @@ public sealed interface FleetChange {
             if (action.kind() == ActionKind.RESUME) {
                 return accepting(MonthSteering.resume(steering).stream().flatMap(List::stream));
             }
+            if (action instanceof RolloutAction.Cumulative chosen) {
+                return cumulative(steering, chosen);
+            }
             Rollout now = action.applyTo(steering);
             return switch (action) {
                 case Urgency urgency ->
@@ -107,6 +113,25 @@ public sealed interface FleetChange {
             }
             return risks;
         }
+    }
+
+    private static List<Message> cumulative(Steering steering, RolloutAction.Cumulative chosen) {
+        CumulativeSteering.CumulativePreview preview = new CumulativeSteering(steering).preview(chosen.machines());
+        List<Message> risks = new ArrayList<>();
+        preview.consequences().forEach(one -> risks.add(one.words()));
+        Rollout installing = chosen.applyTo(steering);
+        if (installing.state().halted()) {
+            risks.add(ExposureText.CUMULATIVE_HALTED.of(preview.kb()));
+        }
+        LiveContext in = steering.in();
+        // No unit has the number 0, so this reads only what concerns the whole fleet.
+        in.state()
+                .restraints()
+                .restraints(List.of(0))
+                .get()
+                .missingApproval(installing.offer(in.plan()).orElseThrow(), in.policy())
+                .ifPresent(unused -> risks.add(ExposureText.CUMULATIVE_UNAPPROVED.of(preview.kb())));
+        return risks;
     }
 
     private static Stream<Message> risksOf(Urgency urgency) {

@@ -12,6 +12,7 @@ import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.policy.Offer;
+import io.hotfleet.planner.progress.Shortfall;
 import io.hotfleet.planner.restart.Restraints;
 import io.hotfleet.planner.ring.RolloutGates;
 import io.hotfleet.planner.selection.OtherRules;
@@ -92,8 +93,7 @@ final class PlanEntries {
                     held.set(left.machine());
                 });
         for (String product : notImported) {
-            Leftovers.Why why =
-                    new Leftovers.Why("NOT_IMPORTED", MonthText.PRODUCT_NOT_IMPORTED.of(month, product), false);
+            Shortfall why = new Shortfall("NOT_IMPORTED", MonthText.PRODUCT_NOT_IMPORTED.of(month, product), false);
             in.topology()
                     .machinesLike(member -> member.product().equals(product))
                     .filter(member -> !held.get(member.number()))
@@ -115,7 +115,7 @@ final class PlanEntries {
         return entries;
     }
 
-    private Entry entry(int machine, Step step, PlannedWork.@Nullable Done work, Leftovers.@Nullable Why why) {
+    private Entry entry(int machine, Step step, PlannedWork.@Nullable Done work, @Nullable Shortfall why) {
         Unit unit = in.topology().unitOf(machine);
         Member member = unit.member(machine);
         Offer.Dated row = in.plan().row(member.product(), step.kb());

@@ -11,6 +11,7 @@ import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.policy.Offer.Dated;
 import io.hotfleet.planner.restart.RestartRules;
 import io.hotfleet.planner.ring.Expedite;
+import io.hotfleet.planner.selection.CumulativeChoice;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -81,7 +82,7 @@ record GroupSoak(
             UnitSnapshot unit = rules.related().units().unit(place.unit());
             Member peer = unit.unit().member(place.machine());
             Node node = unit.node(peer.number());
-            if (contains(peer, node.kb())) {
+            if (contains(peer, node.kb()) && !CumulativeChoice.awaits(plan, node, peer.product(), wanted.appears())) {
                 first = Math.min(first, node.marks().installedAt());
             } else if (peer.number() != member.number()) {
                 installing = Math.max(installing, installingUntil(unit, peer, minute));

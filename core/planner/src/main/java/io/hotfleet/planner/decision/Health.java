@@ -1,6 +1,7 @@
 package io.hotfleet.planner.decision;
 
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.message.ExposureText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.domain.message.WaitText;
@@ -92,8 +93,24 @@ public record Health(FleetPlan plan, RingGate gates, Restraints restraints) {
                                 mark));
                     }
                 }
+                case STILL_FAILING, LEFT_CLUSTER_AGAIN, REVERTED_AGAIN -> {
+                    boolean isReviewed =
+                            mark.kind() != Mark.Kind.REVERTED_AGAIN || marks.has(Mark.Kind.RETURNED_WITHOUT, kb);
+                    if (kb != null
+                            && isReviewed
+                            && belongs(kb, mark.soon(), rollout)
+                            && isWatched(mark, rollout, ring)) {
+                        found.add(new Evidence(
+                                Evidence.Weight.MALFUNCTION,
+                                kb,
+                                malfunction(mark, marks).of(kb),
+                                ignored,
+                                !accepted,
+                                mark));
+                    }
+                }
                 case RETURNED_WITHOUT -> {
-                    if (kb != null && belongs(kb, true, rollout)) {
+                    if (kb != null && !marks.has(Mark.Kind.REVERTED_AGAIN, kb) && belongs(kb, true, rollout)) {
                         found.add(new Evidence(
                                 Evidence.Weight.STOP_ERROR,
                                 kb,
@@ -250,6 +267,17 @@ public record Health(FleetPlan plan, RingGate gates, Restraints restraints) {
                                 Mark.Ruling.ACCEPTED,
                                 gates.part(offer, mark.kb()).rollout()))
                         .orElse(-1);
+    }
+
+    private static ExposureText malfunction(Mark.Event mark, Marks marks) {
+        return switch (mark.kind()) {
+            case LEFT_CLUSTER_AGAIN -> ExposureText.LEFT_CLUSTER_TWICE;
+            case REVERTED_AGAIN -> ExposureText.REVERTED_TWICE;
+            default ->
+                marks.has(Mark.Kind.POST_SCRIPT_FAILED)
+                        ? ExposureText.POST_SCRIPT_STILL_FAILS
+                        : ExposureText.CHECK_STILL_FAILS;
+        };
     }
 
     private static Message crash(Mark.Event mark) {

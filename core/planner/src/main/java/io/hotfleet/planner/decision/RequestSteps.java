@@ -1,6 +1,7 @@
 package io.hotfleet.planner.decision;
 
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.message.ExposureText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.domain.message.WaitText;
@@ -8,7 +9,6 @@ import io.hotfleet.domain.track.Standing;
 import io.hotfleet.domain.track.Track;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Mark;
-import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.RequestStep;
@@ -18,6 +18,7 @@ import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.restart.RestartRules;
 import io.hotfleet.planner.ring.RingGate;
 import io.hotfleet.planner.ring.RolloutGates;
+import io.hotfleet.planner.selection.CumulativeChoice;
 import io.hotfleet.planner.selection.LiveSelector;
 import io.hotfleet.planner.selection.OtherRules;
 import io.hotfleet.planner.selection.Selection;
@@ -54,7 +55,7 @@ public final class RequestSteps {
     /// Includes what waits for an approval or for a rollout to be resumed.
     public List<RequestStep> update(UnitSnapshot unit, Member member) {
         List<RequestStep> steps = new ArrayList<>();
-        Node node = unit.node(member.number());
+        Node node = CumulativeChoice.ifUrgent(plan, unit.node(member.number()), member.product(), minute);
         for (boolean resumed : new boolean[] {false, true}) {
             node = install(WithoutRings.selector(selector, resumed), unit.with(node), member, work -> true, steps);
         }
@@ -104,10 +105,11 @@ public final class RequestSteps {
 
     /// Why the machine is not offered the newest update that it lacks; empty if it lacks none.
     public Optional<Obstacle> withheld(Node node, Member member) {
-        Offer.Dated has = plan.row(member.product(), node.kb());
+        Offer.Dated has = plan.row(member.product(), node.certainUpdate(plan, member.product()));
+        Node urgent = CumulativeChoice.ifUrgent(plan, node, member.product(), minute);
         Optional<SelectedUpdate> next = new LiveSelector(
                         new UpdateSelector(plan, selector.entitlements(), RingGate.ALL, Blocks.NONE))
-                .select(node.with(Marks.NONE), member, 0, minute)
+                .select(CumulativeChoice.alone(plan, urgent, member.product()), member, 0, minute)
                 .map(Selection::update);
         return next.map(update -> withheld(node, update))
                 .or(() -> plan.offers(member.product()).reversed().stream()
@@ -115,6 +117,9 @@ public final class RequestSteps {
                         .filter(offer -> has == null || has.appears() < offer.appears())
                         .findFirst()
                         .map(month -> new Obstacle(WaitCode.NOT_OFFERED, WaitText.MONTH_WITHHELD.of(month.month()))))
+                .or(() -> Optional.of(node)
+                        .filter(one -> one.doubtsHotpatch(plan, member.product()))
+                        .map(one -> new Obstacle(WaitCode.NOT_OFFERED, ExposureText.WHY_VBS_STOPPED.of(one.kb()))))
                 .or(() -> new OtherRules(plan, selector.ringGate())
                         .wanted(node, member).stream()
                                 .findFirst()

@@ -96,9 +96,11 @@ final class WorkSelector {
                 minute < node.marks().freeUntil(new RequestStep(Action.INSTALL, update.kb(), update.restart()))
                         || gates.releases(update.offer().rollout(), member.number());
         Obstacle obstacle = clearance.obstacle(ring, member, update.kb(), has == null ? 0 : has.appears(), requested);
-        return obstacle != null || requested
-                ? obstacle
-                : clearance.otherProduct(ring, member, gates.isAssigned(unit.unit()));
+        if (obstacle != null || requested) {
+            return obstacle;
+        }
+        Obstacle untried = clearance.untriedRole(ring, member);
+        return untried != null ? untried : clearance.otherProduct(ring, member, gates.isAssigned(unit.unit()));
     }
 
     /// A request frees only the updates that were confirmed from the rings.

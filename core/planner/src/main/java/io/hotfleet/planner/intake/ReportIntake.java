@@ -27,7 +27,7 @@ public record ReportIntake(Supplier<FleetPlan> plan, long lostUntil, long receiv
     ///
     /// @param uninstalls what the agent can remove
     /// @param restored whether its stored state is still that of a backup
-    /// @param holdsSlot is called only for a restart or an installation without a command
+    /// @param holdsSlot is called only for what happens without a command
     /// @param blocks those of its fleet, because the plan's may be out of date; called only when a
     ///     removed update returns
     public record Sender(
@@ -61,7 +61,9 @@ public record ReportIntake(Supplier<FleetPlan> plan, long lostUntil, long receiv
                 ? new RestoredNode(plan.get(), sender.member()).present(before, after, report)
                 : Optional.empty();
         after = present.isPresent() ? present.get() : new StatedUpdate(plan, sender.member()).trusted(after, report);
-        Marks marks = new ReportMarks(plan, sender, received).after(new AppliedReport(report, answered, before, after));
+        AppliedReport unmarked = new AppliedReport(report, answered, before, after);
+        Marks marks = new MalfunctionMarks(plan, sender, unmarked, received)
+                .marked(new ReportMarks(plan, sender, received).after(unmarked));
         return new Taken(new AppliedReport(report, answered, before, after.with(marks)), present.isPresent());
     }
 

@@ -78,31 +78,41 @@ public record StatedUpdate(Supplier<FleetPlan> plans, Member member) {
         if (release != null) {
             return release.kb().equals(node.kb()) ? node : node.installed(release.kb(), Track.of(release));
         }
-        // A build that is older than a baseline is off the track, whichever release it is.
-        Track track = stated.build() == 0
-                ? new Track.Unknown()
-                : Standing.of(
-                                new Standing.Told(
-                                        member.product(),
-                                        Standing.Told.UNKNOWN,
-                                        null,
-                                        null,
-                                        stated.build() + "." + stated.revision()),
-                                Minutes.instant(report.at()),
-                                plans.get().catalogue())
-                        .track();
-        return node.installed(null, track).with(node.marks().with(stated.mark(node.marks(), report.at())));
+        return node.installed(null, trackOfUnknown(stated, report.at()))
+                .with(node.marks().with(stated.mark(node.marks(), report.at())));
     }
 
-    /// The node with the update that it stated before the catalogue had it; empty while that stays unknown.
+    /// A build that is older than a baseline is off the track, whichever release it is.
+    private Track trackOfUnknown(Statement stated, long minute) {
+        if (stated.build() == 0) {
+            return new Track.Unknown();
+        }
+        Standing.Told told = new Standing.Told(
+                member.product(), Standing.Told.UNKNOWN, null, null, stated.build() + "." + stated.revision());
+        return Standing.of(told, Minutes.instant(minute), plans.get().catalogue())
+                .track();
+    }
+
+    /// The node with what its earlier statement means for its present product and catalogue; empty if that is nothing
+    /// new.
     public Optional<Node> imported(Node node) {
+        Mark.UnknownBuild mark = node.marks().first(Mark.UnknownBuild.class);
+        if (mark == null) {
+            return Optional.empty();
+        }
         // The node's stored KB must not stand in for one that was not stated.
-        return Optional.ofNullable(node.marks().first(Mark.UnknownBuild.class))
-                .flatMap(mark -> Statement.of(
-                        Objects.toString(mark.kb(), ""), new ReportMeaning(ReportCode.PRESENT, mark.build())))
-                .flatMap(stated -> identified(stated, node).map(built -> onTopOf(built, stated)))
-                .map(release -> node.installed(release.kb(), Track.of(release))
-                        .with(node.marks().installed(release.kb(), 0)));
+        Statement stated = Statement.of(
+                        Objects.toString(mark.kb(), ""), new ReportMeaning(ReportCode.PRESENT, mark.build()))
+                .orElseThrow();
+        Release release =
+                identified(stated, node).map(built -> onTopOf(built, stated)).orElse(null);
+        if (release != null) {
+            return Optional.of(node.installed(release.kb(), Track.of(release))
+                    .with(node.marks().installed(release.kb(), 0)));
+        }
+        return node.track() instanceof Track.Unknown && trackOfUnknown(stated, mark.at()) instanceof Track.OffTrack off
+                ? Optional.of(node.installed(null, off))
+                : Optional.empty();
     }
 
     /// The node of a machine that has been given this member's product. Unless it has stated one of that product's

@@ -74,7 +74,30 @@ public sealed interface Mark
         /// The last power loss or unexplained restart was not the first with this update.
         REPEATED_RESTART,
         /// Its own trouble has cost the machine at least half a window since its last update.
-        MISSED_WINDOW;
+        MISSED_WINDOW,
+        /// The post-script has been failing since this time, after the update.
+        POST_SCRIPT_FAILED,
+        /// The same for the health script or the check of clustered roles.
+        CHECK_FAILED,
+        /// One of those two has lasted for [Marks#CHECK_MINUTES].
+        STILL_FAILING,
+        /// It is [#OUTSIDE_CLUSTER], and may yet report a restart that explains this.
+        LEAVING_CLUSTER,
+        /// It has lost its Cluster service with the update, and nothing has explained that.
+        LEFT_CLUSTER,
+        LEFT_CLUSTER_AGAIN,
+        /// It was returned to a snapshot soon after the update.
+        REVERTED,
+        /// A round drops this, unless the machine is a pilot. That also becomes [#RETURNED_WITHOUT].
+        REVERTED_AGAIN,
+        /// Since this time, only holds that let rings continue have kept an update from it.
+        ON_HOLD,
+        /// Such holds have ended, and have cost it a window.
+        WINDOW_HELD,
+        /// An operator has chosen this cumulative update in place of its month's hotpatch.
+        CUMULATIVE_CHOSEN,
+        /// The same by an expedite, with which the choice ends.
+        CUMULATIVE_EXPEDITED;
 
         public boolean isCrash() {
             return this == STOP_ERROR || this == POWER_LOSS || this == UNEXPLAINED_RESTART;

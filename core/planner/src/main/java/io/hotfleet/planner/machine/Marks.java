@@ -40,11 +40,23 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
     /// After this time, the machines of an outage count as staying away.
     public static final long OUTAGE_MINUTES_MAX = Duration.ofDays(1).toMinutes();
 
+    /// A check that fails for this long after an update is evidence against it.
+    public static final long CHECK_MINUTES = 60;
+
+    /// A node that has just started reports its restart within this time.
+    public static final long REJOIN_MINUTES = 5;
+
     static final int ENTRIES_MAX = 128;
 
     /// The events that say nothing about a machine's health.
-    private static final long HARMLESS =
-            bit(Kind.DEFERRED) | bit(Kind.SUPERSEDED) | bit(Kind.SUCCESSOR) | bit(Kind.MISSED_WINDOW);
+    private static final long HARMLESS = bit(Kind.DEFERRED)
+            | bit(Kind.SUPERSEDED)
+            | bit(Kind.SUCCESSOR)
+            | bit(Kind.MISSED_WINDOW)
+            | bit(Kind.ON_HOLD)
+            | bit(Kind.WINDOW_HELD)
+            | bit(Kind.CUMULATIVE_CHOSEN)
+            | bit(Kind.CUMULATIVE_EXPEDITED);
 
     public Marks(long installedAt, List<Mark> entries, OtherLedger others) {
         this(installedAt, entries, others, kindsOf(entries));
@@ -305,7 +317,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
         return until;
     }
 
-    /// The first minute after this one in which a request, a supersession or an outage may end; or NEVER.
+    /// The first minute after this one in which time alone may change a mark or its meaning; or NEVER.
     public long nextChange(long minute) {
         long next = Minutes.NEVER;
         for (int i = 0; i < entries.size(); i++) {
@@ -314,6 +326,10 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
                         case OpenRequest.Granted request -> request.until();
                         case HostOutage outage -> outage.nextChange(minute);
                         case Mark.ClaimTurn turn -> turn.until();
+                        case Event event
+                        when event.kind() == Kind.POST_SCRIPT_FAILED || event.kind() == Kind.CHECK_FAILED ->
+                            event.at() + CHECK_MINUTES;
+                        case Event event when event.kind() == Kind.LEAVING_CLUSTER -> event.at() + REJOIN_MINUTES;
                         case Event event when event.kind() == Kind.SUPERSEDED -> event.at() + SUPERSEDED_MINUTES;
                         case Event event
                         when event.kind() == Kind.OUTAGE ->
@@ -376,11 +392,30 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
                             EXCUSED_RESTART,
                             REPEATED_RESTART,
                             SUPERSEDED,
-                            SUCCESSOR -> Importance.HISTORY;
+                            SUCCESSOR,
+                            LEFT_CLUSTER,
+                            LEFT_CLUSTER_AGAIN,
+                            REVERTED -> Importance.HISTORY;
 
-                    case REMOVED, UNDONE, UNINSTALLED, RETURNED_WITHOUT, FOUND_GONE -> Importance.PROHIBITION;
-                    case DOWN, SILENT, OUTSIDE_CLUSTER, STARTED, DEFERRED, ABANDONED, OVERDUE, OUTAGE, MISSED_WINDOW ->
-                        Importance.PRESENT_STATE;
+                    case REMOVED, UNDONE, UNINSTALLED, RETURNED_WITHOUT, FOUND_GONE, REVERTED_AGAIN ->
+                        Importance.PROHIBITION;
+                    case DOWN,
+                            SILENT,
+                            OUTSIDE_CLUSTER,
+                            STARTED,
+                            DEFERRED,
+                            ABANDONED,
+                            OVERDUE,
+                            OUTAGE,
+                            MISSED_WINDOW,
+                            POST_SCRIPT_FAILED,
+                            CHECK_FAILED,
+                            STILL_FAILING,
+                            LEAVING_CLUSTER,
+                            ON_HOLD,
+                            WINDOW_HELD,
+                            CUMULATIVE_CHOSEN,
+                            CUMULATIVE_EXPEDITED -> Importance.PRESENT_STATE;
                 };
             case Mark.Ruled ruled -> ruled.ruling() == Ruling.SKIPPED ? Importance.PROHIBITION : Importance.HISTORY;
             default -> Importance.PRESENT_STATE;
@@ -409,6 +444,25 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
         return this;
     }
 
+    /// The machine's own check that is failing; null if there is none.
+    public @Nullable Event failedCheck() {
+        return first(has(Kind.POST_SCRIPT_FAILED) ? Kind.POST_SCRIPT_FAILED : Kind.CHECK_FAILED);
+    }
+
+    public Marks withChecksPassed() {
+        return without(Kind.POST_SCRIPT_FAILED).without(Kind.CHECK_FAILED).without(Kind.STILL_FAILING);
+    }
+
+    /// Counts a loss of the Cluster service that has stayed unexplained.
+    public Marks withClusterLossCounted() {
+        Event loss = first(Kind.LEAVING_CLUSTER);
+        if (loss == null || has(Kind.OUTAGE)) {
+            return without(Kind.LEAVING_CLUSTER);
+        }
+        Kind kind = has(Kind.LEFT_CLUSTER, loss.kb()) ? Kind.LEFT_CLUSTER_AGAIN : Kind.LEFT_CLUSTER;
+        return without(Kind.LEAVING_CLUSTER).with(new Event(kind, loss.kb(), loss.at(), loss.soon()));
+    }
+
     /// Forgets how far the machine's last command has come.
     public Marks withoutCommand() {
         return without(Kind.STARTED)
@@ -427,6 +481,9 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
     public Marks installed(@Nullable String kb, long at) {
         Marks now = new Marks(at, entries, others)
                 .without(Kind.MISSED_WINDOW)
+                .without(Kind.ON_HOLD)
+                .without(Kind.WINDOW_HELD)
+                .without(Kind.LEFT_CLUSTER)
                 .without(mark -> mark instanceof Mark.NotRemovable || mark instanceof Mark.Unordered)
                 .without(Kind.EXCUSED_RESTART)
                 .withoutDeferrals()
@@ -438,6 +495,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
                 : now.without(Kind.REMOVED, kb)
                         .without(Kind.RETURNED_WITHOUT, kb)
                         .without(Kind.FOUND_GONE, kb)
+                        .without(Kind.REVERTED_AGAIN, kb)
                         .without(Kind.OVERDUE, kb)
                         .without(mark -> mark instanceof Mark.UnknownBuild);
     }

@@ -3,6 +3,7 @@ package io.hotfleet.planner.machine;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.track.Track;
+import io.hotfleet.planner.policy.FleetPlan;
 import org.jspecify.annotations.Nullable;
 
 /// What is known of one machine from its reports.
@@ -62,6 +63,10 @@ public record Node(
     public record Memory(String vbs, int hooks, int patchKib, int retainedKib) {
         public static final Memory UNKNOWN = new Memory(null, 0, 0, 0);
 
+        public static Memory ofVbs(@Nullable String vbs) {
+            return new Memory(vbs, 0, 0, 0);
+        }
+
         public boolean deniesVbs() {
             return "off".equals(vbs) || "configured".equals(vbs);
         }
@@ -75,11 +80,31 @@ public record Node(
                             .filter(Release::patchesInMemory)
                             .isPresent();
         }
+
+        /// The update that protects a machine which has installed this one; null if that is unknown. Whoever counts or
+        /// lists protected machines asks this.
+        public @Nullable String inEffect(Catalogue catalogue, String product, @Nullable String kb) {
+            return doubts(catalogue, product, kb) ? null : kb;
+        }
     }
 
     public static Node fresh(int machine, String kb, Track track) {
         return new Node(
                 machine, 0, kb, track, true, Fix.NONE, null, 0, 0, 0, Memory.UNKNOWN, Uninstalls.NOTHING, Marks.NONE);
+    }
+
+    /// See [Memory#doubts].
+    public boolean doubtsHotpatch(FleetPlan plan, String product) {
+        return memory.doubts(plan.catalogue(), product, kb);
+    }
+
+    /// The newest update whose fixes it certainly has: of a doubtful hotpatch, only the baseline. Null if unknown.
+    public @Nullable String certainUpdate(FleetPlan plan, String product) {
+        if (!doubtsHotpatch(plan, product)) {
+            return kb;
+        }
+        Release baseline = plan.baselineUnder(product, kb);
+        return baseline == null ? null : baseline.kb();
     }
 
     /// Whether it gets no further attempt to install an update.

@@ -7,6 +7,7 @@ import io.hotfleet.planner.machine.ReportMeaning.ReportCode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// What one machine said, its names resolved.
 ///
@@ -159,6 +160,11 @@ public record NodeReport(
 
     public boolean isUnhealthy() {
         return outcome == Outcome.PROGRESS && is(ReportCode.HEALTH_CHECK_FAILED);
+    }
+
+    /// The mark for a failed check of the machine itself; null for one of its peers, its witness or the storage.
+    public Mark.@Nullable Kind failedCheck() {
+        return isUnhealthy() && state != null ? ReportMeaning.ownCheck(state) : null;
     }
 
     /// Whether it states, without a command, that its `kb` was removed.

@@ -26,7 +26,9 @@ public sealed interface Reason {
         /// Of a FIX command: an operator has requested the restart.
         REQUESTED,
         /// Of an INSTALL command whose `kb` is an other update, and no release of Windows.
-        OTHER_UPDATES;
+        OTHER_UPDATES,
+        /// An operator has chosen the cumulative update.
+        INSTEAD_OF_HOTPATCH;
 
         /// Looked up for every command that is read.
         private static final Map<String, Reason> BY_CODE =

@@ -43,6 +43,10 @@ public record ReportMeaning(
     private static final Pattern CLUSTER_FAULT = Pattern.compile(
             "node \\S+ is (Down|Joining)|the witness .+ is not online|virtual disk .+ is being repaired");
 
+    /// How the Windows agents of all releases begin the text of a failed health script or role check.
+    private static final Pattern OWN_CHECK =
+            Pattern.compile("the health script |the role .+ was (partly )?online before the drain");
+
     private static final ReportMeaning NONE = new ReportMeaning(null, null);
     private static final Pattern WITH_BUILD = Pattern.compile("(.*); build (" + BUILD_SYNTAX + ")");
 
@@ -148,5 +152,13 @@ public record ReportMeaning(
 
     public @Nullable String codeName() {
         return code == null ? null : code.name();
+    }
+
+    static Mark.@Nullable Kind ownCheck(String state) {
+        String problem = state.startsWith(UNHEALTHY) ? state.substring(UNHEALTHY.length()) : state;
+        if (problem.startsWith("the post-script ")) {
+            return Mark.Kind.POST_SCRIPT_FAILED;
+        }
+        return OWN_CHECK.matcher(problem).lookingAt() ? Mark.Kind.CHECK_FAILED : null;
     }
 }

@@ -29,6 +29,9 @@ public record SecurityFixes(FleetPlan plan, long minute) {
     /// For each exploited CVE, the product's first release that fixes it.
     public Map<String, Release> exploited(String product) {
         Vulnerabilities known = plan.catalogue().vulnerabilities();
+        if (known.exploited().isEmpty()) {
+            return Map.of();
+        }
         Map<String, Release> first = new HashMap<>();
         for (Release release : released(product)) {
             cves(product, release).stream()

@@ -46,13 +46,6 @@ final class ClaimProblems {
                             ClaimText.DO_START_CLUSTER_SERVICE.of())
                     .from(left.at()));
         }
-        if (node.memory().doubts(in.plan().catalogue(), member.product(), node.kb())) {
-            found.add(Problem.of(
-                    ProblemKind.HOTPATCH_UNCONFIRMED,
-                    "",
-                    ClaimText.CAUSE_HOTPATCH_UNCONFIRMED.of(),
-                    ClaimText.DO_RESTORE_VBS.of()));
-        }
         found.replaceAll(problem -> problem.on(member.name(), 0));
         return found;
     }

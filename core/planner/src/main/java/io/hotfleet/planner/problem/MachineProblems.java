@@ -3,6 +3,7 @@ package io.hotfleet.planner.problem;
 import io.hotfleet.domain.fleet.FreezeCalendar;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.message.ExposureText;
 import io.hotfleet.domain.message.HostText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.ProblemText;
@@ -67,7 +68,6 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
             WaitCode.QUORUM,
             WaitCode.WINDOW_TOO_SHORT,
             WaitCode.AGENT_OUTDATED,
-            WaitCode.SUPERSEDED,
             WaitCode.ORDER_FAILED,
             WaitCode.UNHEALTHY_PEER,
             WaitCode.PILOT_MISSING,
@@ -155,6 +155,7 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
                 switch (concern.kind()) {
                     case STOP_ERROR -> ProblemKind.STOP_ERROR;
                     case REMOVAL -> ProblemKind.REMOVAL;
+                    case MALFUNCTION -> ProblemKind.MALFUNCTION;
                     case SUSPECTED -> notBack().isPresent() ? null : ProblemKind.SUSPECTED;
                     default -> null;
                 };
@@ -395,6 +396,14 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
 
     private Optional<Problem> blocked(Obstacle obstacle) {
         WaitCode code = obstacle.code();
+        if (code == WaitCode.SUPERSEDED) {
+            return Optional.of(own(
+                    ProblemKind.BLOCKED,
+                    code.name(),
+                    ExposureText.CAUSE_SUPERSEDED.of(),
+                    ExposureText.DO_AWAIT_SUCCESSOR.of(),
+                    obstacle.message()));
+        }
         return LASTING.contains(code)
                 ? Optional.of(own(
                         ProblemKind.BLOCKED,

@@ -7,6 +7,7 @@ import io.hotfleet.domain.fleet.Audience;
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.EmergencyText;
+import io.hotfleet.domain.message.ExposureText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.ProblemText;
 import io.hotfleet.domain.message.WindowsError;
@@ -15,9 +16,11 @@ import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutId;
 import io.hotfleet.planner.topology.Topology;
+import io.hotfleet.planner.wait.WaitCode;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -53,6 +56,15 @@ public record Problem(
 
     /// A command for more machines is too long to be checked, so the operator has to name them.
     private static final int COMMAND_MACHINES_MAX = 20;
+
+    /// The waits in which a machine could be updated.
+    private static final Map<String, ExposureText> WAIT_TITLES = Map.of(
+            WaitCode.HOLD.name(),
+            ExposureText.TITLE_ON_HOLD,
+            WaitCode.SUPERSEDED.name(),
+            ExposureText.TITLE_SUPERSEDED,
+            WaitCode.HOTPATCH_MISSING.name(),
+            ExposureText.TITLE_HOTPATCH_MISSING);
 
     private static final int DIAGNOSES_MAX = 3;
     public static final Comparator<Problem> BY_URGENCY =
@@ -109,6 +121,16 @@ public record Problem(
                 .sorted(Comparator.comparing(Action::kind))
                 .toList();
         return new Problem(kind, rollout, id, cause, remedy, since, window, count, machines, incident, suspects, all);
+    }
+
+    /// With these actions in place of its own. It advises an expedite only if that is among them.
+    Problem offeringOnly(List<Action> all) {
+        boolean isAdviceVoid = remedy.is(EmergencyText.DO_EXPEDITE_FIX)
+                && all.stream().noneMatch(action -> action.kind() == ActionKind.EXPEDITE_FIX);
+        Message advice = isAdviceVoid ? ExposureText.DO_REMOVE_EXPOSURE.of() : remedy;
+        return new Problem(
+                        kind, rollout, id, cause, advice, since, window, count, machines, incident, suspects, List.of())
+                .offering(all);
     }
 
     Problem without(ActionKind refused) {
@@ -190,7 +212,8 @@ public record Problem(
     }
 
     public Message title() {
-        return kind.title(count);
+        ExposureText own = kind == ProblemKind.BLOCKED ? WAIT_TITLES.get(id) : null;
+        return own == null ? kind.title(count) : own.of(count);
     }
 
     public List<String> names() {

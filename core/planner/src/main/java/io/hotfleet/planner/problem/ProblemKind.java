@@ -2,6 +2,7 @@ package io.hotfleet.planner.problem;
 
 import io.hotfleet.domain.message.ClaimText;
 import io.hotfleet.domain.message.EmergencyText;
+import io.hotfleet.domain.message.ExposureText;
 import io.hotfleet.domain.message.HostText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.MessageCode;
@@ -19,6 +20,7 @@ public enum ProblemKind {
     STOPPED(ProblemText.TITLE_STOPPED, "hold"),
     STOP_ERROR(ProblemText.TITLE_STOP_ERROR, "failure"),
     NOT_BACK(ProblemText.TITLE_NOT_BACK, "not-back"),
+    MALFUNCTION(ExposureText.TITLE_MALFUNCTION, "failure"),
     OUTSIDE_CLUSTER(ClaimText.TITLE_OUTSIDE_CLUSTER, "failure"),
     ROLE_OFFLINE(ProblemText.TITLE_ROLE_OFFLINE, "failure"),
     POST_SCRIPT(ProblemText.TITLE_POST_SCRIPT, "failure"),
@@ -35,6 +37,7 @@ public enum ProblemKind {
     CERTIFICATE(ProblemText.TITLE_CERTIFICATE, "failure"),
     RESTORED(ProblemText.TITLE_RESTORED, "hold"),
     HELD(ProblemText.TITLE_HELD, "hold"),
+    HOTPATCH_UNDONE(ExposureText.TITLE_HOTPATCH_UNDONE, "hold"),
     STALLED(ProblemText.TITLE_STALLED, "hold"),
     PAUSED(ProblemText.TITLE_PAUSED, "hold"),
     DEADLINE_NEAR(ProblemText.TITLE_DEADLINE_NEAR, "deadline"),

@@ -83,7 +83,10 @@ public final class Problems {
                     .distinct()
                     .toList();
             return withWindows(
-                            common.partOf(incidents.size() == 1 ? incidents.getFirst() : null),
+                            common.offeringOnly(cases.values().stream()
+                                            .flatMap(one -> one.problem().actions().stream())
+                                            .toList())
+                                    .partOf(incidents.size() == 1 ? incidents.getFirst() : null),
                             cases.values().stream().flatMap(one -> Stream.ofNullable(one.window())),
                             in)
                     .from(cases.values().stream()
@@ -140,6 +143,7 @@ public final class Problems {
                 .filter(rollout -> !(rollout.state() instanceof RolloutState.Undone)
                         || rollout.isCurrent(reader.plan(), reader.minute()))
                 .toList();
+        ExposureProblems exposed = new ExposureProblems(reader, rollouts);
         UpdateSelector ahead = WithoutRings.selector(reader.in().selector(reader.gates()), false);
 
         for (UnitReader.Facts facts : units) {
@@ -158,6 +162,11 @@ public final class Problems {
                 List<Problem> found =
                         own.all(!neverSeen.contains(member.number()), () -> obstacle(ahead, facts, reader.in()));
                 own.spared(rollouts).ifPresent(found::add);
+                for (Problem problem : exposed.of(facts, member)) {
+                    found.removeIf(other ->
+                            other.kind() == problem.kind() && other.id().equals(problem.id()));
+                    add(member.number(), problem);
+                }
                 ClaimProblems.of(reader.in(), member, facts.snapshot().node(member.number()))
                         .forEach(problem -> add(member.number(), problem));
                 for (MachineConcern concern : concerns) {
@@ -210,6 +219,12 @@ public final class Problems {
         if (all.stream()
                 .anyMatch(one -> one.kind() == ProblemKind.HELD && one.id().equals(hold))) {
             all.removeIf(one -> one.kind() == ProblemKind.BLOCKED && one.id().equals(hold));
+        }
+        // The machines that wait for a missing hotpatch have the ways on, which their rollout's stall lacks.
+        String missing = WaitCode.HOTPATCH_MISSING.name();
+        if (all.stream()
+                .anyMatch(one -> one.kind() == ProblemKind.BLOCKED && one.id().equals(missing))) {
+            all.removeIf(one -> one.kind() == ProblemKind.STALLED && one.id().equals(missing));
         }
         // A held host is one problem, however many rollouts it misses.
         all.removeIf(one -> one.id().equals(WaitCode.HOST_HELD.name()));

@@ -119,7 +119,7 @@ public final class BatchCount {
         }
         if (complete) {
             Ring last = rings.batches() > 0 ? batches.get(rings.batches() - 1).sum : Ring.empty(0);
-            complete = closed(rings).openUnits() > 0 && (last.done() > 0 || last.pending() == 0);
+            complete = closed(rings).openUnits() > 0 && (last.done() > 0 || last.pending() == last.onHold());
         }
         return rings.withBatches(rings.batches(), complete ? Math.min(rings.batchSoakFrom(), minute) : Minutes.NEVER);
     }

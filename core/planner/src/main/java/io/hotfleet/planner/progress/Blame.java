@@ -65,9 +65,30 @@ record Blame(UnitProgress unit, Member member) {
                                 .isPresent());
     }
 
-    /// Whether strong evidence stops the rollout by itself: the machine goes before the broad ring, or no other like it
+    /// Whether only a hold that lets rings continue delays it, or has cost it a window of this rollout.
+    boolean isPassedOnHold() {
+        Mark.Event ended = marks().first(Mark.Kind.WINDOW_HELD);
+        boolean isDelayed = marks().has(Mark.Kind.ON_HOLD)
+                || (ended != null && ended.at() >= unit.rollout().appeared());
+        return isDelayed
+                && !isAhead()
+                && !unit.reader()
+                        .in()
+                        .policy()
+                        .isPilotRing(unit.facts().snapshot().unit().ring());
+    }
+
+    boolean stops(Evidence evidence) {
+        return evidence.weight() != Evidence.Weight.MALFUNCTION && isDecisive(evidence);
+    }
+
+    boolean holds(Evidence evidence) {
+        return evidence.holdsAlone() || (evidence.weight() == Evidence.Weight.MALFUNCTION && isDecisive(evidence));
+    }
+
+    /// Whether the evidence exceeds the limits by itself: the machine goes before the broad ring, or no other like it
     /// had soaked.
-    boolean isDecisive(Evidence evidence) {
+    private boolean isDecisive(Evidence evidence) {
         Clearance clearance = unit.rollout().clearance();
         return isAuto()
                 && !evidence.accepted()
@@ -112,7 +133,10 @@ record Blame(UnitProgress unit, Member member) {
     /// Whether it is going to take far longer than the rest of its batch, although nothing holds it now.
     boolean lags() {
         Mark.Deferrals series = marks().deferrals();
-        return marks().isReportOnly() || (series != null && series.times() > 1) || awaitsWindowAlone();
+        return marks().isReportOnly()
+                || (series != null && series.times() > 1)
+                || awaitsWindowAlone()
+                || isPassedOnHold();
     }
 
     /// An expedited hotpatch ignores the windows, but the same month's cumulative update does not.

@@ -4,6 +4,7 @@ import io.hotfleet.domain.Kb;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.domain.message.WaitText;
+import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.policy.FleetPlan;
@@ -43,7 +44,9 @@ public record MachineConcern(
         SUSPECTED,
         SKIPPED,
         /// Its update source offers only a later release.
-        SUPERSEDED
+        SUPERSEDED,
+        /// Its own checks keep failing, or it has twice lost its Cluster service or returned to a snapshot.
+        MALFUNCTION
     }
 
     /// Whether the concerns of a rollout are still shown outside its own page.
@@ -53,7 +56,11 @@ public record MachineConcern(
 
     /// Whether the update that harmed a machine was undone, and the machine is running without it.
     public static boolean hasRecovered(FleetPlan plan, Member member, Node node, @Nullable String kb) {
-        return kb != null && plan.removes(member.product(), kb) && node.online() && !kb.equals(node.kb());
+        return kb != null
+                && plan.removes(member.product(), kb)
+                && node.online()
+                && !kb.equals(node.kb())
+                && !node.marks().has(Mark.Kind.STILL_FAILING, kb);
     }
 
     /// Whether the concern is history, because its machine [#hasRecovered].
@@ -105,6 +112,7 @@ public record MachineConcern(
         return switch (evidence.weight()) {
             case REMOVAL -> ConcernKind.REMOVAL;
             case STOP_ERROR -> ConcernKind.STOP_ERROR;
+            case MALFUNCTION -> ConcernKind.MALFUNCTION;
             case WEAK -> ConcernKind.SUSPECTED;
         };
     }

@@ -154,8 +154,8 @@ public final class MachineStates {
         if (left) {
             return MachineState.NOT_UPDATED;
         }
-        boolean isUnknown = notImported.contains(member.product())
-                || node.memory().doubts(reader.plan().catalogue(), member.product(), node.kb());
+        boolean isUnknown =
+                notImported.contains(member.product()) || node.doubtsHotpatch(reader.plan(), member.product());
         return done && !isUnknown ? MachineState.DONE : MachineState.WAITING;
     }
 }

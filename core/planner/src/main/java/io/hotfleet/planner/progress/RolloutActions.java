@@ -49,6 +49,20 @@ public record RolloutActions(Rollout rollout, RolloutProgress progress, FleetPla
         return available().stream().filter(Action::decides).toList();
     }
 
+    /// Its expedite, unless the rollout is held for something that no expedite passes.
+    public List<Action> usefulExpedite() {
+        boolean isStuck = rollout.state() instanceof RolloutState.Held
+                && Stream.of(
+                                WaitCode.HOTPATCH_MISSING,
+                                WaitCode.HOLD,
+                                WaitCode.BLOCKED,
+                                WaitCode.UNHEALTHY,
+                                WaitCode.SUSPECTED_UPDATE,
+                                WaitCode.FLEET_PAUSED)
+                        .anyMatch(this::waitsFor);
+        return isStuck ? List.of() : only(ActionKind.EXPEDITE);
+    }
+
     /// Those of some kinds that are available.
     public List<Action> only(ActionKind... kinds) {
         return available().stream()

@@ -5,6 +5,7 @@ import io.hotfleet.domain.message.CommonText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.ring.Clearance;
@@ -53,6 +54,8 @@ public final class RolloutCount {
     private final Map<Ring, Ring> shared = new HashMap<>();
     private final SortedMap<Integer, Ring> rings = new TreeMap<>();
     private final Map<Integer, Long> lastInstalled = new HashMap<>();
+    private final Map<String, Long> firstInstalledByRole = new HashMap<>();
+    private final BitSet onHold = new BitSet();
 
     /// By unit, the counting failures that have not been retried.
     private final Map<Integer, Integer> firstFailures = new HashMap<>();
@@ -130,6 +133,7 @@ public final class RolloutCount {
                             && now.pending() > 0);
         }
         noteAttempts(unit, now);
+        noteHolds(unit, now);
         noteScoped(unit);
         noteSuspects(
                 state.unit(),
@@ -165,6 +169,28 @@ public final class RolloutCount {
                 : now;
     }
 
+    private void noteHolds(UnitProgress unit, Ring tally) {
+        if (tally.onHold() > 0 || !onHold.isEmpty()) {
+            for (Member member : unit.members()) {
+                onHold.set(
+                        member.number(),
+                        tally.onHold() > 0
+                                && unit.stage(member) == UnitProgress.Stage.PENDING
+                                && new Blame(unit, member).isPassedOnHold());
+            }
+        }
+    }
+
+    /// The machines of [Ring#onHold].
+    public IntStream onHold() {
+        return onHold.stream();
+    }
+
+    /// When the first machine with the role installed the rollout's update; NEVER if none has.
+    public long firstInstalled(String role) {
+        return firstInstalledByRole.getOrDefault(role, Minutes.NEVER);
+    }
+
     private void noteScoped(UnitProgress unit) {
         Expedite expedite = unit.rollout().rings().expedites();
         if (expedite != null) {
@@ -192,6 +218,13 @@ public final class RolloutCount {
             for (Node node : unit.facts().snapshot().nodes()) {
                 if (offer.has(node.kb())) {
                     lastInstalled.merge(tally.ring(), node.marks().installedAt(), Math::max);
+                    for (String role : unit.facts()
+                            .snapshot()
+                            .unit()
+                            .member(node.machine())
+                            .roles()) {
+                        firstInstalledByRole.merge(role, node.marks().installedAt(), Math::min);
+                    }
                 }
             }
         }

@@ -47,7 +47,7 @@ public record ScopedMachine(
     public static ScopedMachine of(UnitProgress unit, Member member) {
         UnitReader reader = unit.reader();
         Node node = unit.facts().snapshot().node(member.number());
-        Offer.Dated has = reader.plan().row(member.product(), node.kb());
+        Offer.Dated has = reader.plan().row(member.product(), node.certainUpdate(reader.plan(), member.product()));
         Optional<SelectedUpdate> next = Optional.ofNullable(unit.offer())
                 .flatMap(offer -> reader.towards(offer, node, member))
                 .map(Selection::update);

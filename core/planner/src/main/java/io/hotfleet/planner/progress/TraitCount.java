@@ -1,12 +1,12 @@
 package io.hotfleet.planner.progress;
 
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.rollout.HarmLimits;
+import io.hotfleet.planner.selection.CumulativeChoice;
 import io.hotfleet.planner.selection.LiveSelector;
 import io.hotfleet.planner.selection.Situation;
 import io.hotfleet.planner.wait.Evidence;
@@ -110,7 +110,7 @@ public final class TraitCount {
         return Objects.requireNonNull(byMachine.get(machine)).traits;
     }
 
-    /// Whether too many of the updated machines of one trait, or all of them, have had a stop error or a removal.
+    /// Whether too many of the updated machines of one trait, or all of them, have more than weak evidence.
     boolean reachesThreshold() {
         return harmed > 0
                 && traits.entrySet().stream()
@@ -196,7 +196,10 @@ public final class TraitCount {
                         && reader.plan().blocks().isEmpty()
                         && unit.covers(member)
                 ? Situation.of(
-                        node.with(Marks.NONE), member, reader.in().model().entitlements(), reader.minute())
+                        CumulativeChoice.alone(reader.plan(), node, member.product()),
+                        member,
+                        reader.in().model().entitlements(),
+                        reader.minute())
                 : situation;
         List<String> own = unmarked == null
                 ? traits(unit, member, node, evidence)
@@ -273,7 +276,10 @@ public final class TraitCount {
                 : unit.isDone(member, node)
                         ? node.kb()
                         : unit.reader()
-                                .towards(offer, node.with(Marks.NONE), member)
+                                .towards(
+                                        offer,
+                                        CumulativeChoice.alone(unit.reader().plan(), node, member.product()),
+                                        member)
                                 .map(step -> step.update().kb())
                                 .orElse(null);
         if (kb != null && offer.has(kb)) {

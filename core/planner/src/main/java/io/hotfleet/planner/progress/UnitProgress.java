@@ -21,6 +21,7 @@ import io.hotfleet.planner.rollout.Incident;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutProgress;
 import io.hotfleet.planner.rollout.Waiting;
+import io.hotfleet.planner.selection.CumulativeChoice;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.Decision;
@@ -351,6 +352,7 @@ public record UnitProgress(
     public List<Evidence> ownEvidence(Member member) {
         boolean alone = marks(member).others().entries().stream().noneMatch(this::wasTriedHere);
         return evidence(member).stream()
+                .filter(one -> one.weight() != Evidence.Weight.MALFUNCTION)
                 .filter(one -> one.weight() == Evidence.Weight.REMOVAL
                         ? !marks(member).has(Mark.Kind.FOUND_GONE, one.kb())
                         : alone)
@@ -360,6 +362,10 @@ public record UnitProgress(
     /// Whoever has a release that appeared then or later has what the rollout brings. Out-of-band releases of one day
     /// follow each other by KB.
     public boolean isDone(Member member, Node node) {
+        Offer chosen = CumulativeChoice.of(reader.plan(), node, member.product());
+        if (chosen != null && offer != null && chosen.index() == offer.index()) {
+            return false;
+        }
         Offer.Dated has = reader.plan().row(member.product(), node.kb());
         long appeared = offer == null ? rollout.appeared() : offer.appears();
         if (has == null || has.appears() != appeared) {

@@ -35,6 +35,9 @@ final class UnitTally {
     private int chronic;
     private int absent;
     private int decisive;
+    private int malfunctions;
+    private int holding;
+    private int onHold;
 
     static RolloutProgress.Ring of(UnitProgress unit) {
         UnitTally tally = new UnitTally();
@@ -103,6 +106,8 @@ final class UnitTally {
                 } else if (blame.isAbsent()) {
                     excused++;
                     absent++;
+                } else if (blame.isPassedOnHold()) {
+                    onHold++;
                 }
             }
             case FAILED -> addFailure(blame);
@@ -125,11 +130,17 @@ final class UnitTally {
         List<Evidence> evidence = unit.evidence(member);
         if (!evidence.isEmpty()) {
             unhealthy++;
-            decisive += evidence.stream().anyMatch(new Blame(unit, member)::isDecisive) ? 1 : 0;
+            Blame blame = new Blame(unit, member);
+            decisive += evidence.stream().anyMatch(blame::stops) ? 1 : 0;
+            holding += evidence.stream().anyMatch(blame::holds) ? 1 : 0;
             switch (UnitProgress.strongest(evidence).map(Evidence::weight).orElse(null)) {
                 case null -> accepted++;
                 case REMOVAL -> removals++;
                 case STOP_ERROR -> stopErrors++;
+                case MALFUNCTION -> {
+                    suspected++;
+                    malfunctions++;
+                }
                 case WEAK -> suspected++;
             }
         }
@@ -171,6 +182,9 @@ final class UnitTally {
                 tolerated,
                 chronic,
                 absent,
-                decisive);
+                decisive,
+                malfunctions,
+                holding,
+                onHold);
     }
 }

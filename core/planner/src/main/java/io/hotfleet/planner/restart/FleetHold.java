@@ -22,6 +22,7 @@ import java.time.Instant;
 /// @param until null: until somebody lifts it
 /// @param machine the only machine that it covers; its cluster peers go on. Null for all
 /// @param message the reason as a code; null if a user has written it
+/// @param letRingsContinue whether later rings may open without its machines, unless those are pilots
 public record FleetHold(
         String hold,
         String ring,
@@ -31,7 +32,8 @@ public record FleetHold(
         Instant since,
         Instant until,
         String machine,
-        @JsonInclude(JsonInclude.Include.NON_NULL) Message message) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) Message message,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean letRingsContinue) {
     public FleetHold(
             String hold,
             String ring,
@@ -41,7 +43,7 @@ public record FleetHold(
             Instant since,
             Instant until,
             String machine) {
-        this(hold, ring, cluster, role, reason, since, until, machine, null);
+        this(hold, ring, cluster, role, reason, since, until, machine, null, false);
     }
 
     public FleetHold(
@@ -93,11 +95,11 @@ public record FleetHold(
     ///
     /// @param cluster null for the whole fleet
     public static FleetHold automatic(String name, String cluster, Message why, Instant since) {
-        return new FleetHold(name, null, cluster, null, why.toString(), since, null, null, why);
+        return new FleetHold(name, null, cluster, null, why.toString(), since, null, null, why, false);
     }
 
     public FleetHold because(Message why) {
-        return new FleetHold(hold, ring, cluster, role, why.toString(), since, until, machine, why);
+        return new FleetHold(hold, ring, cluster, role, why.toString(), since, until, machine, why, letRingsContinue);
     }
 
     public Message why() {
@@ -118,7 +120,11 @@ public record FleetHold(
     }
 
     public FleetHold ending(Instant end) {
-        return new FleetHold(hold, ring, cluster, role, reason, since, end, machine, message);
+        return new FleetHold(hold, ring, cluster, role, reason, since, end, machine, message, letRingsContinue);
+    }
+
+    public FleetHold lettingRingsContinue(boolean lets) {
+        return new FleetHold(hold, ring, cluster, role, reason, since, until, machine, message, lets);
     }
 
     /// Whether it is a pause that Hotfleet itself has placed for this reason.

@@ -1,5 +1,6 @@
 package io.hotfleet.planner.ring;
 
+import io.hotfleet.domain.message.ExposureText;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.domain.time.Minutes;
@@ -7,7 +8,9 @@ import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param ahead the numbers of the machines that go before their rings: stand-ins, and those that may need a fix
 /// @param review the next minute in which time alone changes it; or NEVER
 /// @param unproven whether skips have finished the rollout while it was suspected, or before it had passed the pilots
+/// @param heldTrials by role, the machine that later rings have passed on hold although nobody had tried that role
 @NullMarked
 public record Clearance(
         int pilotRing,
@@ -32,9 +36,10 @@ public record Clearance(
         @Nullable Suspicion suspicion,
         long review,
         @Nullable RingWait ringWait,
-        boolean unproven) {
+        boolean unproven,
+        Map<String, HeldTrial> heldTrials) {
     public static final Clearance NONE =
-            new Clearance(-1, Map.of(), Map.of(), Set.of(), null, Minutes.NEVER, null, false);
+            new Clearance(-1, Map.of(), Map.of(), Set.of(), null, Minutes.NEVER, null, false, Map.of());
 
     /// The names are stored.
     public enum Awaited {
@@ -65,8 +70,22 @@ public record Clearance(
     /// @param all whether all its machines wait, and not only the assigned ones
     public record RingWait(int ring, boolean all, Message why) {}
 
+    public record HeldTrial(int ring, String machine) {}
+
+    /// Null unless one of the machine's roles waits for a machine of an earlier ring that was on hold.
+    public @Nullable Obstacle untriedRole(int ring, Member member) {
+        for (String role : new TreeSet<>(heldTrials.keySet())) {
+            HeldTrial trial = Objects.requireNonNull(heldTrials.get(role));
+            if (trial.ring < ring && member.roles().contains(role) && !ahead.contains(member.number())) {
+                return new Obstacle(
+                        WaitCode.PILOT_AWAITED, ExposureText.HELD_TRIAL_AWAITED.of(member.name(), trial.machine, role));
+            }
+        }
+        return null;
+    }
+
     public boolean holdsNothing() {
-        return suspicion == null && awaited.isEmpty() && ringWait == null;
+        return heldTrials.isEmpty() && suspicion == null && awaited.isEmpty() && ringWait == null;
     }
 
     /// Null unless the machine waits for another product.
@@ -80,7 +99,7 @@ public record Clearance(
     }
 
     public Clearance withoutSuspicion() {
-        return new Clearance(pilotRing, soaked, awaited, ahead, null, review, ringWait, unproven);
+        return new Clearance(pilotRing, soaked, awaited, ahead, null, review, ringWait, unproven, heldTrials);
     }
 
     /// Null if the machine may install this update.

@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 /// decision sets the first two components, and each round derives the others. The sets hold the numbers of machines,
 /// and are never modified.
 ///
-/// @param lacking by the minute from which a release contains what they lacked
+/// @param lacking by the minute from which a release contains what they lacked; at 0, the pilots that lacked nothing
 /// @param pilots those that try the update for the others or have done so
 /// @param covered those that still need the exception
 /// @param released those of them whose turn has come, whether or not their ring is open
@@ -29,5 +29,11 @@ public record FixScope(Map<Long, BitSet> lacking, BitSet pilots, BitSet covered,
     public boolean isLacking(int machine, long has) {
         return lacking.entrySet().stream()
                 .anyMatch(some -> has < some.getKey() && some.getValue().get(machine));
+    }
+
+    /// A pilot that had the update already gets no exception if it loses it, because the preview has not named it.
+    public boolean mayTry(int machine) {
+        BitSet updated = lacking.get(0L);
+        return pilots.get(machine) && (updated == null || !updated.get(machine));
     }
 }

@@ -29,6 +29,11 @@ public record HarmLimits(Policy policy, Rollout rollout, long minute) {
     }
 
     public Effect effect(Ring ring) {
+        Effect effect = byGate(ring);
+        return effect == Effect.NONE && ring.holding() > 0 ? Effect.HOLD : effect;
+    }
+
+    private Effect byGate(Ring ring) {
         int unhealthy = ring.unhealthy() - ring.accepted();
         FailureGate gate = policy.failureGate();
         if (unhealthy == 0) {
@@ -46,7 +51,9 @@ public record HarmLimits(Policy policy, Rollout rollout, long minute) {
         if (strong + ring.suspected() <= limit) {
             return Effect.NONE;
         }
-        return strong > limit || rollout.rings().fullSoakEnds(policy) <= minute ? Effect.STOP : Effect.HOLD;
+        boolean hasLasted = strong + ring.suspected() - ring.malfunctions() > limit
+                && rollout.rings().fullSoakEnds(policy) <= minute;
+        return strong > limit || hasLasted ? Effect.STOP : Effect.HOLD;
     }
 
     /// The failures and the strong evidence. A machine that removed the update also counts as failed, until it has a

@@ -2,9 +2,11 @@ package io.hotfleet.planner.rollout;
 
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.planner.topology.Topology;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// The stop errors and removals that have exceeded a rollout's limits. It is stored with the rollout, because an undo
 /// or a retirement removes the evidence from the machines.
@@ -34,5 +36,12 @@ public record HarmRecord(Message what, Map<Integer, Long> curedBy) {
     public boolean isCured(Topology topology, long appeared) {
         return curedBy.values().stream().anyMatch(cure -> cure <= appeared)
                 && uncured(topology, appeared).isEmpty();
+    }
+
+    /// Null if no machine is left.
+    public @Nullable HarmRecord without(List<Integer> machines) {
+        Map<Integer, Long> left = new HashMap<>(curedBy);
+        machines.forEach(left::remove);
+        return left.isEmpty() ? null : new HarmRecord(what, Map.copyOf(left));
     }
 }

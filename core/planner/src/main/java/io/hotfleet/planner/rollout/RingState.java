@@ -159,7 +159,7 @@ public record RingState(
             ring = progress.ring(++last);
         }
         long from;
-        if (ring.pending() > 0
+        if (ring.awaitsMachines()
                 || lacksTest(progress, last, policy)
                 || progress.rings().isEmpty()
                 || progress.rings().getLast().ring() <= last) {
@@ -196,6 +196,13 @@ public record RingState(
                 ? this
                 : new RingState(List.copyOf(opened.subList(0, Math.max(1, open() - removed))), Minutes.NEVER)
                         .with(expedites);
+    }
+
+    /// Returns to the first batch of a ring, if that is open.
+    public RingState backTo(int ring) {
+        return ring < opened.size()
+                ? new RingState(List.copyOf(opened.subList(0, ring + 1)), Minutes.NEVER).with(expedites)
+                : this;
     }
 
     public RingState opening(long minute) {

@@ -20,7 +20,7 @@ public record RolloutProgress(List<Ring> rings, List<String> suspects) {
     private static final int AUTO_FAILURES = 3;
     private static final int AUTO_FAILURES_PERCENT = 10;
     private static final int FIGURES_A_RING = 7;
-    private static final int HEALTH_FIGURES_A_RING = 17;
+    private static final int HEALTH_FIGURES_A_RING = 20;
 
     /// Counts of one ring, or one unit's share of them.
     ///
@@ -42,6 +42,9 @@ public record RolloutProgress(List<Ring> rings, List<String> suspects) {
     /// @param chronic those of the others that also failed an update which their role installed healthily
     /// @param absent those of `excused` that have missed a window for reasons of their own
     /// @param decisive the stop errors and removals for which the automatic gate stops the rollout
+    /// @param malfunctions those of `suspected` that report lasting or repeated harm
+    /// @param holding the machines whose malfunction holds the rollout
+    /// @param onHold pending machines that a hold delays, and without which later rings may open
     public record Ring(
             int ring,
             int machines,
@@ -66,10 +69,13 @@ public record RolloutProgress(List<Ring> rings, List<String> suspects) {
             int tolerated,
             int chronic,
             int absent,
-            int decisive) {
+            int decisive,
+            int malfunctions,
+            int holding,
+            int onHold) {
 
         public static Ring empty(int ring) {
-            return new Ring(ring, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+            return new Ring(ring, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         }
 
         /// @param sign 1 to add, -1 to subtract
@@ -98,12 +104,25 @@ public record RolloutProgress(List<Ring> rings, List<String> suspects) {
                     tolerated + sign * other.tolerated,
                     chronic + sign * other.chronic,
                     absent + sign * other.absent,
-                    decisive + sign * other.decisive);
+                    decisive + sign * other.decisive,
+                    malfunctions + sign * other.malfunctions,
+                    holding + sign * other.holding,
+                    onHold + sign * other.onHold);
         }
 
         /// Machines that keep the ring from being complete.
         public int pending() {
             return machines - done - failed - notOffered - excused - skipped - superseded;
+        }
+
+        /// Whether its soak has to wait. Machines on hold are passed only if another one has the update.
+        public boolean awaitsMachines() {
+            return pending() > (done > 0 ? onHold : 0);
+        }
+
+        /// The machines with more than weak evidence.
+        public int harmed() {
+            return stopErrors + removals + malfunctions;
         }
 
         /// Accepted failures raise the limit.
@@ -131,7 +150,7 @@ public record RolloutProgress(List<Ring> rings, List<String> suspects) {
             return done == 0 && absent + failed - tolerated > 0;
         }
 
-        /// The same ring, with all of its stop errors and removals as decisive.
+        /// The same ring, with all of its stop errors and removals as decisive, and its malfunctions as holding.
         public Ring beyondThreshold() {
             return plus(
                     new Ring(
@@ -158,7 +177,10 @@ public record RolloutProgress(List<Ring> rings, List<String> suspects) {
                             0,
                             0,
                             0,
-                            stopErrors + removals - decisive),
+                            stopErrors + removals - decisive,
+                            0,
+                            Math.max(0, malfunctions - holding),
+                            0),
                     1);
         }
     }
@@ -179,7 +201,8 @@ public record RolloutProgress(List<Ring> rings, List<String> suspects) {
             }
             rings.add(new Ring(
                     f.get(0), f.get(1), f.get(2), f.get(3), f.get(4), f.get(5), f.get(6), h[0], h[1], h[2], h[3], h[4],
-                    h[5], h[6], h[7], h[8], h[9], h[10], h[11], h[12], h[13], h[14], h[15], h[16]));
+                    h[5], h[6], h[7], h[8], h[9], h[10], h[11], h[12], h[13], h[14], h[15], h[16], h[17], h[18],
+                    h[19]));
         }
         return new RolloutProgress(rings, List.of());
     }
@@ -213,7 +236,10 @@ public record RolloutProgress(List<Ring> rings, List<String> suspects) {
                         r.tolerated,
                         r.chronic,
                         r.absent,
-                        r.decisive))
+                        r.decisive,
+                        r.malfunctions,
+                        r.holding,
+                        r.onHold))
                 .toArray(Integer[]::new);
     }
 

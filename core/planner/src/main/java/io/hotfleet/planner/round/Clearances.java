@@ -14,11 +14,12 @@ import io.hotfleet.planner.state.LiveContext;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
-/// Stores each rollout's [Clearance], from [Suspicions], [PilotWaits] and [ProductWaits].
+/// Stores each rollout's [Clearance], from [Suspicions], [PilotWaits], [HeldTrials] and [ProductWaits].
 /// It wakes the units that a change affects.
 @NullMarked
 record Clearances(
@@ -48,7 +49,8 @@ record Clearances(
             boolean beyondPilots = rollout.rings().open() > now.pilotRing() + 1
                     || !now.ahead().isEmpty()
                     || rollout.state().ended();
-            if (!Objects.equals(now.ringWait(), before.ringWait())) {
+            if (!Objects.equals(now.ringWait(), before.ringWait())
+                    || !now.heldTrials().equals(before.heldTrials())) {
                 new ProductUnits(in, counts, rollout).wakeAll();
             } else if (!now.awaited().equals(before.awaited())
                     || !now.ahead().equals(before.ahead())
@@ -71,8 +73,11 @@ record Clearances(
         List<Rollout> approved = approved(rollout, month);
         ProductWaits products = new ProductWaits(reader, counts);
         Clearance.RingWait ringWait = products.of(rollout, approved);
+        HeldTrials held = new HeldTrials(reader, counts, rollout, month);
+        Map<String, Clearance.HeldTrial> heldTrials = over ? Map.of() : held.byRole();
         boolean unproven = isUnproven(rollout);
-        if (suspicion == null
+        if (heldTrials.isEmpty()
+                && suspicion == null
                 && ringWait == null
                 && !unproven
                 && before.ahead().isEmpty()
@@ -80,7 +85,8 @@ record Clearances(
             return Clearance.NONE;
         }
         int pilotRing = in.policy().lastPilotRing();
-        Set<Integer> ahead = new HashSet<>(before.ahead());
+        // A machine that went ahead under other rings must not overtake the new pilots.
+        Set<Integer> ahead = new HashSet<>(pilotRing > before.pilotRing() ? Set.of() : before.ahead());
         if (suspicion != null && rollout.rings().open() > pilotRing + 1) {
             causes.forEach(cause -> ahead.addAll(cause.trials()));
         }
@@ -100,9 +106,12 @@ record Clearances(
                 pilots.awaited(),
                 Set.copyOf(ahead),
                 same ? before.suspicion() : suspicion,
-                Math.min(Math.min(pilots.review(), products.review()), suspicion == null ? Minutes.NEVER : nextCure),
+                Math.min(
+                        Math.min(pilots.review(), Math.min(products.review(), held.review())),
+                        suspicion == null ? Minutes.NEVER : nextCure),
                 ringWait,
-                unproven);
+                unproven,
+                heldTrials);
     }
 
     /// It stays so until the skipped machines have the update or a later one.

@@ -72,7 +72,7 @@ final class HarmRecorder {
         }
         Map<Integer, Long> known = before == null ? Map.of() : before.curedBy();
         Map<Integer, Long> machines = new HashMap<>(lasts ? known : Map.of());
-        IntStream units = counts.of(rollout).units(tally -> tally.stopErrors() + tally.removals() > 0);
+        IntStream units = counts.of(rollout).units(tally -> tally.harmed() > 0);
         for (UnitProgress unit : reader.progress(units.limit(TRIALS_MAX), rollout)) {
             for (Member member : unit.members()) {
                 if (unit.evidence(member).stream()
@@ -97,7 +97,7 @@ final class HarmRecorder {
     private Optional<Message> beyondLimits(Rollout rollout) {
         RolloutCount count = counts.of(rollout);
         for (RolloutProgress.Ring ring : count.progress().rings()) {
-            if (ring.stopErrors() + ring.removals() > 0
+            if (ring.harmed() > 0
                     && new HarmLimits(reader.in().policy(), rollout, reader.minute()).effect(ring)
                             != HarmLimits.Effect.NONE) {
                 return Optional.of(count.harm(reader, rollout, ring));

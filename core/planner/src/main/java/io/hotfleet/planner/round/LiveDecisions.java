@@ -90,8 +90,9 @@ final class LiveDecisions {
 
     private boolean more;
 
-    /// An updated machine that is down has lost the restart that explained it. Nothing begins until that is counted.
-    private boolean uncountedOutage;
+    /// Evidence has arisen since the rollouts were counted, for example because an updated machine that is down has
+    /// lost the restart that explained it. Nothing begins until that is counted.
+    private boolean uncountedHarm;
 
     private @Nullable Boolean verdictOverdue;
 
@@ -112,6 +113,10 @@ final class LiveDecisions {
         this.units = units;
         this.liveness = liveness;
         this.withdrawals = in.state().withdrawals();
+    }
+
+    void awaitCount() {
+        uncountedHarm = true;
     }
 
     /// Notes the reports that a unit has just learned of.
@@ -159,12 +164,13 @@ final class LiveDecisions {
         wake(connected);
         Map<Integer, UnitState> asleep = wake(sleeping);
         UnitDecider planner = planner(rollouts);
+        new HoldReview(in, rollouts, planner.rules().restraints(), units).run();
         List<String> withdrawn = new ArrayList<>();
         // The fence of a withdrawn restart can be an objection to the command of a related machine.
         while (withdrawn.addAll(withdraw(planner, units.snapshots()))) {
             planner = planner(rollouts);
         }
-        if (uncountedOutage) {
+        if (uncountedHarm) {
             write();
             return new RoundResult(commands, withdrawn, List.of(), true);
         }
@@ -440,7 +446,7 @@ final class LiveDecisions {
         for (int number : result.withdrawn()) {
             UnitSnapshot unit = units.of(in.topology().unit(number));
             Node node = unit.node(unit.state().open().machine());
-            uncountedOutage |= unit.state().open().restart()
+            uncountedHarm |= unit.state().open().restart()
                     && !node.online()
                     && node.marks().changedAt(node.kb()) > 0;
             units.put(unit.withdrawn(minute));

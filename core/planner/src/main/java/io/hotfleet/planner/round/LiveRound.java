@@ -85,6 +85,7 @@ final class LiveRound {
         groups.save(units);
         new GuestWatch(in, nearby).review(units.snapshots(), reports);
         memory.outages().update(in, units, memory.counts());
+        new MalfunctionReview(in, units).run();
         reports.removeIf(report -> !in.topology().isClustered(report.machine())
                 && !in.topology().dependencies().hasMachine(report.machine()));
         state.withdrawals().lift(reports, report -> in.topology().unitNumberOf(report.machine()));
@@ -104,6 +105,9 @@ final class LiveRound {
         UnitStore.Due due = state.loadOverdue(in.minute() + 1, units.numbers(), Math.max(1, units.room()));
         units.add(due.units());
         new GuestWatch(in, nearby).review(units.snapshots(), List.of());
+        if (new MalfunctionReview(in, units).run()) {
+            decisions.awaitCount();
+        }
         new MachineReview(in, rollouts, units).run();
         boolean others = in.policy().installsOtherUpdates();
         boolean woken = others

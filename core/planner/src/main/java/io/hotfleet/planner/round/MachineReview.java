@@ -12,10 +12,10 @@ import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.ring.RolloutGates;
+import io.hotfleet.planner.selection.CumulativeChoice;
 import io.hotfleet.planner.selection.LiveSelector;
 import io.hotfleet.planner.selection.Selection;
 import io.hotfleet.planner.state.LiveContext;
-import io.hotfleet.planner.state.LiveState;
 import io.hotfleet.planner.state.LiveView;
 import io.hotfleet.planner.state.Withdrawals;
 import io.hotfleet.planner.state.WorkingSet;
@@ -25,11 +25,8 @@ import io.hotfleet.planner.unit.UnitSnapshot;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 /// - Under the automatic gate, a lone power loss or unexplained restart lapses after a day, and a machine whose own
 ///   trouble lasts to the middle or the end of a window has missed that window. If an expedite frees it from its
 ///   window, an hour takes the window's place.
+/// - A [CumulativeChoice] ends with its cause.
 @NullMarked
 record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
     private static final long LAPSE_MINUTES = Duration.ofDays(1).toMinutes();
@@ -54,7 +52,7 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
                 in.policy().hasAutoGate() && !units.numbers().isEmpty()
                         ? in.state().restraints().held(units.numbers()).get()
                         : Map.of();
-        Map<Integer, Node> changed = new TreeMap<>();
+        MarkChanges changed = new MarkChanges(in, units);
         for (UnitSnapshot unit : units.snapshots()) {
             Obstacle obstacle = held.isEmpty() ? null : held.get(unit.unit().number());
             if (obstacle == null && !unit.hasMarks()) {
@@ -69,34 +67,19 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
                                         .cluster()
                                 == null) {
                     // A stopped Cluster service means nothing on a machine that has no cluster.
-                    now = now.without(Mark.Kind.OUTSIDE_CLUSTER);
+                    now = now.without(Mark.Kind.OUTSIDE_CLUSTER)
+                            .without(Mark.Kind.LEAVING_CLUSTER)
+                            .without(Mark.Kind.LEFT_CLUSTER);
                 }
                 now = in.policy().hasAutoGate() ? missed(unit, node, obstacle, lapsed(node, now)) : now;
-                if (!now.equals(node.marks())) {
-                    changed.put(node.machine(), node.with(now));
-                }
+                changed.put(
+                        node,
+                        CumulativeChoice.withoutLapsed(
+                                in.plan(), gates, node.with(now), in.topology().product(node.machine())));
             }
             endIfReturned(unit);
         }
-        if (!changed.isEmpty()) {
-            save(changed);
-        }
-    }
-
-    /// A machine that has reported meanwhile comes back in the next round.
-    private void save(Map<Integer, Node> changed) {
-        List<LiveState.NodeChange> changes = new ArrayList<>();
-        in.state().lockNodes(List.copyOf(changed.keySet())).forEach((machine, locked) -> {
-            UnitSnapshot unit = units.ofMachine(machine);
-            if (locked.marks().entries().equals(unit.node(machine).marks().entries())
-                    && locked.seq() == unit.node(machine).seq()) {
-                Node now =
-                        locked.with(Objects.requireNonNull(changed.get(machine)).marks());
-                changes.add(new LiveState.NodeChange(locked, now));
-                units.put(unit.with(now));
-            }
-        });
-        in.state().saveNodes(changes);
+        changed.save();
     }
 
     private Marks overdue(UnitSnapshot unit, Node node) {
@@ -191,7 +174,7 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
                 : marks;
     }
 
-    private static @Nullable Offer openOffer(LiveView in, RolloutGates gates, UnitSnapshot unit, Node node) {
+    static @Nullable Offer openOffer(LiveView in, RolloutGates gates, UnitSnapshot unit, Node node) {
         return new LiveSelector(in.selector(gates))
                 .select(node, unit.unit().member(node.machine()), unit.unit().ring(), in.minute())
                 .map(next -> next.update().offer())

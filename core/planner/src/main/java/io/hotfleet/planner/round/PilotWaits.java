@@ -86,7 +86,8 @@ record PilotWaits(
         if (!suspected) {
             dismissLapsed(rollout, awaited, ahead);
         }
-        return new Clearance(pilotRing, soaked, Map.copyOf(awaited), Set.copyOf(ahead), null, review, null, false);
+        return new Clearance(
+                pilotRing, soaked, Map.copyOf(awaited), Set.copyOf(ahead), null, review, null, false, Map.of());
     }
 
     /// One that no machine can replace stays ahead.

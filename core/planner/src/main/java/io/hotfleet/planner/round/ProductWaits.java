@@ -38,6 +38,7 @@ final class ProductWaits {
             WaitCode.HEARTBEAT,
             WaitCode.SLOT,
             WaitCode.RELATED_MACHINE,
+            WaitCode.WITHDRAWN_COMMAND,
             WaitCode.NODE_REPORT);
 
     private final UnitReader reader;

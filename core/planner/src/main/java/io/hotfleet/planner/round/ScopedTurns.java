@@ -85,7 +85,7 @@ record ScopedTurns(RingOpening rings, Rollout rollout) {
         for (List<ScopedMachine> turn : inTurns(machines).reversed()) {
             List<ScopedMachine> own = turn.stream()
                     .filter(one -> scope.isLacking(one.number(), one.has())
-                            || (scope.pilots().get(one.number()) && !Collections.disjoint(wanted, one.traits())))
+                            || (scope.mayTry(one.number()) && !Collections.disjoint(wanted, one.traits())))
                     .toList();
             own.forEach(one -> covered.set(one.number()));
             own.stream()

@@ -107,7 +107,12 @@ public record LiveSelector(UpdateSelector selector) {
     /// Whether a cumulative update [Offer#apart] is the machine's update of that month.
     public boolean isFor(Offer cumulative, Node node, Member member, long minute, RingGate rollouts) {
         return cumulative.has(towards(cumulative, node, member, minute, rollouts)
-                .or(() -> towards(cumulative, node.with(Marks.NONE), member, minute, rollouts))
+                .or(() -> towards(
+                        cumulative,
+                        CumulativeChoice.alone(selector.plan(), node, member.product()),
+                        member,
+                        minute,
+                        rollouts))
                 .map(step -> step.update().kb())
                 .orElse(node.kb()));
     }

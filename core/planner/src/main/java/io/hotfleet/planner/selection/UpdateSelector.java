@@ -37,7 +37,8 @@ import java.util.function.Predicate;
 /// Chooses what a machine installs next: the newest regular release that it lacks, then out-of-band ones in order of
 /// date.
 ///
-/// Nothing that is not newer than the installed release is ever chosen, so no KB comes twice.
+/// Nothing that is not newer than the installed release is ever chosen, so no KB comes twice. The one exception is a
+/// [CumulativeChoice].
 public record UpdateSelector(
         FleetPlan plan, Entitlements entitlements, RingGate ringGate, Blocks blocks, Predicate<Offer> considered) {
     public UpdateSelector(FleetPlan plan, Entitlements entitlements, RingGate ringGate, Blocks blocks) {
@@ -54,7 +55,14 @@ public record UpdateSelector(
     }
 
     /// A machine of a ring at a minute, and what it has.
-    private record Query(Node node, Member member, int ring, long minute, Dated installed, List<Gate> gates) {
+    ///
+    /// @param chosen the month of its [CumulativeChoice]; null without one
+    private record Query(
+            Node node, Member member, int ring, long minute, Dated installed, List<Gate> gates, Regular chosen) {
+        boolean hasChosen(Offer month) {
+            return chosen != null && chosen.index() == month.index();
+        }
+
         Standing standing() {
             return new Standing(installed == null ? null : installed.release(), node.track());
         }
@@ -81,13 +89,15 @@ public record UpdateSelector(
     /// The same for a machine that fails these gates.
     Optional<SelectedUpdate> choose(Node node, Member member, int ring, long minute, List<Gate> gates) {
         Dated installed = plan.row(member.product(), node.kb());
-        if (installed != null
+        Regular chosen = CumulativeChoice.of(plan, node, member.product());
+        if (chosen == null
+                && installed != null
                 && installed.release().kind() != Kind.OUT_OF_BAND
                 && plan.nextOffer(member.product(), installed.appears()) > minute) {
             return Optional.empty();
         }
         List<Offer> offers = plan.offers(member.product());
-        Query query = new Query(node, member, ring, minute, installed, gates);
+        Query query = new Query(node, member, ring, minute, installed, gates, chosen);
         SelectedUpdate regular = regular(offers, query);
         if (regular != null && plan.definition().live() && node.hasGivenUp(regular.kb())) {
             // A later out-of-band release may be the fix for what failed.
@@ -151,6 +161,7 @@ public record UpdateSelector(
                 ? 0
                 : plan.firstRegularAfter(
                         query.member().product(), query.installed().appears());
+        first = query.chosen() == null ? first : Math.min(first, query.chosen().index());
         boolean apart = false;
         for (int i = offers.size() - 1; i >= first; i--) {
             // Older months that follow the hotpatch's rollout are no way around that of the cumulative update.
@@ -160,7 +171,7 @@ public record UpdateSelector(
                 continue;
             }
             Offer part = partFor(offer, query);
-            apart |= part.isApart();
+            apart |= part.isApart() && !query.hasChosen(offer);
             if (visible(part, query) || restores(offer, query) || precedesRestarts(part, query)) {
                 SelectedUpdate selected = of(offer, query);
                 if (selected != null
@@ -168,7 +179,7 @@ public record UpdateSelector(
                         && !held(selected.row(), query)
                         && selected.row().release().isFoundBy(query.source())
                         && selected.row().appears() <= query.minute()
-                        && newer(selected.row(), query)) {
+                        && (query.hasChosen(offer) || newer(selected.row(), query))) {
                     return part.isApart()
                             ? new SelectedUpdate(part, selected.row(), true, selected.reason())
                             : selected;
@@ -261,6 +272,9 @@ public record UpdateSelector(
 
     /// Null where the month has nothing for this machine.
     private SelectedUpdate of(Regular offer, Query query) {
+        if (query.hasChosen(offer)) {
+            return new SelectedUpdate(offer, offer.cumulative(), true, Due.INSTEAD_OF_HOTPATCH);
+        }
         boolean passes =
                 plan.definition().strategy().hotpatches() && query.gates().isEmpty();
         MonthlyUpdate update = MonthlyUpdate.of(

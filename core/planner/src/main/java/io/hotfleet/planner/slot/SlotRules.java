@@ -256,7 +256,9 @@ record SlotRules(
 
     /// Whoever else installs takes the newest month, or an out-of-band release after it, so those have to be free.
     private Optional<Obstacle> month(UnitSnapshot snapshot, Member member, long minute) {
-        Node node = snapshot.node(member.number());
+        Node stored = snapshot.node(member.number());
+        // Another installer does not know that the cumulative update was chosen.
+        Node node = stored.with(stored.marks().without(Mark.Kind.CUMULATIVE_CHOSEN));
         if (known.plan().removes(member.product(), node.kb())) {
             // Rings and approvals do not delay a removal.
             return Optional.empty();

@@ -21,10 +21,18 @@ public record Evidence(Weight weight, String kb, Message what, boolean accepted,
                         && (mark.kind() == Mark.Kind.STOP_ERROR || mark.kind() == Mark.Kind.RETURNED_WITHOUT));
     }
 
+    /// Whether it holds the rollout whatever the gate's limits are.
+    public boolean holdsAlone() {
+        return weight == Weight.MALFUNCTION && !accepted && mark.kind() != Mark.Kind.STILL_FAILING;
+    }
+
     /// From the strongest to the weakest.
     public enum Weight {
         REMOVAL,
         STOP_ERROR,
+        /// The machine runs, but reports lasting or repeated harm. That counts towards the limits like a stop error,
+        /// but only holds the rollout, and never starts an undo.
+        MALFUNCTION,
         WEAK
     }
 }

@@ -127,6 +127,20 @@ class ChangingFactsTest extends FleetStory {
     }
 
     @Test
+    void aRecordedUpgradeFromOldMediaBringsTheCumulativeUpdate() {
+        create();
+        older("old-1", null);
+        work();
+        report("old-1", Outcome.ONLINE, null, "present; build 26100.1742");
+        fleet.reportFacts(number("old-1"), new Membership.Reported(List.of(), null, PRODUCT));
+        work();
+
+        new MachineConversions(fleet).record(List.of("old-1"), null, null);
+
+        assertThat(work()).containsExactly("old-1 " + CUMULATIVE + " restart");
+    }
+
+    @Test
     void aClusterDoesNotServeWhileItsNodesRunWithoutTheirClusterService() {
         create();
         fleet.register(new ClusterSpec("c", true, null, null, names("c", 2), List.of(), null, Quorum.Mode.DEFAULT));

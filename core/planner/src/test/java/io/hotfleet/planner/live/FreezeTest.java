@@ -93,7 +93,9 @@ class FreezeTest extends FleetStory {
         steer(FEBRUARY).undo();
 
         assertThat(work()).isEmpty();
-        assertThat(Problems.of(fleet.context())).extracting(Problem::key).containsExactly("BLOCKED//FREEZE");
+        assertThat(Problems.of(fleet.context()))
+                .extracting(Problem::key)
+                .containsExactly("HOTPATCH_UNDONE/" + FEBRUARY + "/", "BLOCKED//FREEZE");
     }
 
     @Test

@@ -136,7 +136,7 @@ class OtherInstallersTest extends FleetStory {
 
         requests().submit("again", new Scope(RequestAction.UNDO, List.of("web-1"), FEBRUARY), 240, null, REMARK);
         assertThat(work()).containsExactly("web-1 uninstall " + HOTPATCH + " restart");
-        assertThat(Problems.of(fleet.context())).isEmpty();
+        assertThat(Problems.of(fleet.context())).extracting(Problem::kind).containsExactly(ProblemKind.HOTPATCH_UNDONE);
         installs("web-1", HOTPATCH, AUTOMATIC);
         assertThat(work()).isEmpty();
     }

@@ -149,11 +149,11 @@ class ProblemsTest extends FleetStory {
         settle();
         steer(FEBRUARY).undo();
         settle();
-        assertThat(problems()).containsExactly("STOP_ERROR [web-1]");
+        assertThat(problems()).containsExactly("STOP_ERROR [web-1]", "HOTPATCH_UNDONE [web-1]");
         assertThat(remedy(first())).contains("is being undone");
 
         work();
-        assertThat(problems()).isEmpty();
+        assertThat(problems()).containsExactly("HOTPATCH_UNDONE [web-1]");
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.planner.action.Approvals;
+import io.hotfleet.planner.action.CumulativeSteering;
 import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.action.MachineRequests;
 import io.hotfleet.planner.action.MonthSteering;
@@ -68,6 +69,9 @@ class ActionModelTest {
                 InMemoryLiveFleet fleet = copyOf(((MemoryFleetUnderTest) world.fleet).fleet());
                 checkActionsSucceed(fleet);
                 fleet.settle();
+                Problems.of(fleet.context()).forEach(problem -> problem.actions().stream()
+                        .filter(action -> seen.add(List.of(problem.key(), action)))
+                        .forEach(action -> checkEffect(fleet, problem, action)));
                 checkWaysOut(fleet);
             });
             if (run.failure() != null) {
@@ -97,6 +101,32 @@ class ActionModelTest {
                     .filter(action -> seen.add(List.of(action, problem.key(), problem.names())))
                     .forEach(action -> after(fleet, action, problem.names()));
         }
+    }
+
+    private void checkEffect(InMemoryLiveFleet fleet, Problem problem, Action action) {
+        InMemoryLiveFleet copy = after(fleet, action, problem.names());
+        boolean leavesFleet = action.kind() == ActionKind.IMPORT_RELEASES
+                || action.view("lab").method().equals("GET")
+                || action.kind() == ActionKind.RECORD_CLAIMS;
+        check(
+                leavesFleet || !state(copy).equals(state(copyOf(fleet))),
+                "a problem's action changes something",
+                problem,
+                action);
+    }
+
+    private static List<Object> state(InMemoryLiveFleet fleet) {
+        return List.of(
+                fleet.rollouts(),
+                fleet.model().plan().blocks(),
+                fleet.model().topology().units().toList(),
+                fleet.model().topology().claims(),
+                fleet.model()
+                        .topology()
+                        .machines()
+                        .map(member -> fleet.node(member.number()))
+                        .toList(),
+                fleet.context().state().restraints().restraints(List.of(0)).get());
     }
 
     private void checkWaysOut(InMemoryLiveFleet fleet) {
@@ -186,6 +216,8 @@ class ActionModelTest {
             case BLOCK -> fleet.block(kb, new Blocks.Block("operator", "suspected"));
             case PAUSE_MONTH -> month(fleet, action).decide(MonthAction.PAUSE);
             case APPROVE_MONTH -> month(fleet, action).decide(MonthAction.APPROVE);
+            case INSTALL_CUMULATIVE -> new CumulativeSteering(steering).choose(List.of(), null);
+            case IMPORT_RELEASES -> {}
             case APPROVE -> fleet.approve(new RolloutId(rollout));
             case PAUSE -> steering.pause();
             case ABORT -> steering.abort();

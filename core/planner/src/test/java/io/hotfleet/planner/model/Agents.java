@@ -4,6 +4,7 @@ import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.AgentModes;
 import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.machine.RestartCause;
@@ -146,13 +147,22 @@ record Agents(World world, Oracle oracle) {
             machine.off = true;
             return;
         }
-        if (command != null && work.restart() && !machine.unbootable && machine.roleOfflineHours > 0) {
+        if (command != null && (work.restart() || installs) && !machine.unbootable && machine.roleOfflineHours > 0) {
             machine.awaitsRole = true;
             machine.roleOfflineHours--;
             machine.work = work.endingAt(world.now + 60);
             keepSlot(machine);
+            if (installs) {
+                send(
+                        machine,
+                        command,
+                        Outcome.PROGRESS,
+                        command.kb(),
+                        "health check failed: " + world.malfunctions.failedCheck(machine));
+            }
             return;
         }
+        world.malfunctions.checksPassed(machine);
         machine.awaitsRole = false;
         machine.work = null;
         machine.failedRetry = machine.failing != null && machine.failing.equals(work.update());
@@ -197,7 +207,7 @@ record Agents(World world, Oracle oracle) {
     /// @param command null if somebody else installs it
     void install(Machine machine, Update update, Command command) {
         machine.had.putIfAbsent(update, world.now);
-        if (!update.isHotpatch() && machine.lacks(update)) {
+        if (!update.isHotpatch() && !machine.has.equals(update)) {
             machine.replaced.put(update, machine.has.isHotpatch() ? machine.has.baseline : machine.has);
         }
         machine.moveTo(update);
@@ -280,6 +290,7 @@ record Agents(World world, Oracle oracle) {
     void returnToSnapshot(Machine machine) {
         world.log(machine, "returns to its snapshot");
         world.others.reverted(machine);
+        world.malfunctions.reverting(machine);
         world.backups.reverting(machine);
         revert(machine, machine.snapshot);
         send(machine, null, Outcome.ONLINE, machine.has.kb, "present");
@@ -300,6 +311,13 @@ record Agents(World world, Oracle oracle) {
     void setOutsideCluster(Machine machine, boolean outside) {
         machine.outsideCluster = outside;
         send(machine, null, Outcome.PROGRESS, null, outside ? "reporting; outside its cluster" : "reporting");
+    }
+
+    void setVbs(Machine machine, boolean stopped) {
+        world.log("VBS", stopped ? "stops on" : "runs on", machine);
+        machine.vbsStopped = stopped;
+        machine.irregular = true;
+        send(machine, null, Outcome.PROGRESS, null, "reporting");
     }
 
     void switchOff(Machine machine, boolean signsOff) {
@@ -404,7 +422,7 @@ record Agents(World world, Oracle oracle) {
                         0,
                         0,
                         outcome == Outcome.RESTARTED ? 60 : 0,
-                        null,
+                        Node.Memory.ofVbs(machine.vbsStopped ? "configured" : "running"),
                         cause,
                         offered)
                 .with(

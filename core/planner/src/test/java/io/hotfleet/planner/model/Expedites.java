@@ -52,7 +52,9 @@ final class Expedites {
     }
 
     void expedite(String rollout, int soak, int restarts, boolean passes) {
-        if (steer(rollout, steering -> steering.expedite(new Urgency(soak, restarts, passes)))) {
+        Urgency urgency = new Urgency(soak, restarts, passes);
+        if (steer(rollout, steering -> steering.expedite(urgency))) {
+            world.choices.expedited(urgency);
             exceptions.remove(rollout);
             if (passes) {
                 world.log("pass freezes with", rollout);

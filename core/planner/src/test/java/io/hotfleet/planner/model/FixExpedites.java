@@ -66,6 +66,7 @@ final class FixExpedites {
 
     private void expedite(Update fix, Urgency urgency) {
         FixSteering.FixDecision decision = steer(fix, steering -> steering.expedite(urgency));
+        world.choices.expedited(urgency);
         List<String> named = decision.notes().stream()
                 .map(note -> note.words())
                 .filter(note -> note.is(EmergencyText.FIX_PILOTS))
@@ -73,7 +74,8 @@ final class FixExpedites {
                 .toList();
         world.log("expedite the fix of", fix, urgency.options(), decision.rollouts(), "with the pilots", named);
         Set<Machine> pilots = world.machines.stream()
-                .filter(one -> named.contains(one.name) || (world.isPilot(one) && one.has.appears < fix.appears))
+                .filter(one ->
+                        named.contains(one.name) || (world.isPilot(one) && one.certainUpdate().appears < fix.appears))
                 .collect(Collectors.toSet());
         byCve.put(
                 cve(fix),
@@ -99,7 +101,9 @@ final class FixExpedites {
     Stream<Grant> covering(Machine machine, List<String> rollouts) {
         return byCve.values().stream()
                 .filter(grant -> !Collections.disjoint(grant.rollouts, rollouts))
-                .filter(grant -> machine.has.appears < grant.fixedFrom || grant.pilots.contains(machine));
+                .filter(grant -> machine.certainUpdate().appears < grant.fixedFrom
+                        || world.choices.awaits(machine, grant.fixedFrom)
+                        || grant.pilots.contains(machine));
     }
 
     /// The shortest soak in a rollout, for the other updates of the machines that it has reached.

@@ -23,7 +23,9 @@ import io.hotfleet.planner.wait.WaitCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /// A live fleet in either store, as operators and agents use it. Its time stands still unless a test moves it.
@@ -131,4 +133,9 @@ public interface FleetUnderTest {
     Optional<WaitCode> requestSlot(int machine, String holder);
 
     void releaseSlot(int machine);
+
+    /// By reader, the machines that the service around the engine shows as protected.
+    default Map<String, Set<String>> shownAsProtected() {
+        return Map.of();
+    }
 }

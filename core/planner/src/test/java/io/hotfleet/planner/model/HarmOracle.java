@@ -46,6 +46,16 @@ record HarmOracle(World world) {
                 "harm beyond the limit stops a rollout",
                 machine,
                 update);
+        check(
+                world.machines.stream()
+                        .filter(other -> !other.skippedAt.containsKey(update.skippedAs))
+                        .flatMap(other -> other.evidence.stream())
+                        .noneMatch(one -> one.certain()
+                                && one.sign() == Machine.Sign.REPEATED_MALFUNCTION
+                                && one.update().equals(update)),
+                "a repeated malfunction holds a rollout",
+                machine,
+                update);
         checkFailures(machine, update);
     }
 
@@ -176,16 +186,19 @@ record HarmOracle(World world) {
         return world.isPilot(ring) ? count(ring, any) > limit : count(ring, strong) >= THRESHOLD;
     }
 
-    /// Without what the machine has reported since it was skipped.
+    /// What may stop or undo a rollout: neither a malfunction, nor what the machine has reported since it was skipped.
     private static Stream<Machine.Evidence> counting(Machine machine) {
         return machine.evidence.stream()
+                .filter(one -> !one.sign().onlyHolds())
                 .filter(one -> !machine.skipped.contains(one.update().skippedAs)
                         || one.at() <= machine.skippedAt.get(one.update().skippedAs));
     }
 
     private static boolean isHarmed(Machine machine, Update update) {
         return machine.evidence.stream()
-                .anyMatch(one -> one.certain() && one.strong() && one.update().equals(update));
+                .anyMatch(one -> one.certain()
+                        && (one.strong() || one.sign().onlyHolds())
+                        && one.update().equals(update));
     }
 
     private boolean isUnhealthy(Machine machine, Update update) {

@@ -17,6 +17,9 @@ public final class History {
     private static final int UNDONE_BY_KB_ONE_IN = 11;
     private static final int EMERGENCY_ONE_IN = 13;
 
+    private static final int MALFUNCTIONS_ONE_IN = 3;
+    private static final int CHOICES_ONE_IN = 4;
+    private static final int HELD_MONTH_ONE_IN = 7;
     private static final int BY_CVE_ONE_IN = 5;
     private static final int CHANGING_FACTS_ONE_IN = 7;
 
@@ -75,6 +78,7 @@ public final class History {
         Dice dice = new Dice(seed);
         try {
             simulation.registrar.create(store, dice);
+            simulation.world.holdsLetRingsContinue = seed % 2 == 1;
             simulation.passUntil(simulation.world.now + 1);
             simulation.round();
             if (seed % EMERGENCY_ONE_IN == 5) {
@@ -99,6 +103,12 @@ public final class History {
                 if (seed % CHANGING_FACTS_ONE_IN == 3) {
                     new ChangingFacts(simulation, simulation.world, new Dice(event.seed() + 7)).happen();
                 }
+                if (seed % MALFUNCTIONS_ONE_IN == 2) {
+                    simulation.world.malfunctions.happen(simulation, new Dice(event.seed() + 8));
+                }
+                if (seed % CHOICES_ONE_IN == 1) {
+                    simulation.world.choices.happen(simulation, new Dice(event.seed() + 9));
+                }
                 Dice undo = new Dice(event.seed() + 2);
                 if (seed % UNDONE_BY_KB_ONE_IN == 3 && undo.oneIn(8)) {
                     simulation.operator.undoByKb(undo);
@@ -109,6 +119,8 @@ public final class History {
             new Recovery(simulation).run(dice);
             if (seed % UNATTENDED_ONE_IN == 2) {
                 new Unattended(simulation).run(dice);
+            } else if (seed % HELD_MONTH_ONE_IN == 4) {
+                new HeldMonth(simulation, simulation.world).run(dice);
             }
             return new Run(simulation.world, null);
         } catch (RuntimeException e) {

@@ -46,7 +46,15 @@ final class Machine {
         /// A stop error, a removal, or a return without the update.
         STRONG,
         /// The update was gone after the database was restored.
-        FOUND_GONE
+        FOUND_GONE,
+        /// Its own check has failed for an hour.
+        FAILED_CHECK,
+        /// A second loss of the Cluster service, or a pilot's second return to a snapshot.
+        REPEATED_MALFUNCTION;
+
+        boolean onlyHolds() {
+            return this == FAILED_CHECK || this == REPEATED_MALFUNCTION;
+        }
     }
 
     /// A sign that an update has harmed the machine, which no operator has accepted.
@@ -72,6 +80,7 @@ final class Machine {
     String claim;
 
     boolean outsideCluster;
+    boolean vbsStopped;
 
     MaintenanceWindow window;
     Agent agent;
@@ -223,6 +232,14 @@ final class Machine {
         return has.product.equals(update.product);
     }
 
+    boolean doubtsHotpatch() {
+        return vbsStopped && has.isHotpatch();
+    }
+
+    Update certainUpdate() {
+        return doubtsHotpatch() ? has.baseline : has;
+    }
+
     boolean isHealthy() {
         return !off && !defers && !reportOnly;
     }
@@ -246,7 +263,7 @@ final class Machine {
     }
 
     boolean is(Verdict expected, long minute) {
-        return verdict == expected && entitledUntil > minute;
+        return vbsStopped ? expected == Verdict.NOT_ELIGIBLE : verdict == expected && entitledUntil > minute;
     }
 
     /// Whoever puts a removed update back has revoked the removal.

@@ -20,6 +20,7 @@ import io.hotfleet.planner.registry.Membership;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.planner.rollout.ActionRefused;
 import io.hotfleet.planner.rollout.RolloutId;
+import io.hotfleet.planner.round.RoundResult;
 import io.hotfleet.planner.slot.SlotGrants;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.topology.ClusterSpec;
@@ -36,6 +37,7 @@ import java.util.function.Function;
 /// Drives an [InMemoryLiveFleet].
 public final class MemoryFleetUnderTest implements FleetUnderTest {
     private final InMemoryLiveFleet fleet;
+    private int roundsMax = 1;
     private final List<Release> releases;
     private Instant now;
 
@@ -60,9 +62,23 @@ public final class MemoryFleetUnderTest implements FleetUnderTest {
         fleet.setTime(now);
     }
 
+    /// Like patch-service, it repeats a round at once while there is more to decide.
+    public static FleetUnderTest hurrying(FleetDefinition definition, List<Release> releases, Instant start) {
+        MemoryFleetUnderTest fleet = new MemoryFleetUnderTest(definition, releases, start);
+        fleet.roundsMax = 100;
+        return fleet;
+    }
+
     @Override
     public int round() {
-        return fleet.round().result().missed().size();
+        int missed = 0;
+        boolean more = true;
+        for (int round = 0; more && round < roundsMax; round++) {
+            RoundResult result = fleet.round().result();
+            missed += result.missed().size();
+            more = result.more();
+        }
+        return missed;
     }
 
     @Override

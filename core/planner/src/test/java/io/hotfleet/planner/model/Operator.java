@@ -21,8 +21,13 @@ import java.util.stream.Stream;
 /// An operator's actions, each applied to the fleet and noted in the [World].
 record Operator(World world) {
     void importReleases() {
-        List<Update> added =
-                world.vendor.updates.stream().filter(update -> !update.imported).toList();
+        importReleases(update -> true);
+    }
+
+    void importReleases(Predicate<Update> which) {
+        List<Update> added = world.vendor.updates.stream()
+                .filter(update -> !update.imported && which.test(update))
+                .toList();
         if (!added.isEmpty()) {
             world.log("import", added);
             added.forEach(update -> update.imported = true);
@@ -112,13 +117,14 @@ record Operator(World world) {
     void hold(Machine machine, boolean wholeRing, int minutes) {
         String name = wholeRing ? world.policy.ringName(machine.ring) : machine.unit();
         FleetHold hold = new FleetHold(
-                name,
-                wholeRing ? name : null,
-                wholeRing ? null : name,
-                null,
-                "test",
-                Minutes.instant(world.now),
-                minutes == 0 ? null : Minutes.instant(world.now + minutes));
+                        name,
+                        wholeRing ? name : null,
+                        wholeRing ? null : name,
+                        null,
+                        "test",
+                        Minutes.instant(world.now),
+                        minutes == 0 ? null : Minutes.instant(world.now + minutes))
+                .lettingRingsContinue(world.holdsLetRingsContinue);
         world.log("hold", name, "until", hold.until());
         world.holds.put(name, hold);
         world.fleet.hold(hold);
@@ -126,7 +132,15 @@ record Operator(World world) {
 
     void holdMachine(Machine machine) {
         FleetHold hold = new FleetHold(
-                "only-" + machine.name, null, null, null, "test", Minutes.instant(world.now), null, machine.name);
+                        "only-" + machine.name,
+                        null,
+                        null,
+                        null,
+                        "test",
+                        Minutes.instant(world.now),
+                        null,
+                        machine.name)
+                .lettingRingsContinue(world.holdsLetRingsContinue);
         world.log("hold only", machine);
         world.holds.put(hold.hold(), hold);
         world.fleet.hold(hold);
@@ -234,10 +248,11 @@ record Operator(World world) {
                 tolerate(machines.isEmpty() ? world.machines : machines, rollout);
                 (machines.isEmpty() ? world.machines : machines).forEach(machine -> excuse(machine, rollout));
                 // A cumulative update is judged anew if an undo gives it a rollout of its own.
-                // The machines that an undone update has harmed stay affected until a cure or a resume.
+                // After an undo or a harmed machine's retirement, the others stay affected until a cure or a resume.
                 machines.forEach(machine -> machine.evidence.removeIf(one -> ofRollout.test(one.update())
                         && !one.update().isCumulative()
-                        && !world.everUndone.contains(rollout)));
+                        && !world.everUndone.contains(rollout)
+                        && world.retired.stream().allMatch(gone -> gone.evidence.isEmpty())));
             }
             case SKIP ->
                 machines.forEach(machine -> {
@@ -253,6 +268,7 @@ record Operator(World world) {
                 machines.forEach(machine -> {
                     machine.failing = null;
                     machine.lost = null;
+                    world.malfunctions.offeredAgain(machine);
                     machine.skipped.remove(world.vendor.newest(ofRollout).orElseThrow().skippedAs);
                     machine.removedByHand.removeIf(ofRollout.or(update -> update.skippedAs.equals(rollout)));
                     excuse(machine, rollout);
@@ -281,7 +297,11 @@ record Operator(World world) {
     void undoByKb(Dice dice) {
         List<String> ids =
                 world.rollouts().stream().map(one -> one.key().id().value()).toList();
-        Predicate<Update> fits = update -> !update.isHotpatch() && ids.contains(update.rollout);
+        Predicate<Update> fits = update -> !update.isHotpatch()
+                && ids.contains(update.rollout)
+                && world.vendor
+                        .newest(one -> !one.imported && one.rollout.equals(update.rollout))
+                        .isEmpty();
         dice.find(world.machines.stream().map(machine -> machine.has).toList(), fits)
                 .or(() -> dice.oneIn(4) ? world.vendor.newest(fits) : Optional.empty())
                 .ifPresent(update -> {

@@ -47,6 +47,8 @@ final class Oracle {
     void afterRound(List<Command> feed) {
         rings.afterRound();
         world.roles.afterRound();
+        world.malfunctions.afterRound();
+        world.choices.afterRound();
         checkMachines();
         world.rollouts().forEach(this::observe);
         world.suspicions.afterRound(states.keySet());
@@ -181,8 +183,9 @@ final class Oracle {
     }
 
     private void checkInstallation(Machine machine, Update update, Command command) {
+        boolean isChosen = world.choices.permit(machine, update, command);
         check(
-                machine.canInstall(update) && command.restart() != update.isHotpatch(),
+                (machine.canInstall(update) || isChosen) && command.restart() != update.isHotpatch(),
                 "a command fits its machine",
                 machine,
                 machine.has,
@@ -192,7 +195,8 @@ final class Oracle {
         } else if (update.isCumulative()) {
             boolean missedBaseline = machine.lacks(world.vendor.newest().baseline);
             check(
-                    missedBaseline
+                    isChosen
+                            || missedBaseline
                             || !machine.isOnTrackFor(update)
                             || machine.is(Machine.Verdict.NOT_ELIGIBLE, world.now),
                     "no restart where a hotpatch may do",
@@ -233,6 +237,9 @@ final class Oracle {
     }
 
     private void checkRingOrder(Machine machine, Update update) {
+        if (!pilots.isAhead(machine, update)) {
+            world.choices.checkPilots(machine, update);
+        }
         if (world.everFinished.contains(update.rollout) || world.fixes.checkAhead(machine, update)) {
             return;
         }

@@ -52,7 +52,9 @@ final class PilotOracle {
     }
 
     private boolean cannotBecomePilot(Machine machine) {
-        return world.isRestrictedByRing(machine) || world.schedules.changesWindow(machine, 0);
+        return world.suspicions.mayExist()
+                || world.isRestrictedByRing(machine)
+                || world.schedules.changesWindow(machine, 0);
     }
 
     boolean isAhead(Machine machine, Update update) {
@@ -61,7 +63,8 @@ final class PilotOracle {
 
     void checkFirstRing(Machine machine, Update update) {
         for (Machine pilot : world.ring(0)) {
-            if (machine.ring > 0 && !pilot.isIrregular(update) && !(wasAuto && pilot.troubled)) {
+            boolean mayBePassed = wasAuto || (world.holdsLetRingsContinue && !world.isPilot(pilot));
+            if (machine.ring > 0 && !pilot.isIrregular(update) && !(mayBePassed && pilot.troubled)) {
                 check(!update.awaits(pilot), "pilots go first", pilot, machine, update);
                 check(
                         !pilot.has.equals(update) || pilot.installedAt + soak(update, 0) <= world.now,

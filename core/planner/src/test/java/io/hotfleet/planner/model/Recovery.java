@@ -31,6 +31,7 @@ final class Recovery {
 
     void run(Dice dice) {
         simulation.checkNothingSleeps();
+        new ProtectionOracle(world).check();
         endFaults(dice.oneIn(2));
         while (world.policy.installer() == Policy.Installer.EXTERNAL) {
             operator.setPolicy(RandomFleet.policy(dice));
@@ -63,6 +64,7 @@ final class Recovery {
             runUntilNone("every machine gets its other updates", world.others::owed, this::takeWaysOut);
         }
         simulation.checkNothingSleeps();
+        new ProtectionOracle(world).check();
     }
 
     private void checkCumulativeUpdates() {
@@ -121,6 +123,9 @@ final class Recovery {
                 if (machine.off) {
                     simulation.agents.switchOn(machine);
                 }
+            }
+            if (machine.vbsStopped && !machine.off) {
+                simulation.agents.setVbs(machine, false);
             }
             if (machine.verdict == Machine.Verdict.UNKNOWN || machine.entitledUntil < world.now + 2 * World.DAY) {
                 operator.entitle(List.of(machine), Machine.Verdict.ELIGIBLE, RandomFleet.ENTITLED_MINUTES);

@@ -4,6 +4,7 @@ import static io.hotfleet.planner.model.Violation.check;
 
 import io.hotfleet.domain.time.Minutes;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /// A machine that is retired while it is up and holds a restart slot may still restart.
@@ -39,5 +40,21 @@ final class RetirementOracle {
                     .node(machine.number)
                     .online();
         });
+    }
+
+    /// The engine places these holds itself.
+    boolean holds(Machine machine) {
+        return !world.retired.isEmpty()
+                && world
+                        .fleet
+                        .with(in -> in.state()
+                                .restraints()
+                                .restraints(List.of(in.topology().unitNumberOf(machine.number)))
+                                .get()
+                                .holds())
+                        .stream()
+                        .anyMatch(hold -> hold.hold().startsWith("retirement-")
+                                && (machine.name.equals(hold.machine())
+                                        || machine.unit().equals(hold.cluster())));
     }
 }

@@ -77,6 +77,8 @@ final class RingOracle {
                 || machine.lastDeferral > 0
                 || ChosenRings.firsts(world, machine).stream().anyMatch(first -> first.troubled)
                 || machine.ignoredCommand
+                || (machine.awaitsRole && world.policy.hasAutoGate())
+                || world.retirements.holds(machine)
                 || world.isHeld(machine)
                 || world.isNeededForQuorum(machine)
                 || !machine.is(Machine.Verdict.ELIGIBLE, world.now)
@@ -208,7 +210,9 @@ final class RingOracle {
     }
 
     private boolean isUnderWay(Update update) {
-        return update.imported
+        return world.vendor.updates.stream()
+                        .filter(one -> one.rollout.equals(update.rollout))
+                        .allMatch(one -> one.imported)
                 && update.rollout.equals(update.skippedAs)
                 && world.blocked.isEmpty()
                 && !world.halted.contains(update.rollout)
@@ -251,7 +255,9 @@ final class RingOracle {
                 update);
         check(
                 before.isEmpty()
-                        || before.stream().anyMatch(soaked.or(other -> other.irregular || (wasAuto && other.troubled))),
+                        || before.stream()
+                                .anyMatch(soaked.or(other -> other.irregular
+                                        || ((wasAuto || world.holdsLetRingsContinue) && other.troubled))),
                 "no batch is passed without a trial",
                 machine,
                 update);

@@ -99,7 +99,7 @@ final class RoleOracle {
         long soak = world.expedites.clusterSoak(command);
         for (List<Machine> members : soakingWith(machine)) {
             List<Machine> having = members.stream()
-                    .filter(one -> one.has.appears >= update.appears)
+                    .filter(one -> one.has.appears >= update.appears && !world.choices.awaits(one, update.appears))
                     .toList();
             boolean isBeingTried = members.stream()
                     .anyMatch(one -> !one.equals(machine)

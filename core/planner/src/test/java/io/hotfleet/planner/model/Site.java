@@ -88,12 +88,16 @@ final class Site {
         }
     }
 
+    boolean mayHaveFailed() {
+        return world.now <= possibleUntil;
+    }
+
     void afterRound(List<Command> feed) {
         Predicate<Machine> lostPower = machine -> machine.lostPowerAt + RECENT_MINUTES >= world.now;
         if (world.machines.stream().filter(lostPower.or(world::isMissing)).count() >= WITNESSES) {
             possibleUntil = world.now + World.DAY;
         }
-        boolean possible = world.now <= possibleUntil;
+        boolean possible = mayHaveFailed();
         for (Machine machine : world.machines) {
             machine.evidence.replaceAll(one -> one.sign() == Machine.Sign.LONE_RESTART
                             && ((possible && lostPower.test(machine))

@@ -85,7 +85,7 @@ final class Vendor {
     /// and the newest hotpatch and cumulative update on top of it.
     List<Update> offeredTo(Machine machine) {
         return updates.stream()
-                .filter(machine::canInstall)
+                .filter(update -> machine.canInstall(update) || replacesHotpatch(update, machine))
                 .filter(update -> machine.usesWsus || !isSuperseded(update))
                 .toList();
     }
@@ -96,5 +96,12 @@ final class Vendor {
                         .anyMatch(later -> later.appears > update.appears
                                 && later.product.equals(update.product)
                                 && (update.isHotpatch() ? later.isHotpatch() : later.kind == update.kind));
+    }
+
+    private static boolean replacesHotpatch(Update update, Machine machine) {
+        return machine.doubtsHotpatch()
+                && update.isCumulative()
+                && machine.runs(update)
+                && update.appears == machine.has.appears;
     }
 }

@@ -38,6 +38,8 @@ final class World {
     final InstallerOracle installers = new InstallerOracle(this);
     final SuspicionOracle suspicions = new SuspicionOracle(this);
     final RetirementOracle retirements = new RetirementOracle(this);
+    final Malfunctions malfunctions = new Malfunctions(this);
+    final CumulativeChoices choices = new CumulativeChoices(this);
     final Site site = new Site(this);
     final Schedules schedules = new Schedules(this);
     final AddedWindows added = new AddedWindows(this);
@@ -63,6 +65,7 @@ final class World {
     Policy policy;
     boolean heartbeats;
     boolean paused;
+    boolean holdsLetRingsContinue;
     long now;
     long outageEnded;
 

@@ -122,6 +122,9 @@ class RolloutStateTest {
                         0,
                         0,
                         0,
+                        0,
+                        0,
+                        0,
                         0)),
                 List.of());
     }
