@@ -84,19 +84,21 @@ public final class HoldCommand {
                 description = "hold only this machine; its cluster peers go on")
         private @Nullable String machine;
 
+        @Option(
+                names = "--let-rings-continue",
+                description = "open later rings without the held machines, unless those are pilots")
+        private boolean letRingsContinue;
+
         @Option(names = "--replace", description = "replace a different hold of the same name")
         private boolean replace;
 
-        @Option(names = "--dry-run", description = "with --from: " + DryRun.DESCRIPTION)
+        @Option(names = "--dry-run", description = DryRun.DESCRIPTION)
         private boolean dryRun;
 
         @Override
         int run(Deployment deployment) {
             if (from != null) {
                 return freeze(deployment.fleet(option.orFirstOfTwo(arguments)), from);
-            }
-            if (dryRun) {
-                throw Failure.badInput("--dry-run previews only a freeze, so it needs --from and --until");
             }
             String name = name(arguments.getLast());
             Instant end = until == null ? null : TimeArgument.end(until, Instant.now(), ZoneId.systemDefault());
@@ -109,6 +111,9 @@ public final class HoldCommand {
                 // An older service refuses the field, even if it is null.
                 body.put("machine", machine);
             }
+            if (letRingsContinue) {
+                body.put("letRingsContinue", true);
+            }
             FleetApi fleet = deployment.fleet(option.orFirstOfTwo(arguments));
             if (!replace
                     && fleet.list("/holds", FleetHold.class).items().stream()
@@ -116,12 +121,18 @@ public final class HoldCommand {
                 throw Failure.badInput("fleet %s has a different hold '%s'; choose another name, or add --replace"
                         .formatted(fleet.name(), name));
             }
+            if (dryRun) {
+                return new DryRun(this, fleet, PreviewRequest.placeHold(name, body)).print();
+            }
             JsonNode hold = fleet.patch().put(fleet.path("/holds/" + name), body);
             return print(hold, () -> table(List.of(Responses.read(hold, FleetHold.class)))
                     .print(""));
         }
 
         private int freeze(FleetApi fleet, LocalDate first) {
+            if (letRingsContinue) {
+                throw Failure.badInput("--let-rings-continue does not apply to a freeze");
+            }
             if (until == null
                     || !until.matches("[0-9]{4}-[0-9]{2}-[0-9]{2}")
                     || cluster != null
@@ -253,7 +264,7 @@ public final class HoldCommand {
                     .collect(Collectors.joining(", "));
             table.add(
                     hold.hold(),
-                    covers.isEmpty() ? "whole fleet" : covers,
+                    (covers.isEmpty() ? "whole fleet" : covers) + (hold.letRingsContinue() ? " (rings continue)" : ""),
                     Terminal.time(hold.since()),
                     Terminal.time(hold.until()),
                     Terminal.message(hold.why()));

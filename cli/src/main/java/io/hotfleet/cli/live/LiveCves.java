@@ -9,12 +9,9 @@ import io.hotfleet.cli.vendor.DeployedVendorData;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.inventory.vendor.VendorFiles;
-import io.hotfleet.planner.machine.Node;
 import io.hotfleet.publication.PublicationImport;
-import io.hotfleet.report.check.ComplianceReport;
 import io.hotfleet.report.check.CveReport;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// Answers `compliance --cve` with the data of a deployment.
 public final class LiveCves {
@@ -32,7 +29,7 @@ public final class LiveCves {
                     .forEach(row -> compliance.addLive(
                             row.machine(),
                             row.product(),
-                            updateInEffect(row, catalogue),
+                            row.updateInEffect(catalogue),
                             row.security().missing(),
                             row.security().dotNet()));
             return compliance.report(fleet.name(), List.of(), List.of());
@@ -49,11 +46,5 @@ public final class LiveCves {
         return VendorFiles.shippedDocument()
                 .overlaid(new DeployedVendorData(open::client).read(PublicationImport.SECTIONS))
                 .data();
-    }
-
-    private static @Nullable String updateInEffect(MachineRow row, Catalogue catalogue) {
-        boolean isDoubtful = row.compliance().equals(ComplianceReport.State.UNKNOWN.name())
-                && new Node.Memory(row.vbs(), 0, 0, 0).doubts(catalogue, row.product(), row.kb());
-        return isDoubtful ? null : row.kb();
     }
 }

@@ -85,7 +85,7 @@ public final class MachineCommand {
             }
             ObjectNode received = read(fleet, wanted);
             MachinePage list = Responses.read(received, MachinePage.class);
-            print(received, () -> table(list).print("No machines match."));
+            print(received, () -> (filters.namesFix() ? causes(list) : table(list)).print("No machines match."));
             if (list.items().size() < list.total()) {
                 Messages.print("%d of %d machines are shown; use filters, --limit or --csv"
                         .formatted(list.items().size(), list.total()));
@@ -101,6 +101,8 @@ public final class MachineCommand {
                 String path = JsonApi.with(filters.on("/inventory"), "after", after);
                 JsonNode page = fleet.get(JsonApi.with(path, "limit", Math.min(PAGE_MACHINES, wanted - items.size())));
                 page.path("items").forEach(items::add);
+                page.path("uncertain")
+                        .forEach(name -> list.withArrayProperty("uncertain").add(name));
                 list.set("at", page.get("at"));
                 list.set("total", page.get("total"));
                 if (!list.path("factsState").asText().equals("UNAVAILABLE")) {
@@ -119,6 +121,18 @@ public final class MachineCommand {
             } catch (IOException e) {
                 throw Failure.of("the list is incomplete", e);
             }
+        }
+
+        private static Table causes(MachinePage list) {
+            Table table = new Table("MACHINE", "INSTALLED", "FIX", "WHY");
+            for (MachineRow row : list.items()) {
+                table.add(
+                        row.machine(),
+                        FleetText.kb(row.kb()),
+                        list.uncertain().contains(row.machine()) ? "unknown" : "missing",
+                        why(row));
+            }
+            return table;
         }
 
         private static Table table(MachinePage list) {
@@ -243,6 +257,7 @@ public final class MachineCommand {
             Terminal.field("Failed", row.failedKb());
             row.concerns().forEach(one -> Terminal.field("Concern", one.rollout() + ": " + RolloutText.concern(one)));
             Terminal.field("Compliance", FleetText.label(Terminal.word(row.compliance())));
+            Terminal.field("Why", why(row));
             SecurityText.print(row);
             Terminal.field("Last seen", lastSeen(row));
             AgentText.print(row.agent());
@@ -334,5 +349,11 @@ public final class MachineCommand {
         }
         String time = row.lastSeen() != null ? Terminal.time(row.lastSeen()) : "unknown";
         return contact.equals("offline") ? time + " (offline)" : time;
+    }
+
+    private static String why(MachineRow row) {
+        return row.exposure() == null
+                ? ""
+                : Terminal.message(row.exposure().reason().words());
     }
 }

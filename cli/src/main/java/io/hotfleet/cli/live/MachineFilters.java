@@ -42,6 +42,12 @@ final class MachineFilters {
     @Option(names = "--missing", paramLabel = "KB", description = "a missing security update, such as one of .NET")
     private @Nullable String missing;
 
+    @Option(
+            names = "--lacks",
+            paramLabel = "KB|CVE",
+            description = "machines that lack the fixes of any update or CVE, or may lack them")
+    private @Nullable String lacks;
+
     @Option(names = "--restart-pending", description = "machines on which Windows is waiting for a restart")
     private boolean restartPending;
 
@@ -91,6 +97,7 @@ final class MachineFilters {
                 path, "compliance", "compliant".equalsIgnoreCase(compliance) ? "SUFFICES" : constant(compliance));
         path = JsonApi.with(path, "security", constant(security));
         path = JsonApi.with(path, "missing", missing == null ? null : ReleaseCommand.kb(missing));
+        path = JsonApi.with(path, "lacks", lacks);
         path = JsonApi.with(path, "restartPending", restartPending ? "true" : null);
         path = JsonApi.with(path, "contact", constant(contact));
         path = JsonApi.with(path, "product", product);
@@ -105,5 +112,9 @@ final class MachineFilters {
 
     private static @Nullable String constant(@Nullable String word) {
         return word == null ? null : word.toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+
+    boolean namesFix() {
+        return lacks != null;
     }
 }

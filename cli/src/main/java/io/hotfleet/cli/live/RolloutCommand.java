@@ -46,7 +46,8 @@ import picocli.CommandLine.Parameters;
             DismissCommand.class,
             MachineDecision.Accept.class,
             MachineDecision.Skip.class,
-            MachineDecision.Offer.class
+            MachineDecision.Offer.class,
+            CumulativeCommand.class
         })
 public final class RolloutCommand {
 

@@ -29,7 +29,12 @@ interface Edits {
             List<String> machines,
             @Nullable String ring,
             @Nullable Window window,
-            @Nullable String skipReason) {}
+            @Nullable String skipReason,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean letRingsContinue) {
+        MachineEdit(List<String> machines, @Nullable String ring, @Nullable Window window) {
+            this(machines, ring, window, null, false);
+        }
+    }
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record ClaimEdit(

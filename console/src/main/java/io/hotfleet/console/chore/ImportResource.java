@@ -4,6 +4,7 @@ import io.hotfleet.api.ImportPreview;
 import io.hotfleet.console.page.Address;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -24,6 +25,14 @@ class ImportResource {
     }
 
     record Import(ImportPreview found, boolean stored) implements TemplateInstance {}
+
+    record ImportStart() implements TemplateInstance {}
+
+    /// Downloads nothing, because problems and messages link to it.
+    @GET
+    public TemplateInstance start() {
+        return new ImportStart();
+    }
 
     @POST
     @Path("preview")

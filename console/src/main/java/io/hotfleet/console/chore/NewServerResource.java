@@ -122,7 +122,7 @@ class NewServerResource {
         List<String> roles = roles(form);
         List<Edits.Group> groups = roles.contains(CONTROLLER) ? groupsOfControllers(fleet, name) : List.of();
         Edits.MachineEdit move =
-                policy.rings().size() > 1 ? new Edits.MachineEdit(List.of(name), form.ring, null, null) : null;
+                policy.rings().size() > 1 ? new Edits.MachineEdit(List.of(name), form.ring, null) : null;
 
         Map<String, Object> machine =
                 new HashMap<>(Map.of("machine", name, "product", product.id(), "kb", "unknown", "roles", roles));

@@ -72,19 +72,20 @@ class SelectionResource {
         return Refusal.orForm(
                 () -> switch (chore) {
                     case "ring" ->
-                        move(
-                                fleet,
-                                submitted,
-                                new Edits.MachineEdit(machines, Address.required("/ring", value), null, null));
+                        move(fleet, submitted, new Edits.MachineEdit(machines, Address.required("/ring", value), null));
                     case "window" ->
                         move(
                                 fleet,
                                 submitted,
                                 new Edits.MachineEdit(
-                                        machines, null, window(value).asText(), null));
+                                        machines, null, window(value).asText()));
                     case "skip" -> {
-                        Edits.MachineEdit skip =
-                                new Edits.MachineEdit(machines, null, null, Address.required("/reason", value));
+                        Edits.MachineEdit skip = new Edits.MachineEdit(
+                                machines,
+                                null,
+                                null,
+                                Address.required("/reason", value),
+                                submitted.containsKey("letRingsContinue"));
                         yield afterPreview(fleet, submitted, skip, Address.seeOther("/fleets/{fleet}/holds", fleet));
                     }
                     default -> {

@@ -1,19 +1,24 @@
 package io.hotfleet.console.fleet;
 
 import io.hotfleet.console.page.Address;
+import io.hotfleet.console.preview.ActionForm;
+import io.hotfleet.console.preview.Confirmations;
 import io.hotfleet.domain.fleet.Freeze;
+import io.hotfleet.planner.action.PreviewRequest;
 import io.hotfleet.planner.restart.FleetHold;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.text.Normalizer;
 import java.time.DateTimeException;
@@ -35,8 +40,10 @@ class HoldResource {
     private static final String PAGE = "/fleets/{fleet}/holds";
 
     private final Restraints restraints;
+    private final Confirmations confirmations;
 
-    HoldResource(@RestClient Restraints restraints) {
+    HoldResource(@RestClient Restraints restraints, Confirmations confirmations) {
+        this.confirmations = confirmations;
         this.restraints = restraints;
     }
 
@@ -50,33 +57,27 @@ class HoldResource {
     }
 
     @POST
-    public Response place(
-            @PathParam("fleet") String fleet,
-            @RestForm String name,
-            @RestForm String ring,
-            @RestForm String cluster,
-            @RestForm String role,
-            @RestForm String reason,
-            @RestForm String until,
-            @RestForm String machine,
-            @RestForm String zone) {
-        String hold = identifier(Address.required("/name", name));
+    @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
+    public Response place(@PathParam("fleet") String fleet, MultivaluedMap<String, String> submitted) {
+        ActionForm form = new ActionForm(submitted);
+        String hold = identifier(form.required("name"));
         // Replacing another hold would release the machines that it covers.
         if (restraints.allHolds(fleet).items().stream()
                 .anyMatch(other -> other.hold().equals(hold))) {
             throw new ProblemException(ProblemType.CONFLICT, "A hold named '%s' already exists.".formatted(hold));
         }
-        restraints.place(
-                fleet,
-                hold,
-                new Restraints.HoldRequest(
-                        Address.orNull(ring),
-                        Address.orNull(cluster),
-                        Address.orNull(role),
-                        reason,
-                        end(until, zone),
-                        Address.orNull(machine)));
-        return Address.seeOther(PAGE, fleet);
+        Restraints.HoldRequest request = new Restraints.HoldRequest(
+                form.text("ring"),
+                form.text("cluster"),
+                form.text("role"),
+                form.required("reason"),
+                end(form.text("until"), form.text("zone")),
+                form.text("machine"),
+                form.isSet("letRingsContinue"));
+        return confirmations.orSave(fleet, submitted, PreviewRequest.placeHold(hold, request), () -> {
+            restraints.place(fleet, hold, request);
+            return Address.seeOther(PAGE, fleet);
+        });
     }
 
     @POST

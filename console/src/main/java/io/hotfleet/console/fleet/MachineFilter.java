@@ -5,10 +5,13 @@ import io.hotfleet.console.page.Address;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jboss.resteasy.reactive.RestQuery;
 
 /// The filters and the order of the machine list, under patch-service's names. An empty field filters nothing.
 public final class MachineFilter {
+    private static final Pattern FIX = Pattern.compile("(?i)KB ?[0-9]{5,}|[0-9]{7}|CVE-[0-9]{4}-[0-9]+");
+
     @RestQuery
     public String search;
 
@@ -114,6 +117,17 @@ public final class MachineFilter {
         query.put("order", Address.orNull(order));
         query.put("after", Address.orNull(after));
         query.values().removeIf(Objects::isNull);
+        return query;
+    }
+
+    /// The query for patch-service, in which a missing update, or a search for a KB or CVE, is the filter `lacks`.
+    static Map<String, String> forService(Map<String, String> wanted) {
+        Map<String, String> query = new HashMap<>(wanted);
+        if (query.containsKey("missing")) {
+            query.put("lacks", query.remove("missing"));
+        } else if (FIX.matcher(query.getOrDefault("search", "")).matches()) {
+            query.put("lacks", query.remove("search"));
+        }
         return query;
     }
 }

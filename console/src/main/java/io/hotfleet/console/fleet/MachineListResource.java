@@ -4,8 +4,10 @@ import io.hotfleet.api.FleetOverview;
 import io.hotfleet.api.MachinePage;
 import io.hotfleet.api.MachineRow;
 import io.hotfleet.console.page.CsvDownload;
+import io.hotfleet.console.page.Trouble;
 import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.domain.eligibility.Remedy;
+import io.hotfleet.domain.fleet.Exposure;
 import io.hotfleet.domain.fleet.Protection;
 import io.hotfleet.rest.Limit;
 import io.hotfleet.rest.Page;
@@ -23,6 +25,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
@@ -86,7 +89,7 @@ class MachineListResource {
             "security",
             Column.SECURITY,
             "missing",
-            Column.SECURITY,
+            Column.KB,
             "contact",
             Column.LAST_SEEN);
 
@@ -97,6 +100,7 @@ class MachineListResource {
     }
 
     /// @param expanded whether one of the filters that are hidden at first is in use
+    /// @param fix the KB or CVE that the listed machines lack; or null
     record MachineList(
             String fleet,
             Map<String, String> wanted,
@@ -104,7 +108,9 @@ class MachineListResource {
             boolean expanded,
             List<Column> offered,
             List<Column> columns,
-            MachinePage page)
+            MachinePage page,
+            String fix,
+            boolean isFixUnknown)
             implements TemplateInstance {}
 
     record WorkPage(String fleet, FleetOverview counts, List<WorkCard> work) implements TemplateInstance {}
@@ -114,6 +120,9 @@ class MachineListResource {
     public TemplateInstance show(
             @PathParam("fleet") String fleet, @RestQuery List<Column> column, @BeanParam MachineFilter filter) {
         Map<String, String> wanted = filter.query();
+        String fix = MachineFilter.forService(wanted).get("lacks");
+        Optional<MachinePage> found =
+                Trouble.unlessMissing(() -> page(fleet, filter, wanted.get("after"), Limit.DEFAULT.items()));
         return new MachineList(
                 fleet,
                 wanted,
@@ -125,7 +134,10 @@ class MachineListResource {
                         .distinct()
                         .sorted()
                         .toList(),
-                page(fleet, filter, wanted.get("after"), Limit.DEFAULT.items()));
+                // This fails too if it is the fleet that is unknown.
+                found.orElseGet(() -> inventory.machines(fleet, Map.of("limit", "1"))),
+                fix,
+                found.isEmpty());
     }
 
     @GET
@@ -142,7 +154,7 @@ class MachineListResource {
         List<String> header = new ArrayList<>(List.of("machine", "status", "gates"));
         columns.forEach(one -> header.add(one.name().toLowerCase(Locale.ROOT)));
         header.addAll(List.of("track", "kb", "compliance", "contact", "lastSeen", "unhealthy", "ring"));
-        header.addAll(List.of("security", "missing", "restartPending"));
+        header.addAll(List.of("security", "missing", "restartPending", "cause", "reason"));
         return CsvDownload.of(
                 fleet + "-machines", header, after -> rows(fleet, filter, after).map(machine -> row(machine, columns)));
     }
@@ -196,7 +208,7 @@ class MachineListResource {
     }
 
     private MachinePage page(String fleet, MachineFilter filter, String after, int limit) {
-        Map<String, String> query = filter.query();
+        Map<String, String> query = MachineFilter.forService(filter.query());
         query.compute("after", (_, _) -> after);
         query.put("limit", String.valueOf(limit));
         return inventory.machines(fleet, query);
@@ -218,6 +230,11 @@ class MachineListResource {
                 one.ringLabel()));
         row.addAll(List.of(
                 one.security().state(), one.security().missing(), one.security().restartPending()));
+        Exposure why = one.exposure();
+        row.addAll(
+                why == null
+                        ? List.of("", "")
+                        : List.of(why.cause(), why.reason().text()));
         return row;
     }
 }

@@ -15,6 +15,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.NullMarked;
@@ -39,7 +40,8 @@ class MachineSearchResource {
     public record Matches(String fleet, MachinePage page) {}
 
     @RegisterForReflection(registerFullHierarchy = true)
-    record MachineSearch(@Nullable String search, Page<FleetView> fleets, List<Matches> found)
+    record MachineSearch(
+            @Nullable String search, Page<FleetView> fleets, List<Matches> found, boolean isFix, boolean isFixUnknown)
             implements TemplateInstance {}
 
     @GET
@@ -50,18 +52,25 @@ class MachineSearchResource {
         if (wanted == null && after == null && page.next() == null && live.size() == 1) {
             return Address.seeOther("/fleets/{fleet}/machines", live.getFirst().fleet());
         }
+        Map<String, String> query =
+                MachineFilter.forService(Map.of("search", Objects.toString(wanted, ""), "limit", MATCHES_PER_FLEET));
+        List<Matches> answers = wanted == null ? List.of() : find(live, query);
+        boolean isFix = query.containsKey("lacks");
         return Response.ok(new MachineSearch(
-                        wanted, new Page<>(live, page.next()), wanted == null ? List.of() : find(live, wanted)))
+                        wanted,
+                        new Page<>(live, page.next()),
+                        answers.stream().filter(one -> one.page().total() > 0).toList(),
+                        isFix,
+                        isFix && answers.isEmpty()))
                 .build();
     }
 
-    private List<Matches> find(List<FleetView> fleets, String search) {
-        Map<String, String> query = Map.of("search", search, "limit", MATCHES_PER_FLEET);
+    /// Omits a fleet that has been deleted meanwhile, or does not know the KB or CVE.
+    private List<Matches> find(List<FleetView> fleets, Map<String, String> query) {
         return fleets.stream()
                 .map(FleetView::fleet)
                 .flatMap(fleet ->
                         Trouble.unlessMissing(() -> new Matches(fleet, inventory.machines(fleet, query))).stream())
-                .filter(matches -> matches.page().total() > 0)
                 .toList();
     }
 }

@@ -135,7 +135,8 @@ class MonthlyReportResource {
                         List.of(),
                         List.of(),
                         0,
-                        List.of()),
+                        List.of(),
+                        null),
                 page.zone());
     }
 

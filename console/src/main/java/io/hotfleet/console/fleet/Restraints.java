@@ -77,5 +77,6 @@ interface Restraints {
             String role,
             String reason,
             Instant until,
-            @JsonInclude(JsonInclude.Include.NON_NULL) String machine) {}
+            @JsonInclude(JsonInclude.Include.NON_NULL) String machine,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean letRingsContinue) {}
 }

@@ -10,6 +10,10 @@ import io.hotfleet.api.UndoPreview;
 import io.hotfleet.api.UnitView;
 import io.hotfleet.console.page.Address;
 import io.hotfleet.console.preview.ActionForm;
+import io.hotfleet.console.preview.Confirmations;
+import io.hotfleet.domain.apply.ChangePreview;
+import io.hotfleet.planner.action.CumulativeSteering;
+import io.hotfleet.planner.action.PreviewRequest;
 import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.wait.WaitCode;
 import io.hotfleet.rest.Page;
@@ -44,8 +48,10 @@ class RolloutResource {
 
     private final Rollouts rollouts;
     private final Restraints restraints;
+    private final Confirmations confirmations;
 
-    RolloutResource(@RestClient Rollouts rollouts, @RestClient Restraints restraints) {
+    RolloutResource(@RestClient Rollouts rollouts, @RestClient Restraints restraints, Confirmations confirmations) {
+        this.confirmations = confirmations;
         this.restraints = restraints;
         this.rollouts = rollouts;
     }
@@ -67,6 +73,11 @@ class RolloutResource {
             implements TemplateInstance {}
 
     record UndoPage(String fleet, RolloutView rollout, UndoPreview preview) implements TemplateInstance {}
+
+    /// @param machine the names to which the operator has narrowed it
+    record CumulativePage(
+            String fleet, CumulativeSteering.CumulativePreview preview, String machine, ChangePreview effect)
+            implements TemplateInstance {}
 
     /// Says what will happen, before it does.
     record Confirmation(String fleet, RolloutView rollout, String action, String machine, UndoPreview preview)
@@ -166,5 +177,37 @@ class RolloutResource {
             rollouts.steer(fleet, rollout, chosen.kind().verb(), form.query(chosen));
         }
         return Address.seeOther("/fleets/{fleet}/rollouts/{rollout}", fleet, rollout);
+    }
+
+    @GET
+    @Path("{rollout}/cumulative")
+    public TemplateInstance confirmCumulative(
+            @PathParam("fleet") String fleet, @PathParam("rollout") String rollout, @RestQuery String machine) {
+        List<String> names = Address.names(machine);
+        CumulativeSteering.CumulativePreview preview = rollouts.previewCumulative(fleet, rollout, names);
+        return new CumulativePage(
+                fleet,
+                preview,
+                String.join(", ", names),
+                confirmations
+                        .effect(fleet, PreviewRequest.of(new RolloutAction.Cumulative(names, null), rollout))
+                        .orElse(null));
+    }
+
+    @POST
+    @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
+    @Path("{rollout}/cumulative")
+    public Response installCumulative(
+            @PathParam("fleet") String fleet,
+            @PathParam("rollout") String rollout,
+            MultivaluedMap<String, String> submitted) {
+        ActionForm form = new ActionForm(submitted);
+        RolloutAction chosen =
+                new RolloutAction.Cumulative(Address.names(form.text("machine")), form.required("confirmed"));
+        return Address.seeOther(
+                "/fleets/{fleet}/rollouts/{rollout}",
+                fleet,
+                rollouts.steer(fleet, rollout, chosen.kind().verb(), form.query(chosen))
+                        .id());
     }
 }

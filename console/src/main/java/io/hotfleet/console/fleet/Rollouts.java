@@ -13,6 +13,7 @@ import io.hotfleet.api.RolloutView;
 import io.hotfleet.api.UndoPreview;
 import io.hotfleet.api.UnitView;
 import io.hotfleet.console.session.AsViewer;
+import io.hotfleet.planner.action.CumulativeSteering;
 import io.hotfleet.planner.rollout.MonthDecision;
 import io.hotfleet.rest.Page;
 import io.hotfleet.rest.client.Repeated;
@@ -171,4 +172,11 @@ public interface Rollouts {
             @PathParam("rollout") String rollout,
             @PathParam("kb") String kb,
             @RestQuery Map<String, List<Object>> query);
+
+    @GET
+    @Path("fleets/{fleet}/rollouts/{rollout}/cumulative")
+    CumulativeSteering.CumulativePreview previewCumulative(
+            @PathParam("fleet") String fleet,
+            @PathParam("rollout") String rollout,
+            @QueryParam("machine") List<String> machines);
 }

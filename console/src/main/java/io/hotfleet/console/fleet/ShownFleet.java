@@ -82,6 +82,12 @@ public class ShownFleet {
         return clock != null && Boolean.TRUE.equals(clock.practice());
     }
 
+    /// False unless the page is known to belong to a simulated fleet.
+    @SuppressWarnings("ReferenceEquality") // a simulated fleet can have the default settings
+    public boolean simulated() {
+        return own() != UNKNOWN && own().simulated();
+    }
+
     public boolean inRealTime() {
         return !own().simulated() && own().definition().clock() == null;
     }

@@ -54,7 +54,7 @@ public record ActionForm(MultivaluedMap<String, String> fields) {
         return text("machine") == null ? List.of() : List.of(required("machine").split("[,\\s]+", -1));
     }
 
-    private boolean isSet(String name) {
+    public boolean isSet(String name) {
         return Boolean.parseBoolean(text(name));
     }
 }

@@ -7,10 +7,14 @@ import io.hotfleet.domain.apply.NextUpdate;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.time.PatchTuesday;
 import io.hotfleet.rest.ProblemException;
+import io.hotfleet.rest.client.CallRefused;
 import jakarta.inject.Singleton;
+import jakarta.ws.rs.core.Response;
 import java.time.YearMonth;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
@@ -25,6 +29,8 @@ public class PracticeFleets {
     /// Leaves room for the suffix.
     private static final int NAME_MAX = 52;
 
+    private static final int ATTEMPTS_MAX = 10;
+
     private final Rehearsals simulator;
     private final Rollouts rollouts;
 
@@ -37,11 +43,28 @@ public class PracticeFleets {
     ///
     /// @param files makes a request with only the files and their columns
     public String create(String original, boolean faulty, Supplier<ClientMultipartForm> files) {
-        String name = freeName(original.substring(0, Math.min(original.length(), NAME_MAX)) + "-trial");
+        String stem = original.substring(0, Math.min(original.length(), NAME_MAX)) + "-trial";
+        Set<String> taken = new HashSet<>();
+        while (true) {
+            String name = freeName(stem, taken);
+            try {
+                return createAs(name, faulty, files);
+            } catch (CallRefused refused) {
+                // Another visitor may have chosen the same name at the same moment.
+                taken.add(name);
+                if (refused.status() != Response.Status.CONFLICT.getStatusCode() || taken.size() == ATTEMPTS_MAX) {
+                    throw refused;
+                }
+            }
+        }
+    }
+
+    private String createAs(String name, boolean faulty, Supplier<ClientMultipartForm> files) {
         Supplier<ClientMultipartForm> request = () -> files.get()
                 .attribute("fleet", name, null)
                 .attribute("simulate", "true", null)
                 .attribute("practice", "true", null)
+                .attribute("onlyNew", "true", null)
                 .attribute("anyTime", "true", null);
         ApplyResult preview = dryRun(request.get());
         ClientMultipartForm creation = request.get();
@@ -63,11 +86,11 @@ public class PracticeFleets {
         return simulator.apply(request.attribute("dryRun", "true", null));
     }
 
-    private String freeName(String stem) {
+    private String freeName(String stem, Set<String> taken) {
         return Stream.iterate(1, number -> number + 1)
                 .map(number -> number == 1 ? stem : stem + "-" + number)
-                .filter(name ->
-                        Trouble.unlessMissing(() -> rollouts.fleet(name)).isEmpty())
+                .filter(name -> !taken.contains(name)
+                        && Trouble.unlessMissing(() -> rollouts.fleet(name)).isEmpty())
                 .findFirst()
                 .orElseThrow();
     }

@@ -1,5 +1,6 @@
 package io.hotfleet.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.apply.FleetPause;
 import io.hotfleet.domain.fleet.FleetProblem;
 import io.hotfleet.domain.fleet.Freeze;
@@ -106,11 +107,13 @@ public record FleetMap(
     public record Count(
             @Schema(implementation = MachineState.class) String state, int machines) {}
 
+    /// @param onHold whether a hold covers it, other than the pause of the whole fleet
     @Schema(name = "MapTile")
     public record Tile(
             String machine,
             @Nullable String cluster,
-            @Schema(implementation = MachineState.class) String state) {}
+            @Schema(implementation = MachineState.class) String state,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean onHold) {}
 
     /// The plan of the next 24 hours, in machines.
     ///

@@ -1,12 +1,15 @@
 package io.hotfleet.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.eligibility.Answer;
 import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.domain.eligibility.Status;
+import io.hotfleet.domain.fleet.Exposure;
 import io.hotfleet.domain.fleet.Protection;
 import io.hotfleet.domain.fleet.TableFindings;
+import io.hotfleet.planner.machine.Node;
 import io.hotfleet.report.check.ComplianceReport;
 import java.time.Instant;
 import java.util.List;
@@ -27,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// @param security unlike `compliance`, it includes .NET and every other product
 /// @param window null in the response of an earlier version
 /// @param overdue whether it lacks a Windows update after its deadline
+/// @param exposure why it lacks a Windows update, or may lack one; absent if it has all that are for it
 public record MachineRow(
         String machine,
         @Nullable String cluster,
@@ -62,7 +66,8 @@ public record MachineRow(
         @Nullable MachineWindow window,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String patchGroup,
         @Schema(implementation = Protection.class) String protection,
-        boolean overdue) {
+        boolean overdue,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Exposure exposure) {
     public static final String BASELINE_DUE = "BASELINE_DUE";
     public static final String CUMULATIVE_ONLY = "CUMULATIVE_ONLY";
 
@@ -113,5 +118,45 @@ public record MachineRow(
 
     public boolean unhealthy() {
         return concerns.stream().anyMatch(Concern::unhealthy);
+    }
+
+    /// Null if unknown. `vbs` may also be an older fact, which casts no doubt, so the verdict has to agree.
+    public @Nullable String updateInEffect(Catalogue catalogue) {
+        return compliance.equals(ComplianceReport.State.UNKNOWN.name())
+                ? Node.Memory.ofVbs(vbs).inEffect(catalogue, product, kb)
+                : kb;
+    }
+
+    public MachineRow with(@Nullable Exposure why) {
+        return new MachineRow(
+                machine,
+                cluster,
+                product,
+                status,
+                gates,
+                track,
+                kb,
+                compliance,
+                contact,
+                lastSeen,
+                failedKb,
+                restarts,
+                hotpatches,
+                edition,
+                build,
+                vbs,
+                cores,
+                roles,
+                ring,
+                concerns,
+                baselineDue,
+                agent,
+                condition,
+                security,
+                window,
+                patchGroup,
+                protection,
+                overdue,
+                why);
     }
 }

@@ -164,6 +164,8 @@ public record Operations(List<Operation> rows) {
             GET    /api/v1/fleets/{fleet}/rollouts/{rollout}/updates/{kb}/undo viewer
             POST   /api/v1/fleets/{fleet}/rollouts/{rollout}/updates/{kb}/undo operator
             POST   /api/v1/fleets/{fleet}/rollouts/{rollout}/offer operator
+            GET    /api/v1/fleets/{fleet}/rollouts/{rollout}/cumulative viewer
+            POST   /api/v1/fleets/{fleet}/rollouts/{rollout}/cumulative operator
             POST   /api/v1/fleets/{fleet}/rollouts/{rollout}/expedite operator
             DELETE /api/v1/fleets/{fleet}/rollouts/{rollout}/expedite operator
             POST   /api/v1/fleets/{fleet}/rollouts/{rollout}/skip operator

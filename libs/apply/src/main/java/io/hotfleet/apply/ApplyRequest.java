@@ -37,12 +37,14 @@ public record ApplyRequest(
 
     /// @param from null to derive it from the installed updates
     /// @param model null for that of the existing fleet, or the default
+    /// @param onlyNew whether an existing fleet of that name is refused
     public record Simulation(
             @Nullable YearMonth from,
             List<String> faulty,
             List<Release> releases,
             @Nullable HotpatchModel model,
-            boolean practice) {}
+            boolean practice,
+            boolean onlyNew) {}
 
     /// @param defaultSeed used if the form has none
     public static ApplyRequest of(

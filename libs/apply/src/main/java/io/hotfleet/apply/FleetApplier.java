@@ -221,6 +221,9 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
 
     /// Refuses what is fixed when a fleet is created. patch-service checks simulated against real again.
     private void requireUnchanged(Registered live, long seed, ApplyRequest.@Nullable Simulation simulation) {
+        if (simulation != null && simulation.onlyNew()) {
+            throw differs("Fleet '%s' already exists.", id);
+        }
         if (!live.live()) {
             throw differs("Fleet '%s' belongs to a rehearsal. Choose another name with --fleet.", id);
         }

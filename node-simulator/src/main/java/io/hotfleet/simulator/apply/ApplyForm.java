@@ -78,6 +78,10 @@ public final class ApplyForm {
     @Schema(implementation = boolean.class, description = "A new simulated fleet's clock waits for every decision.")
     public @Nullable String practice;
 
+    @RestForm
+    @Schema(implementation = boolean.class, description = "With `simulate`: respond with 409 if the fleet exists.")
+    public @Nullable String onlyNew;
+
     /// @param rehearsals finds a stored rehearsal by its id
     ApplyRequest request(Function<String, RehearsalRequest> rehearsals) {
         String id = ApplyRequest.given(rehearsal);
@@ -98,15 +102,17 @@ public final class ApplyForm {
                     faultyKbs,
                     overlay,
                     chosen == null ? null : Spelling.choice(HotpatchModel.class, chosen, "model"),
-                    ApplyRequest.flag("practice", practice));
+                    ApplyRequest.flag("practice", practice),
+                    ApplyRequest.flag("onlyNew", onlyNew));
         } else if (!month.isEmpty()
                 || !faultyKbs.isEmpty()
                 || releases != null
                 || chosen != null
-                || ApplyRequest.flag("practice", practice)) {
+                || ApplyRequest.flag("practice", practice)
+                || ApplyRequest.flag("onlyNew", onlyNew)) {
             throw ProblemException.invalid(
                     "/simulate",
-                    "must be true, because from, faulty, model, practice and releases apply only to simulated nodes");
+                    "must be true, because from, faulty, model, onlyNew, practice and releases apply only to simulated nodes");
         }
 
         return rehearsed == null

@@ -53,7 +53,7 @@ class DemoAtStart {
 
     private void apply() {
         ApplyRequest.Simulation simulation =
-                new ApplyRequest.Simulation(null, List.of(DemoFleet.FAULTY_KB), List.of(), null, false);
+                new ApplyRequest.Simulation(null, List.of(DemoFleet.FAULTY_KB), List.of(), null, false, false);
         ApplyRequest request = new ApplyRequest(List.of(DemoFleet.file()), null, false, false, false, null, simulation);
         FleetId fleet = new FleetId(DemoFleet.NAME);
         ApplyResult preview = applier.apply(request.asDryRun(), SELF, null);

@@ -66,7 +66,7 @@ class ScenarioStarter {
                 /* prune= */ false,
                 /* anyTime= */ true,
                 scenario.seed(),
-                new ApplyRequest.Simulation(scenario.from(), faulty, List.of(), scenario.model(), false));
+                new ApplyRequest.Simulation(scenario.from(), faulty, List.of(), scenario.model(), false, false));
         FleetApplier fleet = FleetApplier.of(files, request, caller, data, clock.instant());
 
         return lock.holding(fleet.id(), () -> {

@@ -80,7 +80,7 @@ final class ReportChanges {
         if (entry.applied().answered() != null) {
             answers.add(new Answer(entry.fleet(), entry.applied().answered().id()));
         }
-        if (entry.report().outcome() != Outcome.PROGRESS) {
+        if (entry.applied().concernsUnit()) {
             tallies.move(
                     entry.fleet(),
                     product,

@@ -41,4 +41,9 @@ public record FleetRow(
                 row.getInteger(9),
                 row.getInteger(10));
     }
+
+    /// The minute of its last round, or else of its start.
+    public long lastRound() {
+        return Math.max(started, clock - 1);
+    }
 }

@@ -77,7 +77,8 @@ record Alert(boolean firing, String name, String fleet, FleetHold hold, Instant 
                         start,
                         null,
                         null,
-                        why),
+                        why,
+                        false),
                 end.isAfter(start) ? end : start);
     }
 

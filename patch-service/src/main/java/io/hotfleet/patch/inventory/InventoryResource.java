@@ -41,7 +41,7 @@ class InventoryResource {
                     + " facts, and the gates that read them are unknown.")
     public MachinePage list(
             @PathParam("fleet") FleetId fleet, @BeanParam MachineQuery query, @BeanParam PageRequest page) {
-        return inventory.page(fleet, query, page);
+        return inventory.explainedPage(fleet, query, page);
     }
 
     @GET

@@ -17,6 +17,7 @@ import io.hotfleet.rest.ProblemType;
 import io.hotfleet.rest.Turns;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -41,17 +42,38 @@ final class InventoryService {
         this.facts = facts;
     }
 
+    /// With the reason of each machine that lacks a Windows update.
+    MachinePage explainedPage(FleetId fleet, MachineQuery query, PageRequest request) {
+        MachinePage page = page(fleet, query, request);
+        return new MachinePage(
+                page.at(),
+                page.factsState(),
+                page.total(),
+                fleets.read(fleet, in -> MachineReader.explained(in, page.items())),
+                page.next(),
+                page.uncertain());
+    }
+
     MachinePage page(FleetId fleet, MachineQuery query, PageRequest request) {
         Predicate<MachineRow> filter = query.filter();
         return scan(fleet, reader -> {
             NaturalPage<MachineRow> found = new NaturalPage<>(request, query.descending());
+            FixFilter fix = query.lacks == null ? null : reader.lacking(query.lacks);
             reader.forEach((row, _, _) -> {
-                if (filter.test(row)) {
+                if ((fix == null || fix.mayLack(row)) && filter.test(row)) {
                     found.add(query.key(row), row.machine(), row);
                 }
             });
+            if (fix != null) {
+                fix.requireKnown();
+            }
             Page<MachineRow> page = found.page();
-            return new MachinePage(reader.at(), reader.factsState().name(), found.total(), page.items(), page.next());
+            List<String> uncertain = page.items().stream()
+                    .filter(row -> fix != null && !fix.certainlyLacks(row))
+                    .map(MachineRow::machine)
+                    .toList();
+            return new MachinePage(
+                    reader.at(), reader.factsState().name(), found.total(), page.items(), page.next(), uncertain);
         });
     }
 

@@ -146,6 +146,14 @@ final class MachineQuery {
     @Nullable
     String overdue;
 
+    @QueryParam("lacks")
+    @Parameter(
+            description =
+                    "Any KB or CVE: the machines that lack its fixes, or may lack them. An unknown one is refused with 404",
+            extensions = @Extension(name = ParameterOrder.ADDED, value = "4"))
+    @Nullable
+    String lacks;
+
     enum MachineColumn {
         NAME,
         STATUS,

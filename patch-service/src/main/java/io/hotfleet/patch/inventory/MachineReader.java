@@ -19,6 +19,7 @@ import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.Facts;
 import io.hotfleet.domain.eligibility.Finding;
 import io.hotfleet.domain.eligibility.Span;
+import io.hotfleet.domain.fleet.Exposure;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.TableFindings;
@@ -35,6 +36,7 @@ import io.hotfleet.patch.track.TrackColumns;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.policy.FleetPlan;
 import io.hotfleet.planner.problem.Problems;
+import io.hotfleet.planner.progress.Exposures;
 import io.hotfleet.planner.progress.MachineState;
 import io.hotfleet.planner.progress.MachineStates;
 import io.hotfleet.planner.progress.UnitReader;
@@ -160,6 +162,23 @@ final class MachineReader {
                         in.fleet());
     }
 
+    FixFilter lacking(String fix) {
+        return new FixFilter(fix, in.fleets().plan(in.sql(), in.row()), in.minute());
+    }
+
+    /// Adds the engine's reasons, which is too costly for more than the rows that are shown.
+    static List<MachineRow> explained(LiveTransaction in, List<MachineRow> rows) {
+        LiveContext context = PostgresLiveState.context(in, in.known());
+        Map<String, Integer> numbers = new HashMap<>();
+        rows.forEach(row -> context.topology()
+                .find(row.machine())
+                .ifPresent(member -> numbers.put(row.machine(), member.number())));
+        Map<Integer, Exposure> exposures = Exposures.of(context).byMachine(numbers.values());
+        return rows.stream()
+                .map(row -> row.with(exposures.get(numbers.getOrDefault(row.machine(), 0))))
+                .toList();
+    }
+
     Optional<MachineDetails> find(String name) {
         return in.sql().list(ALL + " and m.name = $2", row -> row, in.fleet(), name).stream()
                 .findFirst()
@@ -182,7 +201,7 @@ final class MachineReader {
                 !line.has(MachineRow.Contact.OFFLINE));
         return new MachineDetails(
                 facts.state().name(),
-                line,
+                explained(in, List.of(line)).getFirst(),
                 Explainer.explain(machine, judgement.group(), assessor.catalogue(), at),
                 offered,
                 state(row.getInteger("machine")).name());
@@ -215,7 +234,7 @@ final class MachineReader {
         Facts known =
                 Objects.requireNonNullElseGet(inputs.facts(), () -> new Facts(Map.of(Fact.PRODUCT, inputs.product())));
         // As for the scheduler, a machine's own report can close the VBS gate, but not open it.
-        if (new Node.Memory(inputs.vbs(), 0, 0, 0).deniesVbs()) {
+        if (Node.Memory.ofVbs(inputs.vbs()).deniesVbs()) {
             known = known.with(Fact.VBS, Objects.requireNonNull(inputs.vbs()));
         }
         EligibilityGroup group = assessor.assess(
@@ -238,10 +257,7 @@ final class MachineReader {
     private MachineRow line(Row row, Judgement judgement, List<OfferedUpdate> offered) {
         Inputs inputs = judgement.inputs();
         Facts known = judgement.facts();
-        String inEffect =
-                new Node.Memory(inputs.vbs(), 0, 0, 0).doubts(assessor.catalogue(), inputs.product(), inputs.kb())
-                        ? null
-                        : inputs.kb();
+        String inEffect = Node.Memory.ofVbs(inputs.vbs()).inEffect(assessor.catalogue(), inputs.product(), inputs.kb());
         ComplianceReport.State windows = compliance.computeIfAbsent(
                 Arrays.asList(inputs.product(), inEffect),
                 _ -> LiveCompliance.of(inputs.product(), inEffect, at, assessor.catalogue()));
@@ -281,9 +297,10 @@ final class MachineReader {
                 window(unit, row.getString(1) != null),
                 patchGroups.get(row.getString(0)),
                 protection
-                        .of(inputs.product(), inputs.kb(), row.getString(11) != null)
+                        .of(inputs.product(), inEffect, row.getString(11) != null)
                         .name(),
-                protection.isOverdue(inputs.product(), inputs.kb()));
+                protection.isOverdue(inputs.product(), inEffect),
+                null);
     }
 
     private List<OfferedUpdate> offered(Row row, List<StoredOffer> stored) {

@@ -46,6 +46,7 @@ final class MachineCensus {
     private final Backlog doubtful = new Backlog();
     private final Backlog unswept = new Backlog();
     private final Backlog commanded = new Backlog();
+    private final BitSet onHold = new BitSet();
     private Problems problems = new Problems();
     private List<Problem> listed = List.of();
 
@@ -116,6 +117,12 @@ final class MachineCensus {
                     unit.snapshot().unit().number(), unit.snapshot().state().open() != null);
             for (Member member : unit.snapshot().unit().members()) {
                 states[member.number()] = judge.of(unit, member, !unseen.contains(member.number()));
+                onHold.set(
+                        member.number(),
+                        unit.restraints()
+                                .withoutPause()
+                                .hold(unit.snapshot().unit(), member, context.policy())
+                                .isPresent());
             }
         }
         List<Integer> machines = units.stream()
@@ -183,8 +190,11 @@ final class MachineCensus {
             int sofar = ring.counts.merge(state, 1, Integer::sum);
             if (complete || (state.isTrouble() && sofar <= TROUBLED_TILES_MAX)) {
                 Unit own = topology.unit(unit);
-                ring.tiles.add(
-                        new FleetMap.Tile(own.member(machine).name(), own.cluster() ? own.name() : null, state.name()));
+                ring.tiles.add(new FleetMap.Tile(
+                        own.member(machine).name(),
+                        own.cluster() ? own.name() : null,
+                        state.name(),
+                        onHold.get(machine)));
             }
         }
         boolean named = context.policy().rings().size() > 1;

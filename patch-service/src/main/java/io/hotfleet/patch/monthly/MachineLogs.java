@@ -25,7 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Reads what is on record about the machines that belonged to a fleet during a month.
@@ -83,14 +83,15 @@ final class MachineLogs {
         this.to = to;
     }
 
-    void forEach(Consumer<MachineLog> reader) {
+    /// Passes each log with the number of its machine.
+    void forEach(ObjIntConsumer<MachineLog> reader) {
         in.sql().read(HISTORY, this::report, in.fleet(), from, to, Outcome.FAILED.ordinal());
         in.sql().read(OTHERS, this::otherUpdate, in.fleet(), from, to);
         in.sql().read(OFFERS, this::offer, in.fleet(), from);
         in.sql()
                 .read(
                         MACHINES,
-                        row -> reader.accept(log(row)),
+                        row -> reader.accept(log(row), row.getInteger("machine")),
                         in.fleet(),
                         from,
                         to,
@@ -177,15 +178,13 @@ final class MachineLogs {
         String product = row.getString("product").intern();
         Unit unit = departed == null ? known.topology().unitOf(machine) : null;
         Policy policy = known.plan().definition().policy();
-        boolean isDoubted = new Node.Memory(row.getString("vbs"), 0, 0, 0)
-                .doubts(known.plan().catalogue(), product, text(row, "kb"));
         return new MachineLog(
                 row.getString("name"),
                 unit != null && unit.cluster() ? unit.name() : null,
                 unit == null ? null : policy.ringName(unit.ring()),
                 patchGroups.get(row.getString("name")),
                 product,
-                isDoubted ? null : text(row, "kb"),
+                Node.Memory.ofVbs(row.getString("vbs")).inEffect(known.plan().catalogue(), product, text(row, "kb")),
                 row.getBoolean("confirmed"),
                 registered > from ? Minutes.instant(registered) : null,
                 departed != null && departed < to ? Minutes.instant(departed) : null,

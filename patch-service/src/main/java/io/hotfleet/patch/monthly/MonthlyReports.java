@@ -9,6 +9,7 @@ import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.planner.store.FleetRecords;
+import io.hotfleet.patch.planner.store.MonthExposures;
 import io.hotfleet.report.check.CveReport;
 import io.hotfleet.report.monthly.MonthlyReport;
 import io.hotfleet.report.monthly.MonthlyReport.ReportedMonth;
@@ -146,6 +147,7 @@ final class MonthlyReports {
                                     month.toString(),
                                     computed.report().machines().size(),
                                     Buffer.buffer(content));
+                    new MonthExposures(in.sql(), in.fleet()).delete(month);
                     return stored(in, month).orElseThrow();
                 });
     }

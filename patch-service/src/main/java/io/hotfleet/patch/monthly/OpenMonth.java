@@ -3,12 +3,17 @@ package io.hotfleet.patch.monthly;
 import io.hotfleet.assessment.monthly.MonthAssessor;
 import io.hotfleet.assessment.monthly.PatchMonth;
 import io.hotfleet.domain.NaturalOrder;
+import io.hotfleet.domain.fleet.Exposure;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveFleetTables;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.planner.store.FleetRecords;
+import io.hotfleet.patch.planner.store.MonthExposures;
+import io.hotfleet.patch.planner.store.SavedRestarts;
+import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.policy.FleetPlan;
+import io.hotfleet.planner.progress.Exposures;
 import io.hotfleet.report.monthly.MonthlyReport;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyMachine;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyRecord;
@@ -20,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A month whose report is not stored yet.
@@ -77,7 +83,13 @@ record OpenMonth(
                 release -> plan.offerOf(release.product(), release.kb()).isPresent(),
                 exceptions);
         List<MonthlyMachine> machines = new ArrayList<>();
-        new MachineLogs(in, known, from, end).forEach(log -> machines.add(assessor.add(log)));
+        Map<Integer, Exposure> exposures = in.minute() < end
+                ? Exposures.of(in.context())
+                        .byMachine(
+                                known.topology().machines().map(Member::number).toList())
+                : new MonthExposures(in.sql(), in.fleet()).of(period.month());
+        new MachineLogs(in, known, from, end)
+                .forEach((log, machine) -> machines.add(assessor.add(log, exposures.get(machine))));
         machines.sort(Comparator.comparing(MonthlyMachine::name, NaturalOrder::compare));
         return new MonthlyReport(
                 in.row().id().value(),
@@ -92,7 +104,10 @@ record OpenMonth(
                 approvals,
                 exceptions,
                 records.size() - approvals.size() - exceptions.size(),
-                assessor.cves());
+                assessor.cves(),
+                new SavedRestarts(in.sql(), in.fleet())
+                        .of(plan.catalogue(), period.month(), period.month())
+                        .size());
     }
 
     private static boolean isApprovalOrTicket(MonthlyRecord one) {

@@ -59,7 +59,7 @@ public final class AgentProblems {
             list.add(machine, SELF_TEST.on(1, List.of(affected)));
         }
         addConditions(list, in, context, machines);
-        ExploitedProblems.addTo(list, in, context, machines);
+
         if (!isExternal(context)) {
             MissingOffers.addTo(list, context, new OfferTables(in.sql(), in.fleet()).searches(machines));
         }

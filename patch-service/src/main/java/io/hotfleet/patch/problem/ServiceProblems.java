@@ -1,6 +1,5 @@
 package io.hotfleet.patch.problem;
 
-import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.domain.message.ProblemText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.patch.fleet.LiveTransaction;
@@ -34,7 +33,7 @@ record ServiceProblems(DataDisk disk) implements ProblemSource {
                         .ifPresent(deadline -> found.add(late(deadline)
                                 .in(rollout.key().id())
                                 .offering(RolloutActions.of(context, rollout, rollouts)
-                                        .only(ActionKind.EXPEDITE))
+                                        .usefulExpedite())
                                 .despiteExpedites(List.of(rollout), in.known().topology(), in.minute())));
             }
         }

@@ -25,6 +25,10 @@ final class ClearanceColumn {
         clearance.soaked().forEach((trait, since) -> Collections.addAll(texts, "SOAKED", trait, since.toString()));
         clearance.awaited().forEach((trait, what) -> Collections.addAll(texts, "AWAITED", trait, what.name()));
         clearance.ahead().forEach(machine -> Collections.addAll(texts, "AHEAD", machine.toString(), ""));
+        clearance
+                .heldTrials()
+                .forEach((role, trial) ->
+                        Collections.addAll(texts, "HELD_TRIAL", role, trial.ring() + " " + trial.machine()));
         if (clearance.unproven()) {
             Collections.addAll(texts, "UNPROVEN", "", "");
         }
@@ -62,6 +66,7 @@ final class ClearanceColumn {
         Set<String> causes = new HashSet<>();
         Clearance.Suspicion suspicion = null;
         boolean unproven = false;
+        Map<String, Clearance.HeldTrial> heldTrials = new HashMap<>();
         for (int i = WIDTH; i < texts.length; i += WIDTH) {
             String subject = texts[i + 1];
             String value = texts[i + 2];
@@ -70,6 +75,10 @@ final class ClearanceColumn {
                 case "AWAITED" -> awaited.put(subject, Clearance.Awaited.valueOf(value));
                 case "AHEAD" -> ahead.add(Integer.valueOf(subject));
                 case "UNPROVEN" -> unproven = true;
+                case "HELD_TRIAL" -> {
+                    String[] parts = value.split(" ", 2);
+                    heldTrials.put(subject, new Clearance.HeldTrial(Integer.parseInt(parts[0]), parts[1]));
+                }
                 case "CAUSE" -> causes.add(subject);
                 case "SUSPICION" ->
                     suspicion = new Clearance.Suspicion(
@@ -85,6 +94,7 @@ final class ClearanceColumn {
                 suspicion,
                 Long.parseLong(texts[2]),
                 readWait(ringWait),
-                unproven);
+                unproven,
+                heldTrials);
     }
 }

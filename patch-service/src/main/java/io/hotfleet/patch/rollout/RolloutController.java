@@ -12,6 +12,7 @@ import io.hotfleet.patch.fleet.StepTables;
 import io.hotfleet.patch.leadership.Leadership;
 import io.hotfleet.patch.leadership.TermEnded;
 import io.hotfleet.patch.leadership.Terms;
+import io.hotfleet.patch.planner.store.MonthExposures;
 import io.hotfleet.patch.rollout.RoundSchedule.Cause;
 import io.hotfleet.planner.action.Restore;
 import io.hotfleet.planner.round.FleetMemory;
@@ -39,6 +40,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
 /// Gives live fleets their rounds, as long as this instance leads.
@@ -168,11 +170,13 @@ public final class RolloutController {
 
     /// After a change of leader the task fails, and the next tick steps back.
     private CompletableFuture<Void> submit(long term, RoundSchedule.Due due, int hurried) {
+        AtomicReference<CompletableFuture<Void>> next = new AtomicReference<>(CompletableFuture.completedFuture(null));
         return workers.submit(due.id(), () -> {
-            if (reconcile(term, due, Database.LOCK_PATIENCE) && hurried < HURRIED_MAX) {
-                submit(term, new RoundSchedule.Due(due.id(), Cause.NEWS), hurried + 1);
-            }
-        });
+                    if (reconcile(term, due, Database.LOCK_PATIENCE) && hurried < HURRIED_MAX) {
+                        next.set(submit(term, new RoundSchedule.Due(due.id(), Cause.NEWS), hurried + 1));
+                    }
+                })
+                .thenCompose(_ -> next.get());
     }
 
     /// Returns whether the fleet has more to decide at once.
@@ -227,6 +231,8 @@ public final class RolloutController {
         }
         LiveContext in = PostgresLiveState.context(fleet, fleet.known());
         new Restore(fleet.holds(), in.minute()).settle();
+        new MonthExposures(fleet.sql(), fleet.fleet())
+                .recordIfEnded(in, fleet.row().lastRound());
         FleetRound round = new FleetRound(in, memory);
         return cause == Cause.MINUTE ? round.runWithoutSweep(tick) : round.run(tick);
     }

@@ -9,6 +9,7 @@ import io.hotfleet.api.UndoPreview;
 import io.hotfleet.api.UnitView;
 import io.hotfleet.domain.fleet.ActionKind;
 import io.hotfleet.patch.rollout.RolloutTables.Filter;
+import io.hotfleet.planner.action.CumulativeSteering;
 import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.rollout.RolloutId;
 import io.hotfleet.planner.rollout.RolloutState;
@@ -274,5 +275,36 @@ class RolloutResource {
             description = "Rings that have opened stay open, and commands that have been started finish.")
     public RestResponse<RolloutView> cancelExpedite(@Valid @BeanParam SteeredRollout target) {
         return steer(target, new RolloutAction.Plain(ActionKind.CANCEL_EXPEDITE));
+    }
+
+    @GET
+    @Path("{rollout}/cumulative")
+    @Operation(
+            summary =
+                    "Show which machines can get the month's cumulative update instead of its hotpatch, and what that costs",
+            description =
+                    "Those whose hotpatch is undone, missing from the catalogue, or installed while VBS does not run. The response is 409 if there are none.")
+    public CumulativeSteering.CumulativePreview previewCumulative(
+            @PathParam("fleet") FleetId fleet,
+            @PathParam("rollout") RolloutId rollout,
+            @RestQuery @Size(max = MACHINES_MAX) List<String> machine) {
+        return rollouts.previewCumulative(fleet, rollout, machine);
+    }
+
+    @POST
+    @Audited("rollout")
+    @Path("{rollout}/cumulative")
+    @Operation(
+            summary = "Install the month's cumulative update instead of its hotpatch",
+            description =
+                    "Name the machines, or pass the preview's fingerprint as `confirmed`. They restart under the usual windows, rings, approvals and holds. The response is the rollout that installs it.")
+    public RestResponse<RolloutView> installCumulative(
+            @Valid @BeanParam SteeredRollout target,
+            @RestQuery @Size(max = MACHINES_MAX) List<String> machine,
+            @RestQuery String confirmed) {
+        if (machine.isEmpty() && confirmed == null) {
+            throw ProblemException.invalid("confirmed", "is required unless machines are named");
+        }
+        return steer(target, new RolloutAction.Cumulative(machine, confirmed));
     }
 }

@@ -19,6 +19,7 @@ import io.hotfleet.patch.fleet.Refusals;
 import io.hotfleet.patch.planner.store.FleetRecords;
 import io.hotfleet.patch.planner.store.WithdrawnCommands;
 import io.hotfleet.patch.rollout.RolloutTables.Filter;
+import io.hotfleet.planner.action.CumulativeSteering;
 import io.hotfleet.planner.action.RolloutAction;
 import io.hotfleet.planner.action.Steering;
 import io.hotfleet.planner.machine.Member;
@@ -127,6 +128,14 @@ class RolloutService {
     Page<Concern> concerns(FleetId fleet, RolloutId id, PageRequest page) {
         read(fleet, in -> in.require(id));
         return new LiveFleets(database, fleets, clock).read(fleet, in -> Concerns.page(in, id, page));
+    }
+
+    CumulativeSteering.CumulativePreview previewCumulative(FleetId fleet, RolloutId id, List<String> machines) {
+        return new LiveFleets(database, fleets, clock)
+                .read(
+                        fleet,
+                        in -> Refusals.translating(() ->
+                                new CumulativeSteering(Steering.of(in.context(), id, Remark.NONE)).preview(machines)));
     }
 
     UndoPreview previewUndo(FleetId fleet, RolloutId id, String kb) {

@@ -7,6 +7,7 @@ import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.fleet.StepTables;
 import io.hotfleet.patch.fleet.renewal.FleetRenewal;
+import io.hotfleet.patch.planner.store.MonthExposures;
 import io.hotfleet.planner.round.FleetMemory;
 import io.hotfleet.planner.round.FleetRound;
 import io.hotfleet.planner.round.NextChange;
@@ -109,6 +110,7 @@ final class ScenarioSteps {
                 null,
                 in.live().rebootTimeoutSeconds());
         LiveContext context = PostgresLiveState.context(in.sql(), in.row(), atRealSpeed, in.known(), in.real());
+        new MonthExposures(in.sql(), in.fleet()).recordIfEnded(context, in.row().lastRound());
         return new Round(number, new FleetRound(context, memory).run(Duration.ZERO));
     }
 

@@ -124,6 +124,10 @@ class MonthlyReportTest extends LiveTest {
                         "SKIP anonymous retired null",
                         "ROLLOUT_PAUSED anonymous storage 2025-01-18T19:00:00Z");
         assertThat(provisional.machines().get(3).exceptions()).containsExactly(2, 5);
+        assertThat(provisional.machines())
+                .as("the causes at the end of January, although both have ended since")
+                .map(one -> one.cause() == null ? null : one.cause().cause())
+                .containsExactly(null, null, null, "ON_HOLD", "LEFT_OUT");
 
         settle(DAY);
         closer.pass();

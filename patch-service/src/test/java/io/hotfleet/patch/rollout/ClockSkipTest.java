@@ -68,7 +68,8 @@ class ClockSkipTest {
                 suspected ? new Clearance.Suspicion(why, Set.of(), 0) : null,
                 minute(review),
                 new Clearance.RingWait(2, false, why),
-                false);
+                false,
+                Map.of());
 
         assertThat(NextChange.awaitedSoakEnds(clearance, 100)).isEqualTo(minute(end));
     }

@@ -51,7 +51,7 @@ class PostgresLiveStateTest extends LiveStateContract {
     void aHistoryGivesTheSameCommandsAsInMemory(long seed) {
         History history = History.of(seed);
 
-        List<String> expected = history.trace(MemoryFleetUnderTest::new);
+        List<String> expected = history.trace(MemoryFleetUnderTest::hurrying);
         List<String> stored = history.trace(this::create);
 
         int first = Arrays.mismatch(expected.toArray(), stored.toArray());

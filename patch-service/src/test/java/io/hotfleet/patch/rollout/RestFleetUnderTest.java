@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotfleet.assessment.monthly.PatchMonth;
 import io.hotfleet.domain.apply.DeclarationResult;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.cluster.MachineGroup;
@@ -46,8 +47,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// Drives a live fleet of patch-service over REST. It stops the service's clock, and acts as the leader.
 final class RestFleetUnderTest implements FleetUnderTest {
@@ -205,6 +208,7 @@ final class RestFleetUnderTest implements FleetUnderTest {
                         .put("cluster", hold.cluster())
                         .put("machine", hold.machine())
                         .put("reason", hold.reason())
+                        .put("letRingsContinue", hold.letRingsContinue())
                         .put("until", until));
     }
 
@@ -259,6 +263,7 @@ final class RestFleetUnderTest implements FleetUnderTest {
                 .put("kb", report.kb())
                 .put("outcome", report.outcome().name())
                 .put("state", report.state())
+                .put("vbs", report.memory() == null ? null : report.memory().vbs())
                 .put("downSeconds", report.downSeconds())
                 .putPOJO("cause", report.cause())
                 .putPOJO("code", report.meaning().code())
@@ -326,6 +331,32 @@ final class RestFleetUnderTest implements FleetUnderTest {
     @Override
     public void trustBackup() {
         Api.post(driver.path("/resume?trustBackup=true"), "").ok();
+    }
+
+    @Override
+    public Map<String, Set<String>> shownAsProtected() {
+        Set<String> listed = namesWith(
+                Api.get(driver.path("/inventory?limit=1000")).get("items"), "machine", "protection", "PROTECTED");
+        assertThat(Api.get(driver.path("/map?brief=true"))
+                        .at("/protection/machines/PROTECTED")
+                        .asInt())
+                .as("the map counts the protected servers of the list")
+                .isEqualTo(listed.size());
+        String month =
+                with(in -> PatchMonth.at(Minutes.instant(in.minute())).month().toString());
+        JsonNode report = Api.get(driver.path("/monthly-reports/" + month));
+        return Map.of(
+                "machine list",
+                listed,
+                "monthly report",
+                namesWith(report.get("machines"), "name", "state", "PATCHED"));
+    }
+
+    private static Set<String> namesWith(JsonNode rows, String name, String field, String value) {
+        return rows.valueStream()
+                .filter(row -> row.get(field).asText().equals(value))
+                .map(row -> row.get(name).asText())
+                .collect(Collectors.toSet());
     }
 
     private Command command(JsonNode view) {

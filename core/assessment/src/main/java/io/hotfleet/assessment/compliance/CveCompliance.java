@@ -85,6 +85,12 @@ public final class CveCompliance {
     /// @param dotNet the newest update of .NET that it is known to have
     public void addLive(
             String name, String product, @Nullable String kb, List<String> offered, @Nullable String dotNet) {
+        lines.add(ofLive(name, product, kb, offered, dotNet));
+    }
+
+    /// The line that [#addLive] would add.
+    public Line ofLive(
+            String name, String product, @Nullable String kb, List<String> offered, @Nullable String dotNet) {
         Line line = line(
                 name,
                 new Facts(Map.of(Fact.PRODUCT, product)).withKb(Objects.requireNonNullElse(kb, Facts.UNKNOWN_KB)));
@@ -104,7 +110,7 @@ public final class CveCompliance {
                 line = new Line(name, product, line.kb(), line.build(), State.FIXED, fixedBy, null, null);
             }
         }
-        lines.add(line);
+        return line;
     }
 
     public CveReport report(String fleet, List<String> warnings, List<Diagnostic> diagnostics) {

@@ -2,7 +2,10 @@ package io.hotfleet.assessment.monthly;
 
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.fleet.Exposure;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.message.HoldText;
+import io.hotfleet.domain.message.Message;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyCve;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyEvent;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyEventKind;
@@ -10,6 +13,7 @@ import io.hotfleet.report.monthly.MonthlyReport.MonthlyExposure;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyMachine;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyMissing;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyRecord;
+import io.hotfleet.report.monthly.MonthlyReport.MonthlyRecordKind;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyState;
 import java.time.Instant;
 import java.util.Collections;
@@ -23,6 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Turns the log of each machine into its line of a monthly report.
 public final class MonthAssessor {
@@ -54,6 +59,11 @@ public final class MonthAssessor {
     }
 
     public MonthlyMachine add(MachineLog log) {
+        return add(log, null);
+    }
+
+    /// @param why the engine's reason at the end of the report; null if it has none
+    public MonthlyMachine add(MachineLog log, @Nullable Exposure why) {
         ProductMonth month = products.computeIfAbsent(log.product(), requirements);
         Instant end = Objects.requireNonNullElse(log.left(), to);
         List<MachineLog.Change> changes = log.changesBefore(period.end(), end);
@@ -79,6 +89,7 @@ public final class MonthAssessor {
         Instant done = lacking.isEmpty() && missing.outOfBand().isEmpty()
                 ? Collections.max(List.of(Objects.requireNonNullElse(exposure.patchedAt(), end), others.done()))
                 : end;
+        Exposure cause = timeline.state() == MonthlyState.PATCHED ? null : why;
         return new MonthlyMachine(
                 log.name(),
                 log.cluster(),
@@ -93,15 +104,20 @@ public final class MonthAssessor {
                 missing,
                 closed,
                 IntStream.range(0, exceptions.size())
-                        .filter(index -> (exceptions.get(index).machine() != null
-                                        || !exceptions.get(index).since().isAfter(done))
-                                && covers(exceptions.get(index), log, month, others))
+                        .filter(index -> isCause(exceptions.get(index), cause)
+                                || ((exceptions.get(index).machine() != null
+                                                || !exceptions
+                                                        .get(index)
+                                                        .since()
+                                                        .isAfter(done))
+                                        && covers(exceptions.get(index), log, month, others)))
                         .limit(EXCEPTIONS_PER_MACHINE_MAX)
                         .mapToObj(index -> index + 1)
                         .toList(),
                 log.joined(),
                 log.left(),
-                log.patchGroup());
+                log.patchGroup(),
+                cause);
     }
 
     /// Of the machines that have been added.
@@ -137,5 +153,20 @@ public final class MonthAssessor {
                 exception.concerns(log.product());
             case APPROVAL, TICKET -> false;
         };
+    }
+
+    /// A hold on one machine can keep others waiting.
+    private static boolean isCause(MonthlyRecord exception, @Nullable Exposure cause) {
+        return cause != null
+                && exception.kind() == MonthlyRecordKind.HOLD
+                && exception.ended() == null
+                && namesHold(cause.reason().words(), exception.subject());
+    }
+
+    private static boolean namesHold(Message reason, String hold) {
+        if (reason.is(HoldText.HELD_BY) || reason.is(HoldText.HELD_WITHOUT_REASON)) {
+            return reason.arguments().getFirst().equals(hold);
+        }
+        return reason.arguments().stream().anyMatch(part -> part instanceof Message inner && namesHold(inner, hold));
     }
 }

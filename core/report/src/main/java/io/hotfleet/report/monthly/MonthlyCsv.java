@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class MonthlyCsv {
     private static final String HEADER =
             "month,final,name,cluster,ring,product,state,kb,confirmed,patchedAt,daysExposed,atMost,due,late,restarts,installed,"
-                    + "missing,missingSince,missingOutOfBand,missingOthers,searched,cvesClosed,approvers,references,tickets,exceptions,joined,left,otherDaysExposed,overdue,lapseMinutes,patchGroup\r\n";
+                    + "missing,missingSince,missingOutOfBand,missingOthers,searched,cvesClosed,approvers,references,tickets,exceptions,joined,left,otherDaysExposed,overdue,lapseMinutes,patchGroup,cause,reason\r\n";
 
     private MonthlyCsv() {}
 
@@ -69,7 +69,9 @@ final class MonthlyCsv {
                             exposure.otherDays(),
                             joined(exposure.overdue().stream()),
                             exposure.lapseMinutes(),
-                            one.patchGroup())
+                            one.patchGroup(),
+                            one.cause() == null ? null : one.cause().cause(),
+                            one.cause() == null ? null : one.cause().reason().text())
                     .map(value -> CsvField.of(Objects.toString(value, "")))
                     .collect(Collectors.joining(",", "", "\r\n")));
         }

@@ -41,7 +41,7 @@ public final class MonthlyDocument {
         this.summary = new MonthlySummary(report, zone);
     }
 
-    public record View(List<String> verdict, List<Tile> tiles, List<Part> parts) {}
+    public record View(List<String> verdict, List<Tile> tiles, Part unprotected, List<Part> parts) {}
 
     public record Part(String title, String caption, List<Cell> titles, List<List<Cell>> rows) {}
 
@@ -70,6 +70,7 @@ public final class MonthlyDocument {
         return language.render(() -> new View(
                 document.summary.verdict(),
                 document.summary.tiles(),
+                document.part(MonthlyTable.unprotected(machines, zone)),
                 document.tables(machines).map(document::part).toList()));
     }
 
@@ -101,7 +102,7 @@ public final class MonthlyDocument {
         return TextReport.page(
                 summary.title(),
                 Stream.concat(summary.verdict().stream(), figures()).toList(),
-                sections(SCREEN_ROWS_MAX));
+                sections(Stream.concat(unprotected(), tables(report.machines())), SCREEN_ROWS_MAX));
     }
 
     private Stream<String> figures() {
@@ -111,8 +112,9 @@ public final class MonthlyDocument {
     }
 
     private String page(int rowsMax) {
-        List<Section> sections = new ArrayList<>(sections(rowsMax));
-        sections.addFirst(new ProtectionChart(report, summary.zone()).section());
+        List<Section> sections = new ArrayList<>(sections(unprotected(), rowsMax));
+        sections.add(new ProtectionChart(report, summary.zone()).section());
+        sections.addAll(sections(tables(report.machines()), rowsMax));
         sections.add(
                 Section.of(
                         "terms",
@@ -132,9 +134,14 @@ public final class MonthlyDocument {
                 .render();
     }
 
-    private List<Section> sections(int rowsMax) {
-        return tables(report.machines())
-                .map(table -> Section.of(
+    /// Empty if all servers are protected.
+    private Stream<MonthlyTable> unprotected() {
+        return Stream.of(MonthlyTable.unprotected(report.machines(), summary.zone()))
+                .filter(table -> !table.rows().isEmpty());
+    }
+
+    private List<Section> sections(Stream<MonthlyTable> tables, int rowsMax) {
+        return tables.map(table -> Section.of(
                         table.id(),
                         table.title(),
                         table.rows().isEmpty()
@@ -186,7 +193,8 @@ public final class MonthlyDocument {
                 sheet(MonthlyTable.events(report.machines(), true)),
                 sheet(MonthlyTable.approvals(report)),
                 sheet(MonthlyTable.exceptions(report)),
-                sheet(MonthlyTable.cves(report.cves())));
+                sheet(MonthlyTable.cves(report.cves())),
+                sheet(MonthlyTable.unprotected(report.machines(), summary.zone())));
     }
 
     private XlsxReport.Sheet sheet(MonthlyTable table) {

@@ -1,6 +1,7 @@
 package io.hotfleet.report.monthly;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.hotfleet.domain.fleet.Exposure;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param closesAt the earliest time at which it becomes final
 /// @param recordedSince the upgrade before which approvers and exceptions were not recorded, if it affects this month
 /// @param exceptionsOmitted the number of exceptions beyond the limit of the list
+/// @param restartsSaved the servers that got a hotpatch and did not restart; null in the reports of earlier versions
 @NullMarked
 public record MonthlyReport(
         String fleet,
@@ -30,7 +32,8 @@ public record MonthlyReport(
         List<MonthlyRecord> approvals,
         List<MonthlyRecord> exceptions,
         int exceptionsOmitted,
-        List<MonthlyCve> cves) {
+        List<MonthlyCve> cves,
+        @Nullable Integer restartsSaved) {
 
     /// A month for which there is a report.
     ///
@@ -50,6 +53,7 @@ public record MonthlyReport(
     /// @param cvesClosed null if unknown
     /// @param exceptions the first of those that concerned it, as positions in the report's list, from 1
     /// @param joined set if it was registered during the month, as `left` if it was removed
+    /// @param cause why it was not patched at the end; null if it was, or if that was not recorded
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record MonthlyMachine(
             String name,
@@ -68,7 +72,8 @@ public record MonthlyReport(
             List<Integer> exceptions,
             @Nullable Instant joined,
             @Nullable Instant left,
-            @Nullable String patchGroup) {}
+            @Nullable String patchGroup,
+            @Nullable Exposure cause) {}
 
     /// @param patchedAt since when it has had the month's update without interruption; null if it lacks it or that is
     /// unknown

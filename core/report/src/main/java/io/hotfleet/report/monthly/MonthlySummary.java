@@ -113,9 +113,11 @@ record MonthlySummary(MonthlyReport report, ZoneId zone) {
                 .flatMap(one -> one.events().stream())
                 .filter(MonthlyEvent::restart)
                 .toList();
-        List<MonthlyCve> closed =
-                report.cves().stream().filter(cve -> cve.closed() > 0).toList();
-        boolean unknown = closed.isEmpty() && count(one -> one.cvesClosed() == null) > 0;
+        List<MonthlyCve> closed = report.cves().stream()
+                .filter(cve -> cve.closed() > 0 && cve.open() == 0)
+                .toList();
+        boolean unknown =
+                report.cves().stream().noneMatch(cve -> cve.closed() > 0) && count(one -> one.cvesClosed() == null) > 0;
         long servers = present().count();
         long patched = count(one -> one.state() == MonthlyState.PATCHED);
         return List.of(
@@ -138,9 +140,13 @@ record MonthlySummary(MonthlyReport report, ZoneId zone) {
                                         .filter(MonthlyEvent::commanded)
                                         .count()))),
                 new Tile(
+                        tr("Restarts saved"),
+                        report.restartsSaved() == null ? tr("unknown") : Words.count(report.restartsSaved()),
+                        ""),
+                new Tile(
                         tr("CVEs closed"),
                         unknown ? tr("unknown") : Words.count(closed.size()),
-                        closed.isEmpty()
+                        report.cves().isEmpty()
                                 ? ""
                                 : tr(
                                         "open on some servers: %s",

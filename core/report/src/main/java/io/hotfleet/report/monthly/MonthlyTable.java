@@ -2,7 +2,10 @@ package io.hotfleet.report.monthly;
 
 import static io.hotfleet.report.wording.Language.tr;
 
+import io.hotfleet.domain.fleet.Exposure;
 import io.hotfleet.domain.fleet.TableFindings;
+import io.hotfleet.domain.message.ExposureText;
+import io.hotfleet.domain.message.Message;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyCve;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyMachine;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyMissing;
@@ -10,12 +13,16 @@ import io.hotfleet.report.monthly.MonthlyReport.MonthlyRecord;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyRecordKind;
 import io.hotfleet.report.section.Section;
 import io.hotfleet.report.section.Section.Column;
+import io.hotfleet.report.wording.Language;
 import io.hotfleet.report.wording.Words;
 import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -27,11 +34,56 @@ import org.jspecify.annotations.Nullable;
 /// One table of a monthly report. A cell is a text, a number or an [Instant], which each format writes in its own way.
 @NullMarked
 record MonthlyTable(String id, String title, List<Column> columns, List<List<Object>> rows) {
+    private static final int NAMES_MAX = 20;
+    private static final int REASONS_MAX = 3;
     private static final Comparator<MonthlyMachine> WORST_FIRST = Comparator.comparing(
                     (MonthlyMachine one) -> one.left() != null)
             .thenComparing(MonthlyMachine::state)
             .thenComparing(one -> one.missing().others().isEmpty()
                     && !Boolean.TRUE.equals(one.exposure().late()));
+
+    /// The servers that were not patched at the end, with one row for each cause.
+    static MonthlyTable unprotected(List<MonthlyMachine> machines, ZoneId zone) {
+        Map<Message, List<MonthlyMachine>> byCause = machines.stream()
+                .filter(one -> one.left() == null && one.state() != MonthlyReport.MonthlyState.PATCHED)
+                .collect(Collectors.groupingBy(
+                        one -> cause(one).label().words(), LinkedHashMap::new, Collectors.toList()));
+        return new MonthlyTable(
+                "unprotected",
+                tr("Unprotected servers"),
+                List.of(
+                        Column.wrapped(tr("Cause")),
+                        Column.number(tr("Servers")),
+                        Column.wrapped(tr("Which")),
+                        Column.wrapped(tr("Reason"))),
+                byCause.values().stream()
+                        .sorted(Comparator.comparingInt(same -> -same.size()))
+                        .map(same -> row(
+                                label(same.getFirst()),
+                                same.size(),
+                                first(NAMES_MAX, ", ", same.stream().map(MonthlyMachine::name)),
+                                first(REASONS_MAX, "; ", same.stream().map(one -> cause(one)
+                                        .reason()
+                                        .words()
+                                        .text(Language.locale(), zone)))))
+                        .toList());
+    }
+
+    private static Exposure cause(MonthlyMachine machine) {
+        return Objects.requireNonNullElseGet(
+                machine.cause(),
+                () -> Exposure.ExposureCause.NOT_RECORDED.because(ExposureText.WHY_NOT_RECORDED.of(), null));
+    }
+
+    private static String label(MonthlyMachine machine) {
+        return cause(machine).label().words().text(Language.locale(), ZoneOffset.UTC);
+    }
+
+    private static String first(int limit, String separator, Stream<String> texts) {
+        List<String> all = texts.distinct().toList();
+        return String.join(separator, all.subList(0, Math.min(limit, all.size())))
+                + (all.size() > limit ? separator + "…" : "");
+    }
 
     static MonthlyTable approvals(MonthlyReport report) {
         return new MonthlyTable(
@@ -250,6 +302,7 @@ record MonthlyTable(String id, String title, List<Column> columns, List<List<Obj
         YearMonth since = one.missing().since();
         Long lapse = one.exposure().lapseMinutes();
         return Stream.of(
+                        one.cause() == null ? null : label(one),
                         Boolean.TRUE.equals(one.exposure().late())
                                 ? tr(
                                         "deadline missed for %s",

@@ -2,6 +2,8 @@ package io.hotfleet.report.monthly;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hotfleet.domain.fleet.Exposure;
+import io.hotfleet.domain.message.HoldText;
 import io.hotfleet.report.Format;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyEvent;
 import io.hotfleet.report.monthly.MonthlyReport.MonthlyEventKind;
@@ -57,6 +59,7 @@ class MonthlyDocumentTest {
                             List.of(),
                             null,
                             null,
+                            null,
                             null),
                     new MonthlyMachine(
                             "sql-1",
@@ -79,7 +82,8 @@ class MonthlyDocumentTest {
                             List.of(1),
                             null,
                             null,
-                            null)),
+                            null,
+                            Exposure.ExposureCause.ON_HOLD.because(HoldText.HELD_WITHOUT_REASON.of("close"), null))),
             List.of(new MonthlyRecord(
                     MonthlyRecordKind.APPROVAL,
                     "2026-11-" + PRODUCT,
@@ -105,7 +109,8 @@ class MonthlyDocumentTest {
                     TO,
                     null)),
             0,
-            List.of());
+            List.of(),
+            1);
 
     @Test
     void pageListsUnpatchedServersFirstAndKeepsUnknownCvesUnknown() {
@@ -129,6 +134,18 @@ class MonthlyDocumentTest {
     }
 
     @Test
+    void pageBeginsWithTheRestartsSavedAndTheUnprotectedServersByCause() {
+        assertThat(text(Format.HTML, Language.EN))
+                .containsSubsequence(
+                        "Restarts saved</dt><dd><strong>1<",
+                        "Unprotected servers",
+                        "On hold",
+                        "sql-1",
+                        "close",
+                        "10 Nov 2026: 0 of 2");
+    }
+
+    @Test
     void chartCountsAServerFromTheLocalDayOfItsUpdate() {
         assertThat(text(Format.HTML, Language.EN))
                 .containsSubsequence(
@@ -147,7 +164,7 @@ class MonthlyDocumentTest {
     void csvRepeatsTheApprovalAndTheExceptionsInEachRow() {
         assertThat(text(Format.CSV, Language.DE).lines())
                 .hasSize(3)
-                .allMatch(line -> line.split(",", -1).length == 32)
+                .allMatch(line -> line.split(",", -1).length == 34)
                 .last()
                 .asString()
                 .contains("change-board,'=CHG1001,,Hold: close (sql) by dba from %s until %s: <script>year-end"

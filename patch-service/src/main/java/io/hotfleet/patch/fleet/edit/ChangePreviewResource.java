@@ -1,6 +1,7 @@
 package io.hotfleet.patch.fleet.edit;
 
 import io.hotfleet.domain.apply.ChangePreview;
+import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.declaration.DeclarationPlanner;
 import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetId;
@@ -25,8 +26,10 @@ import org.jspecify.annotations.NullMarked;
 class ChangePreviewResource {
     private final DeclarationPlanner plans;
     private final CurrentCaller caller;
+    private final LiveFleets fleets;
 
-    ChangePreviewResource(DeclarationPlanner plans, CurrentCaller caller) {
+    ChangePreviewResource(DeclarationPlanner plans, CurrentCaller caller, LiveFleets fleets) {
+        this.fleets = fleets;
         this.plans = plans;
         this.caller = caller;
     }
@@ -37,6 +40,7 @@ class ChangePreviewResource {
             description =
                     "It compares the plans without and with the change, for the releases up to next month's. An invalid change gets the error of its own operation.")
     public ChangePreview preview(@PathParam("fleet") FleetId fleet, @NotNull ProposedChange change) {
-        return plans.preview(fleet, change.toChange(caller.get().subject()));
+        return plans.preview(
+                fleet, change.toChange(caller.get().subject(), hold -> fleets.read(fleet, hold::onClockOf)));
     }
 }

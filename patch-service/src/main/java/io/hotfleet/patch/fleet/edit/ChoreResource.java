@@ -65,7 +65,10 @@ class ChoreResource {
             @Schema(enumeration = {"none", "disk", "file-share", "cloud"}) @Nullable
             String witness,
 
-            @Nullable ClaimDecision placements)
+            @Nullable ClaimDecision placements,
+
+            @Schema(description = "With `skipReason`: whether later rings may open without the machines") @Nullable
+            Boolean letRingsContinue)
             implements BodyRules {
         @Override
         public void check(Faults faults) {
@@ -90,6 +93,9 @@ class ChoreResource {
             if (skipReason != null && !skipReason.matches("\\P{C}{1," + Holds.REASON_CHARACTERS_MAX + "}")) {
                 faults.add(
                         "/skipReason", "must be one line of 1 to %d characters".formatted(Holds.REASON_CHARACTERS_MAX));
+            }
+            if (Boolean.TRUE.equals(letRingsContinue) && skipReason == null) {
+                faults.add("/letRingsContinue", "applies only with skipReason");
             }
             WindowBody.check(faults, window, "/window");
         }

@@ -84,7 +84,11 @@ record Chores(FleetTransaction in, FleetPlan plan) {
         } else if (edit.window() != null) {
             setWindow(edit.machines(), edit.window());
         } else {
-            skipNextWindow(edit.machines(), Objects.requireNonNull(edit.skipReason()), by);
+            skipNextWindow(
+                    edit.machines(),
+                    Objects.requireNonNull(edit.skipReason()),
+                    Boolean.TRUE.equals(edit.letRingsContinue()),
+                    by);
         }
     }
 
@@ -179,7 +183,7 @@ record Chores(FleetTransaction in, FleetPlan plan) {
     }
 
     /// Holds each machine until the end of the window that is open, or else of the next one that is not frozen.
-    private void skipNextWindow(List<String> machines, String reason, String by) {
+    private void skipNextWindow(List<String> machines, String reason, boolean letRingsContinue, String by) {
         Holds holds = new Holds(in);
         FreezeCalendar freezes = FreezeCalendar.of(plan.definition().policy());
         units(machines).forEach((machine, unit) -> {
@@ -198,12 +202,11 @@ record Chores(FleetTransaction in, FleetPlan plan) {
                         "A fleet can have at most %,d holds. Hold a ring instead.".formatted(Holds.HOLDS_MAX));
             }
             Instant end = Minutes.instant(freezes.endOfNext(window, unit.ring(), Minutes.of(in.real())));
-            if (holds.find(name)
-                    .filter(hold -> machine.equals(hold.machine())
-                            && (hold.until() == null || !hold.until().isBefore(end)))
-                    .isEmpty()) {
-                holds.place(new FleetHold(name, null, null, null, reason, in.real(), end, machine), by);
-            }
+            FleetHold hold = holds.find(name)
+                    .filter(earlier -> machine.equals(earlier.machine())
+                            && (earlier.until() == null || !earlier.until().isBefore(end)))
+                    .orElseGet(() -> new FleetHold(name, null, null, null, reason, in.real(), end, machine));
+            holds.place(hold.lettingRingsContinue(letRingsContinue), by);
         });
     }
 

@@ -32,6 +32,7 @@ import java.time.YearMonth;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +62,8 @@ record ProposedChange(
         @Size(max = ChoreResource.MACHINES_MAX) @Nullable List<@NotNull GroupBody> groups,
         @Nullable Boolean trustBackup,
         @Pattern(regexp = MissingFix.SYNTAX) @Nullable String fix,
-        @Nullable Boolean passFreeze)
+        @Nullable Boolean passFreeze,
+        @Valid @Nullable HoldBody hold)
         implements BodyRules {
 
     enum ProposedAction {
@@ -81,7 +83,9 @@ record ProposedChange(
         UNDO,
         ADD_FREEZE,
         ADD_MACHINE,
-        EXPEDITE_FIX
+        EXPEDITE_FIX,
+        PLACE_HOLD,
+        INSTALL_CUMULATIVE
     }
 
     @Override
@@ -99,6 +103,7 @@ record ProposedChange(
         if (groups != null) {
             groups.stream().filter(Objects::nonNull).forEach(one -> one.check(faults.under("/groups")));
         }
+        requireAction(faults, hold, "/hold", ProposedAction.PLACE_HOLD);
         requireAction(faults, freeze, "/freeze", ProposedAction.ADD_FREEZE);
         requireAction(faults, policy, "/policy", ProposedAction.SET_POLICY);
         requireAction(faults, witness, "/witness", ProposedAction.SET_WITNESS);
@@ -115,7 +120,7 @@ record ProposedChange(
     }
 
     /// @throws ProblemException if a field is missing. An edit finds that out when it is applied
-    FleetChange toChange(String caller) {
+    FleetChange toChange(String caller, UnaryOperator<HoldBody> onFleetClock) {
         return switch (action) {
             case SET_POLICY -> chore(chores -> chores.setPolicy(needed(policy, "/policy")));
             case EDIT_MACHINES -> chore(chores -> chores.edit(needed(edit, "/edit"), caller));
@@ -135,6 +140,13 @@ record ProposedChange(
                 new FleetChange.Edit(copy -> new MachineRemoval(copy).removeAll(needed(machines, "/machines")));
             case ADD_FREEZE ->
                 chore(chores -> new Freezes(chores.in(), chores.plan().definition()).add(needed(freeze, "/freeze")));
+            case PLACE_HOLD -> {
+                HoldBody body = onFleetClock.apply(needed(hold, "/hold"));
+                yield chore(
+                        chores -> body.place(chores.in(), chores.plan().definition(), needed(name, "/name"), caller));
+            }
+            case INSTALL_CUMULATIVE ->
+                steer(new RolloutAction.Cumulative(Objects.requireNonNullElse(machines, List.of()), null));
             case ADD_MACHINE -> new FleetChange.Edit(copy -> addMachine(copy, caller));
             case RESUME_FLEET -> new FleetChange.ResumeFleet(Boolean.TRUE.equals(trustBackup));
             case RESUME_MONTH -> new FleetChange.ResumeMonth(needed(month, "/month"));

@@ -61,6 +61,7 @@ public final class FleetTables {
             "approval",
             "fleet_record",
             "monthly_report",
+            "month_exposure",
             "maintenance_run",
             "fleet");
 

@@ -13,6 +13,7 @@ import io.hotfleet.planner.wait.WaitCode;
 import io.hotfleet.postgres.Sql;
 import io.hotfleet.postgres.Transaction;
 import io.vertx.sqlclient.Row;
+import jakarta.ws.rs.PUT;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
@@ -29,12 +30,12 @@ import java.util.stream.Stream;
 public record HoldTables(Transaction transaction, int fleet) implements HoldStore {
 
     private static final String ALL =
-            "select name, ring, cluster, role, reason, since, until, machine, message from hold where fleet = $1 order by name";
+            "select name, ring, cluster, role, reason, since, until, machine, message, let_rings_continue from hold where fleet = $1 order by name";
     private static final String PUT = """
-            insert into hold (fleet, name, ring, cluster, role, reason, since, until, machine, message, placed_by)
-            values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)
+            insert into hold (fleet, name, ring, cluster, role, reason, since, until, machine, message, placed_by, let_rings_continue)
+            values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)
             on conflict (fleet, name) do update set ring = $3, cluster = $4, role = $5, reason = $6, since = $7, until = $8,
-              machine = $9, message = $10, placed_by = $11""";
+              machine = $9, message = $10, placed_by = $11, let_rings_continue = $12""";
     private static final String REMOVE = "delete from hold where fleet = $1 and name = $2";
     private static final String APPROVED = "select rollout from approval where fleet = $1";
     private static final String APPROVALS =
@@ -75,7 +76,8 @@ public record HoldTables(Transaction transaction, int fleet) implements HoldStor
                         Sql.instant(row, 5),
                         Sql.instant(row, 6),
                         row.getString(7),
-                        MessageColumn.read(row.getString(8))),
+                        MessageColumn.read(row.getString(8)),
+                        row.getBoolean(9)),
                 fleet);
     }
 
@@ -97,7 +99,8 @@ public record HoldTables(Transaction transaction, int fleet) implements HoldStor
                 Sql.time(hold.until()),
                 hold.machine(),
                 MessageColumn.write(hold.message()),
-                by);
+                by,
+                hold.letRingsContinue());
     }
 
     @Override

@@ -17,20 +17,22 @@ public final class NodeTallies {
     /// Writers of reports count in slots of their own; whoever holds a fleet's lock, in slot -1.
     private static final String ADD = """
             insert into node_tally as t (slot, fleet, product, kb, track, baseline, machines, offline, failed, restarts,
-              hotpatches, down_seconds)
+              hotpatches, down_seconds, without_vbs, failed_without_vbs)
             select case when $1 then -1 else pg_backend_pid() % 16 end, n.*
             from unnest($2::int[], $3::text[], $4::text[], $5::text[], $6::text[], $7::bigint[], $8::bigint[], $9::bigint[],
-              $10::bigint[], $11::bigint[], $12::bigint[]) n
+              $10::bigint[], $11::bigint[], $12::bigint[], $13::bigint[], $14::bigint[]) n
             order by 2, 3, 4, 5, 6
             on conflict (fleet, slot, product, kb, track, baseline) do update set machines = t.machines + excluded.machines,
               offline = t.offline + excluded.offline, failed = t.failed + excluded.failed,
               restarts = t.restarts + excluded.restarts, hotpatches = t.hotpatches + excluded.hotpatches,
-              down_seconds = t.down_seconds + excluded.down_seconds""";
+              down_seconds = t.down_seconds + excluded.down_seconds,
+                without_vbs = t.without_vbs + excluded.without_vbs,
+                failed_without_vbs = t.failed_without_vbs + excluded.failed_without_vbs""";
 
     private static final String READ = """
             select product, nullif(kb, ''), nullif(track, 'UNKNOWN') = 'ON', nullif(baseline, ''), sum(machines)::bigint,
               sum(offline)::bigint, sum(failed)::bigint, sum(restarts)::bigint, sum(hotpatches)::bigint,
-              sum(down_seconds)::bigint
+              sum(down_seconds)::bigint, sum(without_vbs)::bigint, sum(failed_without_vbs)::bigint
             from node_tally where fleet = $1 group by product, kb, track, baseline having sum(machines) > 0""";
 
     private final Map<Group, Sums> changes = new HashMap<>();
@@ -41,8 +43,16 @@ public final class NodeTallies {
     public record Group(int fleet, String product, String kb, Track track) {}
 
     /// @param failed machines whose last installation failed
-    public record Sums(long machines, long offline, long failed, long restarts, long hotpatches, long downSeconds) {
-        public static final Sums NONE = new Sums(0, 0, 0, 0, 0, 0);
+    public record Sums(
+            long machines,
+            long offline,
+            long failed,
+            long restarts,
+            long hotpatches,
+            long downSeconds,
+            long withoutVbs,
+            long failedWithoutVbs) {
+        public static final Sums NONE = new Sums(0, 0, 0, 0, 0, 0, 0, 0);
 
         private static Sums of(Node node, long sign) {
             return new Sums(
@@ -51,7 +61,9 @@ public final class NodeTallies {
                     node.failure() == null ? 0 : sign,
                     sign * node.restarts(),
                     sign * node.hotpatches(),
-                    sign * node.downSeconds());
+                    sign * node.downSeconds(),
+                    node.memory().deniesVbs() ? sign : 0,
+                    node.memory().deniesVbs() && node.failure() != null ? sign : 0);
         }
 
         public Sums plus(Sums more) {
@@ -61,7 +73,9 @@ public final class NodeTallies {
                     failed + more.failed,
                     restarts + more.restarts,
                     hotpatches + more.hotpatches,
-                    downSeconds + more.downSeconds);
+                    downSeconds + more.downSeconds,
+                    withoutVbs + more.withoutVbs,
+                    failedWithoutVbs + more.failedWithoutVbs);
         }
     }
 
@@ -77,7 +91,9 @@ public final class NodeTallies {
                             row.getLong(6),
                             row.getLong(7),
                             row.getLong(8),
-                            row.getLong(9)),
+                            row.getLong(9),
+                            row.getLong(10),
+                            row.getLong(11)),
                     Sums::plus);
         }
         return all;
@@ -132,6 +148,8 @@ public final class NodeTallies {
                 sums.of(Sums::failed, Long[]::new),
                 sums.of(Sums::restarts, Long[]::new),
                 sums.of(Sums::hotpatches, Long[]::new),
-                sums.of(Sums::downSeconds, Long[]::new));
+                sums.of(Sums::downSeconds, Long[]::new),
+                sums.of(Sums::withoutVbs, Long[]::new),
+                sums.of(Sums::failedWithoutVbs, Long[]::new));
     }
 }

@@ -51,6 +51,18 @@ class NodeCodecTest extends LiveTest {
         EXCUSED_RESTART 8 false KB2
         REPEATED_RESTART 8 false KB2
         MISSED_WINDOW 8 false KB2
+        POST_SCRIPT_FAILED 8 false KB2
+        CHECK_FAILED 8 false KB2
+        STILL_FAILING 8 false KB2
+        LEAVING_CLUSTER 8 false KB2
+        LEFT_CLUSTER 8 false KB2
+        LEFT_CLUSTER_AGAIN 8 false KB2
+        REVERTED 8 false KB2
+        REVERTED_AGAIN 8 false KB2
+        ON_HOLD 8 false KB2
+        WINDOW_HELD 8 false KB2
+        CUMULATIVE_CHOSEN 8 false KB2
+        CUMULATIVE_EXPEDITED 8 false KB2
         FOUND_GONE 8 false KB2
         UNDONE 8 false KB2
         UNINSTALLED 8 false KB2
@@ -105,6 +117,18 @@ class NodeCodecTest extends LiveTest {
                     new Event(Kind.EXCUSED_RESTART, "KB2", 8, false),
                     new Event(Kind.REPEATED_RESTART, "KB2", 8, false),
                     new Event(Kind.MISSED_WINDOW, "KB2", 8, false),
+                    new Event(Kind.POST_SCRIPT_FAILED, "KB2", 8, false),
+                    new Event(Kind.CHECK_FAILED, "KB2", 8, false),
+                    new Event(Kind.STILL_FAILING, "KB2", 8, false),
+                    new Event(Kind.LEAVING_CLUSTER, "KB2", 8, false),
+                    new Event(Kind.LEFT_CLUSTER, "KB2", 8, false),
+                    new Event(Kind.LEFT_CLUSTER_AGAIN, "KB2", 8, false),
+                    new Event(Kind.REVERTED, "KB2", 8, false),
+                    new Event(Kind.REVERTED_AGAIN, "KB2", 8, false),
+                    new Event(Kind.ON_HOLD, "KB2", 8, false),
+                    new Event(Kind.WINDOW_HELD, "KB2", 8, false),
+                    new Event(Kind.CUMULATIVE_CHOSEN, "KB2", 8, false),
+                    new Event(Kind.CUMULATIVE_EXPEDITED, "KB2", 8, false),
                     new Event(Kind.FOUND_GONE, "KB2", 8, false),
                     new Event(Kind.UNDONE, "KB2", 8, false),
                     new Event(Kind.UNINSTALLED, "KB2", 8, false),

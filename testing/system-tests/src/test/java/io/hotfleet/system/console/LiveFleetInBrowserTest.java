@@ -111,7 +111,7 @@ class LiveFleetInBrowserTest {
         page.fill("[name=reason]", "annual accounts");
         page.selectOption("[name=ring]", "broad");
 
-        press(page, "Add hold");
+        Visitor.pressAndConfirm(page, "Add hold");
         page.click("summary");
 
         assertThat(page.innerText("tbody")).contains("Year-end", "annual accounts", "broad", "4 Jan 2099, 08:00 UTC");

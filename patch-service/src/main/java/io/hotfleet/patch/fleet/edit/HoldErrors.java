@@ -1,13 +1,13 @@
-package io.hotfleet.patch.hold;
+package io.hotfleet.patch.fleet.edit;
 
 import io.hotfleet.domain.Names;
 import io.hotfleet.domain.Spelling;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.time.Minutes;
-import io.hotfleet.patch.fleet.KnownFleet;
-import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.restart.FleetHold;
+import io.hotfleet.planner.state.FleetTransaction;
+import io.hotfleet.planner.topology.FleetModel;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.rest.Problem.Fault;
 import io.hotfleet.rest.ProblemException;
@@ -28,7 +28,7 @@ final class HoldErrors {
     private HoldErrors() {}
 
     /// Holds end in real time, which surprises the user of a fleet whose own clock is elsewhere.
-    static ProblemException inThePast(Instant until, LiveTransaction in) {
+    static ProblemException inThePast(Instant until, FleetTransaction in) {
         String detail = "%s is in the past; holds use real time, which is now %s"
                 .formatted(until, in.real().truncatedTo(ChronoUnit.SECONDS));
         if (Math.abs(in.minute() - Minutes.of(in.real())) > 1) {
@@ -38,7 +38,7 @@ final class HoldErrors {
     }
 
     /// Names each of ring, cluster and role that the fleet lacks; if it has all of them, their combination.
-    static ProblemException coversNothing(FleetHold hold, KnownFleet known) {
+    static ProblemException coversNothing(FleetHold hold, FleetModel known) {
         Policy policy = known.plan().definition().policy();
         List<Unit> units = known.topology().units().toList();
         List<Fault> faults = new ArrayList<>();

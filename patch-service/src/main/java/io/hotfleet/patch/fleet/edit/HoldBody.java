@@ -1,0 +1,120 @@
+package io.hotfleet.patch.fleet.edit;
+
+import io.hotfleet.domain.fleet.Freeze;
+import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.patch.fleet.Freezes;
+import io.hotfleet.patch.fleet.LiveTransaction;
+import io.hotfleet.planner.action.Holds;
+import io.hotfleet.planner.policy.FleetDefinition;
+import io.hotfleet.planner.restart.FleetHold;
+import io.hotfleet.planner.state.FleetTransaction;
+import io.hotfleet.rest.JsonBody;
+import io.hotfleet.rest.ProblemException;
+import io.hotfleet.rest.ProblemType;
+import io.hotfleet.windows.MachineRole;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// A hold or a freeze. Without ring, cluster, role and machine it is for the whole fleet.
+///
+/// @param until real time; null for until it is lifted
+@NullMarked
+@JsonBody
+public record HoldBody(
+        @Nullable String ring,
+        @Nullable String cluster,
+        @Nullable String role,
+
+        @NotNull @Size(min = 1, max = Holds.REASON_CHARACTERS_MAX)
+        String reason,
+
+        @Nullable Instant until,
+        @Nullable String machine,
+
+        @Schema(description = "The first day of a freeze, by the fleet's zone and clock") @Nullable
+        LocalDate from,
+
+        @Schema(description = "The last day of a freeze") @Nullable
+        LocalDate to,
+
+        @Schema(description = "Whether later rings may open without its machines, unless those are pilots") @Nullable
+        Boolean letRingsContinue) {
+
+    /// Places it in a fleet, or in a preview's copy.
+    public FleetHold place(FleetTransaction in, FleetDefinition definition, String name, String by) {
+        if (!Freeze.REASON.matcher(reason).matches()) {
+            throw ProblemException.invalid("/reason", "must be one line, without control characters");
+        }
+        Holds holds = new Holds(in);
+        Freezes freezes = new Freezes(in, definition);
+        boolean isFreeze = from != null || to != null;
+        if (isFreeze ? holds.find(name).isPresent() : freezes.has(name)) {
+            throw new ProblemException(
+                    ProblemType.CONFLICT,
+                    "A %s named '%s' already exists.".formatted(isFreeze ? "hold" : "freeze", name));
+        }
+        if (isFreeze) {
+            return freeze(freezes, name);
+        }
+        if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,79}")) {
+            throw ProblemException.invalid("hold", "must have 1 to 80 letters from A to Z, digits, dots and hyphens");
+        }
+        FleetHold hold = new FleetHold(
+                        name,
+                        ring,
+                        cluster,
+                        role == null ? null : MachineRole.named(role),
+                        reason,
+                        holds.find(name).map(FleetHold::since).orElse(in.real()),
+                        until,
+                        machine)
+                .lettingRingsContinue(Boolean.TRUE.equals(letRingsContinue));
+        if (until != null && !until.isAfter(in.real())) {
+            throw HoldErrors.inThePast(until, in);
+        }
+        if (!holds.coversSomething(hold)) {
+            throw HoldErrors.coversNothing(hold, in.model());
+        }
+        if (!holds.hasRoomFor(name)) {
+            throw new ProblemException(
+                    ProblemType.LIMIT_REACHED,
+                    "A fleet can have at most %,d holds. Remove one first.".formatted(Holds.HOLDS_MAX));
+        }
+        holds.place(hold, by);
+        return hold;
+    }
+
+    /// For a preview's copy, whose real time is the fleet's.
+    public HoldBody onClockOf(LiveTransaction in) {
+        if (until == null) {
+            return this;
+        }
+        if (!until.isAfter(in.real())) {
+            throw HoldErrors.inThePast(until, in);
+        }
+        Instant end =
+                Minutes.instant(Math.max(in.minute() + 1, in.live().clock().minute(until)));
+        return new HoldBody(ring, cluster, role, reason, end, machine, from, to, letRingsContinue);
+    }
+
+    private FleetHold freeze(Freezes freezes, String name) {
+        if (Stream.of(cluster, role, machine, until).anyMatch(Objects::nonNull)) {
+            throw ProblemException.invalid(
+                    "/from", "makes a freeze, which cannot have cluster, role, machine or until");
+        }
+        if (Boolean.TRUE.equals(letRingsContinue)) {
+            throw ProblemException.invalid("/letRingsContinue", "does not apply to a freeze");
+        }
+        if (from == null || to == null) {
+            throw ProblemException.invalid(from == null ? "/from" : "/to", "is required for a freeze");
+        }
+        return FleetHold.of(freezes.add(new Freeze(name, from, to, ring, reason)));
+    }
+}
