@@ -18,6 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -229,6 +230,24 @@ public final class Dependencies {
         return hosts.withNeighbours(neighbours);
     }
 
+    /// The other participants of the machine's services that can move between hosts, each with its last known host.
+    public Stream<Placements.Guest> migratingPartners(int machine) {
+        return serviceMap.servicesOf(machine).stream()
+                .flatMap(service -> service.participants().stream())
+                .filter(partner -> partner.machine() != machine)
+                .flatMap(partner -> serviceMap.placements().hostsOf(partner.machine()).stream())
+                .filter(guest -> !guest.stays());
+    }
+
+    /// The units that have one of the [#migratingPartners] on this host.
+    public IntStream unitsWithPartnersOn(int host) {
+        return serviceMap.placements().guestsOf(host).stream()
+                .filter(guest -> !guest.stays())
+                .flatMap(guest -> serviceMap.servicesOf(guest.place().machine()).stream())
+                .flatMap(service -> service.participants().stream())
+                .mapToInt(Place::unit);
+    }
+
     /// The units whose state decides whether a machine of this unit may restart.
     public Set<Integer> unitsBeside(int machine, int unit) {
         Set<Integer> found = hosts.withNeighbours(List.of(unit));
@@ -236,6 +255,9 @@ public final class Dependencies {
         for (Service service : hasMachine(machine) ? serviceMap.servicesOf(machine) : List.<Service>of()) {
             service.participants().forEach(place -> found.add(place.unit()));
         }
+        migratingPartners(machine)
+                .forEach(guest ->
+                        found.addAll(List.of(guest.place().unit(), guest.host().unit())));
         return found;
     }
 

@@ -6,6 +6,7 @@ import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.cluster.Dependencies;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Marks;
@@ -216,16 +217,17 @@ public record Health(FleetPlan plan, RingGate gates, Restraints restraints) {
 
     private @Nullable Obstacle unhealthyPeer(
             UnitSnapshot unit, Member member, Offer own, String kb, RelatedMachines related) {
-        if (!unit.hasHealthMarks() && !related.anyUnit(unit.unit(), member, UnitSnapshot::hasHealthMarks)) {
-            return null;
+        List<Map.Entry<UnitSnapshot, Member>> peers = new ArrayList<>();
+        if (unit.hasHealthMarks()) {
+            unit.unit().members().forEach(one -> peers.add(Map.entry(unit, one)));
         }
-        for (Map.Entry<UnitSnapshot, Member> peer : Stream.concat(
-                        unit.unit().members().stream().map(one -> Map.entry(unit, one)),
-                        related.of(unit.unit(), member))
-                .toList()) {
-            if (!peer.getKey().hasHealthMarks()) {
-                continue;
+        for (Dependencies.Place place : related.failingWith(unit.unit(), member)) {
+            UnitSnapshot theirs = related.units().unit(place.unit());
+            if (place.unit() != unit.unit().number() && theirs.hasHealthMarks()) {
+                peers.add(Map.entry(theirs, theirs.unit().member(place.machine())));
             }
+        }
+        for (Map.Entry<UnitSnapshot, Member> peer : peers) {
             Member other = peer.getValue();
             for (Offer theirs : counterparts(own, other.product())) {
                 RolloutGates.Entry rollout = gates.of(theirs).orElseThrow();

@@ -384,7 +384,6 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
         return switch (mark) {
             case Event event ->
                 switch (event.kind()) {
-                    case PAUSED -> Importance.PRESENT_STATE;
                     case UNKNOWN_OFFER -> Importance.INFORMATION;
                     case STOP_ERROR,
                             POWER_LOSS,
@@ -415,7 +414,8 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
                             ON_HOLD,
                             WINDOW_HELD,
                             CUMULATIVE_CHOSEN,
-                            CUMULATIVE_EXPEDITED -> Importance.PRESENT_STATE;
+                            CUMULATIVE_EXPEDITED,
+                            PAUSED -> Importance.PRESENT_STATE;
                 };
             case Mark.Ruled ruled -> ruled.ruling() == Ruling.SKIPPED ? Importance.PROHIBITION : Importance.HISTORY;
             default -> Importance.PRESENT_STATE;

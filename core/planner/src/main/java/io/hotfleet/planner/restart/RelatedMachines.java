@@ -17,13 +17,13 @@ import io.hotfleet.planner.unit.UnitSource;
 import io.hotfleet.planner.wait.Decision.Hold;
 import io.hotfleet.planner.wait.Obstacle;
 import io.hotfleet.planner.wait.WaitCode;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -124,14 +124,37 @@ public final class RelatedMachines {
                 });
     }
 
-    /// Whether the unit of one of those machines passes a test.
-    public boolean anyUnit(Unit unit, Member member, Predicate<UnitSnapshot> test) {
-        for (Link link : concerns(member.number()) ? links(unit, member) : List.<Link>of()) {
-            if (link.needed() && test.test(units.unit(link.unit()))) {
-                return true;
-            }
+    /// The machines whose failure, together with this one's, could stop a service: its related machines, the other
+    /// controllers, and the other sides of the services that run on hosts. One may appear twice.
+    public List<Dependencies.Place> failingWith(Unit unit, Member member) {
+        int machine = member.number();
+        boolean hasGuests =
+                !stepped && !dependencies.serviceMap().placements().guests().isEmpty();
+        if (!concerns(machine) && !hasGuests) {
+            return List.of();
         }
-        return false;
+        List<Dependencies.Place> found = new ArrayList<>();
+        Stream.concat(links(unit, member).stream().filter(Link::needed), dependencies.controllers(machine).stream())
+                .forEach(link -> found.add(new Dependencies.Place(link.machine(), link.unit())));
+        for (HostedMachines.Stake stake : hosts().stakes(machine)) {
+            Stream.concat(
+                            stake.hosts().stream(),
+                            stake.via().machine() == machine ? Stream.empty() : stake.service().participants().stream())
+                    .filter(other ->
+                            !hosts().carries(machine, other.machine()) && !hosts().carries(other.machine(), machine))
+                    .forEach(found::add);
+        }
+        if (hasGuests) {
+            // One that is up may have moved to another node.
+            dependencies
+                    .migratingPartners(machine)
+                    .filter(guest -> !units.unit(guest.place().unit())
+                            .node(guest.place().machine())
+                            .online())
+                    .forEach(guest -> found.add(guest.host()));
+        }
+        units.prefetch(found.stream().map(Dependencies.Place::unit).toList());
+        return found;
     }
 
     /// A related machine that has permission to restart.

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// A live fleet's turn: its units learn of what nodes have reported, then what is due is
 /// decided. It looks at what has changed or is due, and at the few units of the sweep, never at all machines.
@@ -86,6 +87,7 @@ final class LiveRound {
         new GuestWatch(in, nearby).review(units.snapshots(), reports);
         memory.outages().update(in, units, memory.counts());
         new MalfunctionReview(in, units).run();
+        wakePartnersOfGuests(reports);
         reports.removeIf(report -> !in.topology().isClustered(report.machine())
                 && !in.topology().dependencies().hasMachine(report.machine()));
         state.withdrawals().lift(reports, report -> in.topology().unitNumberOf(report.machine()));
@@ -163,6 +165,23 @@ final class LiveRound {
         state.addIncidents(reports.stream()
                 .<Incident>mapMulti((report, found) -> Incident.of(report).ifPresent(found))
                 .toList());
+    }
+
+    /// A host is no neighbour of the guests that migrate, but its health can hold their partners.
+    private void wakePartnersOfGuests(List<NodeReport> reports) {
+        Dependencies dependencies = in.topology().dependencies();
+        if (dependencies.serviceMap().placements().guests().isEmpty()) {
+            return;
+        }
+        int[] woken = Stream.concat(
+                        reports.stream().map(NodeReport::machine),
+                        reached.stream().map(Liveness.Change::machine))
+                .flatMapToInt(dependencies::unitsWithPartnersOn)
+                .distinct()
+                .toArray();
+        if (woken.length > 0) {
+            state.restraints().wakeUnits(woken, in.minute());
+        }
     }
 
     /// A clock that is behind looks like a delayed report, so the soak counts from when the result is known.

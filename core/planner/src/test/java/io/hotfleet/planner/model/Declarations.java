@@ -53,6 +53,7 @@ record Declarations(Simulation simulation, Dice dice) {
         DeclarationResult result = apply(file, added);
         if (prune) {
             omitted.ifPresent(world.machines::remove);
+            omitted.ifPresent(world.retired::add);
             // A new group is named after the number of groups.
             world.groups.replaceAll(
                     group -> groups.contains(group) ? group : new MachineGroup(group.name(), group.kind(), List.of()));

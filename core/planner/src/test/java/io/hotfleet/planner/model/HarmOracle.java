@@ -21,7 +21,8 @@ record HarmOracle(World world) {
     private static final int THRESHOLD = 3;
 
     void checkSpread(Machine machine, Update update, boolean hasRollout) {
-        for (Machine partner : world.partners(machine)) {
+        for (Machine partner : Stream.concat(world.partners(machine).stream(), world.roles.fellows(machine).stream())
+                .toList()) {
             check(
                     !isUnhealthy(partner, update)
                             && (!hasRollout

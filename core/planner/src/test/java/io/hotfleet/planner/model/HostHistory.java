@@ -25,11 +25,13 @@ import io.hotfleet.planner.wait.WaitCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,6 +57,7 @@ public final class HostHistory {
     private final boolean isExternal;
     private final MaintenanceWindow window;
     private final Map<Server, Job> jobs = new HashMap<>();
+    private final Set<Server> harmed = new HashSet<>();
     private final List<String> log = new ArrayList<>();
     private FleetUnderTest fleet;
     private Policy policy;
@@ -211,6 +214,7 @@ public final class HostHistory {
 
     /// A real failure soon after an update counts against it, until an operator knows better.
     private void acceptFailures() {
+        harmed.clear();
         estate.servers.stream()
                 .filter(server -> server.failedAt > 0 && server.up)
                 .forEach(server ->
@@ -225,6 +229,7 @@ public final class HostHistory {
             toggleHold(server);
         } else if (hasFaults && dice.oneIn(10) && server.up) {
             log(server, "fails");
+            harmed.clear();
             goDown(server, true);
             server.upAt = now + dice.of(4, 12, 60);
         } else if (hasFaults && server.up && dice.oneIn(3)) {
@@ -312,6 +317,7 @@ public final class HostHistory {
             giveUp(server);
         } else {
             log(server, "installs");
+            oracle.checkSpread(server, harmed::contains);
         }
     }
 
@@ -397,7 +403,19 @@ public final class HostHistory {
         } else if (job != null) {
             giveUp(server);
         } else if (!server.isSaved) {
-            report(server, 0, Outcome.RESTARTED, RestartCause.POWER_LOSS);
+            report(
+                    server,
+                    0,
+                    Outcome.RESTARTED,
+                    RestartCause
+                            .POWER_LOSS); // Several failures can be an outage of the site, and after a move the engine
+            // may not know the new host yet.
+            if (server.isPatched
+                    && server.host == null
+                    && !hasMoves
+                    && estate.servers.stream().filter(one -> one.failedAt > 0).count() < 3) {
+                harmed.add(server);
+            }
         }
     }
 

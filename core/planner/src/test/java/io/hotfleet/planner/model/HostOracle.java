@@ -6,6 +6,7 @@ import io.hotfleet.planner.model.VirtualEstate.Server;
 import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.rollout.Rollout;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -77,6 +78,24 @@ record HostOracle(VirtualEstate estate) {
                     listed.contains(host.name) == estate.mustNotRestart(host),
                     "exactly the held hosts are a problem",
                     host);
+        }
+    }
+
+    /// The machine begins to install now.
+    ///
+    /// @param isHarmed whether a server has lost power with the update, which nobody has accepted
+    void checkSpread(Server machine, Predicate<Server> isHarmed) {
+        List<Server> own = estate.downWith(machine);
+        for (Server harmed : estate.servers.stream().filter(isHarmed).toList()) {
+            List<Server> theirs = estate.downWith(harmed);
+            boolean sharesService = estate.services.stream()
+                    .anyMatch(service -> !Collections.disjoint(service.members(), own)
+                            && !Collections.disjoint(service.members(), theirs));
+            check(
+                    !sharesService || own.contains(harmed) || theirs.contains(machine),
+                    "harm to one side of a service holds the other",
+                    machine,
+                    harmed);
         }
     }
 }
