@@ -66,7 +66,7 @@ class ExposureInBrowserTest {
 
         follow(page, "What you can do");
         follow(page, "Install " + CUMULATIVE + " instead");
-        assertThat(page.innerText("#risks")).contains("4 machines restart", "January 2027", "same fault");
+        assertThat(page.innerText("#risks")).contains("4 machines restart", "2027-01", "same fault");
         assertThat(visitor.barriersInBothLanguages(page, "cumulative")).isEmpty();
         press(page, "Install " + CUMULATIVE);
         page.request().post(FLEET + "/resume");
