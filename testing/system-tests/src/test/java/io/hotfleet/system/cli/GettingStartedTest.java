@@ -22,9 +22,9 @@ class GettingStartedTest {
     private Path folder;
 
     @Test
-    void theReadmeChecksAndRehearses() throws IOException {
+    void theReadmeFindsTheDangerAndRehearses() throws IOException {
         assertThat(follow("README.md"))
-                .anyMatch(line -> line.startsWith("check "))
+                .anyMatch(line -> line.startsWith("stress "))
                 .anyMatch(line -> line.startsWith("rehearse "));
     }
 
