@@ -31,7 +31,9 @@ public enum ScenarioText implements MessageCode {
     SCENARIO_MORE("{0} more are listed in the JSON.", "{0} weitere stehen im JSON."),
 
     SCENARIO_EXCEEDED("{0} is {1}, but the limit is {2}: {3}.", "{0} ist {1}, die Grenze ist aber {2}: {3}."),
-    SCENARIO_SAME_OUTAGE("the same outage as for {0}", "derselbe Ausfall wie bei {0}"),
+    SCENARIO_SAME_OUTAGE(
+            "it adds up all outages, and passed the limit during the one described for {0}",
+            "Der Wert summiert alle Ausfälle und überschritt die Grenze während des bei {0} beschriebenen"),
     SCENARIO_GROUP_DOWN(
             "all members of the group {1} were down at {0}: {2}",
             "Am {0} waren alle Mitglieder der Gruppe {1} ausgefallen: {2}"),

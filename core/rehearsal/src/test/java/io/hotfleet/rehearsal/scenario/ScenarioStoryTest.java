@@ -48,7 +48,7 @@ class ScenarioStoryTest {
 
         assertThat(text(verdict).replaceAll("\\s+", " "))
                 .containsOnlyOnce("db-2 had lost power")
-                .contains("the same outage as for quorumLosses")
+                .contains("it adds up all outages, and passed the limit during the one described for quorumLosses")
                 .containsSubsequence("db-2 lost power (8 minutes) 1 of 2", "db LOST ITS QUORUM");
         assertThat(verdict.failures()).hasSize(2).allMatch(failure -> failure.text()
                 .contains("db-2 had lost power"));
