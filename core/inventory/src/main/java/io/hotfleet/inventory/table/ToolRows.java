@@ -45,7 +45,10 @@ public final class ToolRows {
     private static final int BUILD_OF_SERVER_2022 = 20_348;
     private static final int BUILD_OF_WINDOWS_10 = 10_240;
 
+    private static final int REMEMBERED_SYSTEMS_MAX = 1_000;
+
     private final InventoryFile inventory;
+    private final Map<String, SystemName> systems = new HashMap<>();
     private final DiagnosticGroups remarks = new DiagnosticGroups();
 
     public ToolRows(InventoryFile inventory) {
@@ -69,6 +72,14 @@ public final class ToolRows {
 
     public void finish() {
         remarks.toList().forEach(inventory::note);
+    }
+
+    /// An export repeats a few names, and parsing one takes longer than the rest of its row.
+    private SystemName systemName(String text) {
+        if (systems.size() >= REMEMBERED_SYSTEMS_MAX) {
+            systems.clear();
+        }
+        return systems.computeIfAbsent(text, SystemName::of);
     }
 
     public final class Reading {
@@ -96,7 +107,7 @@ public final class ToolRows {
         /// Whether the row is no Windows machine in use, which is then recorded.
         boolean skip(int line) {
             Message skipped = skipped();
-            boolean otherSystem = SystemName.of(system.isEmpty() ? text("osaccordingtotheconfigurationfile") : system)
+            boolean otherSystem = systemName(system.isEmpty() ? text("osaccordingtotheconfigurationfile") : system)
                     instanceof SystemName.NotWindows;
             if (skipped != null) {
                 inventory.tally().passedOver(skipped);
@@ -214,7 +225,7 @@ public final class ToolRows {
                 version("", mayBeServer ? null : "Client");
             } else {
                 version("", "Client");
-                if (exclusion == null && SystemName.of("Windows 11 " + family) instanceof SystemName.Supported named) {
+                if (exclusion == null && systemName("Windows 11 " + family) instanceof SystemName.Supported named) {
                     facts.putAll(named.facts());
                 }
             }
@@ -237,7 +248,7 @@ public final class ToolRows {
             if (system.isEmpty()) {
                 suggested(text("osaccordingtotheconfigurationfile"));
             } else {
-                named(!SystemName.of(system).equals(new SystemName.Unsupported("Windows 10")));
+                named(!systemName(system).equals(new SystemName.Unsupported("Windows 10")));
             }
         }
 
@@ -247,7 +258,7 @@ public final class ToolRows {
             Matcher agent = BASE_BUILD.matcher(text("clientversion", "version"));
             int build = agent.matches() ? Integer.parseInt(agent.group(1)) : Integer.MAX_VALUE;
             Map<Fact, Object> described =
-                    SystemName.of(system) instanceof SystemName.Supported supported ? supported.facts() : Map.of();
+                    systemName(system) instanceof SystemName.Supported supported ? supported.facts() : Map.of();
             String product = String.valueOf(described.get(Fact.PRODUCT));
             if (WindowsBuild.fits(product, build)) {
                 facts.putAll(described);
@@ -260,7 +271,7 @@ public final class ToolRows {
 
         /// Takes a name that proves the current product, or an unsupported one that is confirmed.
         private void named(boolean confirmedIfOld) {
-            SystemName parsed = SystemName.of(system);
+            SystemName parsed = systemName(system);
             if (parsed instanceof SystemName.Unsupported old && confirmedIfOld) {
                 exclusion = Diagnostic.of(DiagnosticCode.PRODUCT_UNSUPPORTED, old.version());
             } else if (parsed instanceof SystemName.Supported supported
@@ -274,8 +285,8 @@ public final class ToolRows {
             }
         }
 
-        private static boolean namesOtherSystem(String label) {
-            SystemName named = SystemName.of(label);
+        private boolean namesOtherSystem(String label) {
+            SystemName named = systemName(label);
             return named instanceof SystemName.Unsupported
                     || (named instanceof SystemName.Supported supported
                             && !Passing.PRODUCT.equals(supported.facts().get(Fact.PRODUCT)));
@@ -290,7 +301,7 @@ public final class ToolRows {
 
         private void suggested(String suggestion) {
             SystemName accepted =
-                    SystemName.of(inventory.selection().keeps(TableChoices.SUGGESTED_PRODUCTS) ? suggestion : "");
+                    systemName(inventory.selection().keeps(TableChoices.SUGGESTED_PRODUCTS) ? suggestion : "");
             if (accepted instanceof SystemName.Supported supported) {
                 confirmed(Objects.requireNonNull(supported.facts().get(Fact.PRODUCT)));
                 return;
