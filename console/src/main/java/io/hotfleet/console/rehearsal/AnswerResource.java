@@ -53,8 +53,9 @@ class AnswerResource {
             implements TemplateInstance {}
 
     /// @param stopping those that one failure stops, the most endangered first
-    /// @param assumed how many of the others survive only on an assumption, such as separate hosts
-    record Failures(StressReport report, List<Stopping> stopping, int tested, int assumed)
+    /// @param pairs those that it stops only during a restart, which the stress test counts separately
+    /// @param assumed how many results rest on an assumption, such as separate hosts or no witness
+    record Failures(StressReport report, List<Stopping> stopping, int pairs, int tested, int assumed)
             implements TemplateInstance {}
 
     record Stopping(String name, Subject result) {}
@@ -90,14 +91,13 @@ class AnswerResource {
                     .filter(one -> one.survives() != null)
                     .toList();
             List<Stopping> stopping = tested.stream()
-                    .filter(one -> Boolean.FALSE.equals(one.survives()))
+                    .filter(one -> Boolean.FALSE.equals(one.survives()) && !one.pair())
                     .map(one -> new Stopping(GroupNames.readable(one.name()), one))
                     .toList();
-            int assumed = (int) tested.stream()
-                    .filter(one -> Boolean.TRUE.equals(one.survives())
-                            && !one.assumes().isEmpty())
-                    .count();
-            return new Failures(report, stopping, tested.size(), assumed);
+            int assumed = (int)
+                    tested.stream().filter(one -> !one.assumes().isEmpty()).count();
+            int pairs = (int) tested.stream().filter(Subject::pair).count();
+            return new Failures(report, stopping, pairs, tested.size(), assumed);
         });
     }
 

@@ -61,6 +61,7 @@ class SetupAndChoresTest {
         assertThat(visitor.barriers(page, fleet + "-questions")).isEmpty();
         reach(page, "[name=approval]").check();
         step(page, "preview");
+        SetupSteps.answers(page);
         assertThat(page.textContent("#confirm .next")).contains(zone, "AD1", "AD4");
         assertThat(page.locator("#unprotected").count()).isZero();
         assertThat(visitor.barriers(page, fleet + "-preview")).isEmpty();

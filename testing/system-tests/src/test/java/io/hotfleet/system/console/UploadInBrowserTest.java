@@ -59,7 +59,7 @@ class UploadInBrowserTest {
         assertThat(visitor.barriers(page, "first-page")).isEmpty();
         page.navigate(page.getAttribute("a:has-text('Try the example fleet')", "href"));
         assertThat(SetupSteps.answers(page)).hasSize(3).doesNotContain("Unknown");
-        follow(page, "Open the work list");
+        follow(page, "Work list");
         page.locator("#eligibility").waitFor();
         assertThat(page.locator("#eligibility dd").allInnerTexts()).containsExactly("39", "30", "9", "0");
 
@@ -122,7 +122,8 @@ class UploadInBrowserTest {
         List<String> stopping = Json.parse(run("stress", file, table, "--json=-"))
                 .path("subjects")
                 .valueStream()
-                .filter(one -> !one.path("survives").asBoolean(true))
+                .filter(one -> !one.path("survives").asBoolean(true)
+                        && !one.path("pair").asBoolean())
                 .map(one -> one.path("name").asText() + " stops "
                         + one.at("/failure/text").asText())
                 .toList();
@@ -137,13 +138,13 @@ class UploadInBrowserTest {
 
         List<String> answers = SetupSteps.answers(page);
         assertThat(answers.getFirst()).startsWith("up to");
-        assertThat(saving).contains("saves " + number(answers.getFirst()) + " restarts");
+        assertThat(saving).contains("saves " + page.innerText("[data-answer=savings] b") + " restarts");
         assertThat(answers.get(1)).startsWith(stopping.size() + " of");
         assertThat(page.innerText("[data-answer=failures]")).contains(stopping);
         assertThat(page.innerText("#answers .nights"))
                 .contains("Wave 1", "Wave 2")
                 .doesNotContain("Wave-");
-        follow(page, "The time of each server");
+        follow(page, "Each server");
         assertThat(Visitor.download(page, "Download CSV"))
                 .isEqualTo(run("plan", file, table, "--csv=-", "--month=" + PatchTuesday.nextMonth(Instant.now())));
         for (String view : List.of("nights", "savings", "failures", "check")) {
@@ -171,8 +172,7 @@ class UploadInBrowserTest {
             assertThat(SetupSteps.answers(viewer)).isEqualTo(answers).contains("1 von 2 Diensten");
             assertThat(answers.getFirst()).startsWith("bis zu");
             assertThat(viewer.locator("#create").count()).isZero();
-            // A stress test quotes the warnings about its files in English.
-            assertThat(Visitor.englishOn(viewer)).allMatch(text -> text.startsWith("patch-list.csv:"));
+            assertThat(Visitor.englishOn(viewer)).isEmpty();
             assertThat(visitor.barriers(viewer, "answers-de")).isEmpty();
         }
     }
