@@ -47,11 +47,6 @@ async function send(address, body) {
   }
 }
 
-function withdrawPreview() {
-  const roles = byId('roles');
-  byId('confirm')?.replaceWith(...roles ? [roles] : []);
-}
-
 export function beginSetup() {
   // The answers survive a new upload, apart from a name that came from the earlier files.
   const body = new FormData(form);
@@ -72,9 +67,9 @@ export function repeatStep({ address, fields }) {
 
 byId('zone-names').append(...Intl.supportedValuesOf('timeZone').map(zone => new Option(zone)));
 // The button applies what was previewed, so it is removed as soon as an answer changes.
-form.addEventListener('input', ({ target }) => target.closest('#confirm') ?? withdrawPreview());
+form.addEventListener('input', ({ target }) => target.closest('#confirm') ?? byId('confirm')?.remove());
 form.addEventListener('change', ({ target }) => {
-  if (['prune', 'pace', 'keepApart'].includes(target.name)) {
+  if (['prune', 'pace', 'keepApart'].includes(target.name) && byId('revise')) {
     send('/setup/preview', new FormData(form));
   }
   // A group that takes another place swaps with the one that had it.

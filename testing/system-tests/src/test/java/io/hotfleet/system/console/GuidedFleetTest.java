@@ -164,6 +164,10 @@ class GuidedFleetTest {
         assertThat(page.innerText(".nights")).doesNotContain("Wave-2");
         page.check("[name=keepApart][value=api]");
         SetupSteps.awaitStep(page);
+        Stream.of("questions", "preview").forEach(next -> step(page, next));
+        assertThat(page.isChecked("[name=keepApart][value=api]"))
+                .as("after going back")
+                .isTrue();
         assertThat(visitor.barriers(page, "corp-preview")).isEmpty();
         step(page, "apply");
         page.waitForURL("**/fleets/corp/setup");
