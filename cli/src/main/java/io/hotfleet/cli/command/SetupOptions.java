@@ -132,6 +132,8 @@ final class SetupOptions {
     private static final List<SetupText> DETAILS = List.of(
             SetupText.PILOTS_ARE, SetupText.SCHEDULE_KEPT, SetupText.OWN_RINGS_COST, SetupText.ROLE_RESTARTS_TOGETHER);
 
+    private static final int DOUBTS_SHOWN_MAX = 5;
+
     private final Set<String> printed = new HashSet<>();
     private boolean folded;
 
@@ -148,9 +150,7 @@ final class SetupOptions {
                             .toList());
         }
         if (!proposal.doubts().isEmpty()) {
-            proposal.doubts().stream()
-                    .filter(row -> !row.lacksEdition())
-                    .forEach(row -> Messages.print(String.valueOf(row.doubt())));
+            printDoubts(proposal);
             if (!proposal.withoutEdition().isEmpty()) {
                 Messages.print(SetupText.EDITION_2022_OPEN.of() + ": " + ChangeWords.names(proposal.withoutEdition()));
             }
@@ -160,7 +160,7 @@ final class SetupOptions {
                         "answering the questions above may settle these rows; --accept-proposals gives the proposed answers");
             }
             throw Failure.badInput(
-                    "%d %s cannot be used; correct them, or leave them out with --leave-out machine=NAME or --leave-out-doubtful"
+                    "%d %s cannot be used; correct the table, or leave rows out with --leave-out machine=NAME or --leave-out-doubtful"
                             .formatted(
                                     proposal.doubts().size(), proposal.doubts().size() == 1 ? "row" : "rows"));
         }
@@ -233,7 +233,30 @@ final class SetupOptions {
             Messages.print(
                     "warning: the questions above are open; run init again with --force, and with their options or --accept-proposals");
         }
+        Messages.print(
+                "machines: %d; these files also suit rehearse --next, stress and plan".formatted(proposal.machines()));
         Messages.print((output.standardOutput() ? "" : "wrote " + name + "; ") + "next, run: " + command);
+    }
+
+    /// A terminal gets only the first rows, so that the question which may settle them stays in view.
+    private void printDoubts(SetupProposal proposal) {
+        List<SetupProposal.Omission> unreadable =
+                proposal.doubts().stream().filter(row -> !row.lacksProduct()).toList();
+        int shown = folded ? Math.min(DOUBTS_SHOWN_MAX, unreadable.size()) : unreadable.size();
+        unreadable.subList(0, shown).forEach(row -> Messages.print(String.valueOf(row.doubt())));
+        if (shown < unreadable.size()) {
+            Messages.print("and %d more, which --all lists".formatted(unreadable.size() - shown));
+        }
+        List<String> withoutSystem = proposal.doubts().stream()
+                .filter(row -> row.lacksProduct() && !row.lacksEdition())
+                .map(SetupProposal.Omission::subject)
+                .toList();
+        if (!withoutSystem.isEmpty()) {
+            Messages.print(
+                    "no column shows the Windows version of %s; add a column OS with cells such as \"Windows Server 2025\", or pass an export of Active Directory or RVTools as well"
+                            .formatted(ChangeWords.names(
+                                    withoutSystem, folded ? DOUBTS_SHOWN_MAX : withoutSystem.size())));
+        }
     }
 
     private Stream<String> warnings(SetupProposal proposal) {

@@ -4,6 +4,7 @@ import static io.hotfleet.cli.command.InProcess.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.cli.command.InProcess.Result;
+import io.hotfleet.report.section.Fold;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,37 @@ class InitTest {
         assertThat(stress.out()).contains("SQLCL01", "if esx01 fails", "move SQL03 to esx03");
         assertThat(run("plan", file, table, "--month=2027-01").out().replaceAll(" +", " "))
                 .contains("Test Wed 13 Jan 2027 3 3", "1 Sat 16 Jan 2027 5 5", "2 Sun 17 Jan 2027", "2027 7 7");
+    }
+
+    @Test
+    void aTableWithoutVersionsGetsOneLineThatSaysWhatToAdd() throws IOException {
+        Path table = Files.writeString(folder.resolve("servers.csv"), "Name,OS\na1,Windows\na2,Windows\n");
+
+        assertThat(run("init", "-", "--zone=UTC", "--from", table.toString()).err())
+                .filteredOn(line -> line.contains("a1"))
+                .singleElement()
+                .asString()
+                .contains("a1, a2", "add a column OS");
+    }
+
+    @Test
+    void aFewPilotsStayAtThePromptPaceAndOlderWindowsSavesNothing() throws IOException {
+        String table = Files.writeString(folder.resolve("servers.csv"), """
+                        Name,OS,Role,Window,OS build
+                        lab1,Windows Server 2019,mail,Sat 22:00-04:00
+                        mail1,Windows Server 2019,mail,Sun 05:00-09:00
+                        file1,Windows Server 2022,file,Sun 05:00-09:00
+                        file2,Windows Server 2016,file,Sun 05:00-09:00,14393
+                        old1,Windows Server 2008 R2,file,Sun 05:00-09:00
+                        """).toString();
+        Path file = folder.resolve("fleet.yaml");
+
+        run("init", file.toString(), "--zone=UTC", "--pace=prompt", "--accept-proposals", "--from", table);
+
+        assertThat(file).content().contains("machines: [lab1]").doesNotContain("perRole");
+        assertThat(Fold.firstScreen(
+                        run("rehearse", file.toString(), table, "--next").out()))
+                .contains("saves no restarts", "old1");
     }
 
     @Test

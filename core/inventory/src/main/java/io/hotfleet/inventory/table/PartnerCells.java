@@ -40,7 +40,7 @@ final class PartnerCells {
             Pattern.compile(
                     "(?i)^" + NAME + " (?:a[ck]tive?r?|passive?r?|primary|secondary) (?<failover>node|knoten)\\b"));
     private static final Pattern UNNAMED = Pattern.compile(
-            "(?i)^(?<name>[^,;.]{0,60}?\\b(?:cluster(?:ed|knoten)?|wsfc|fci|always ?on|availability group|sql a?ag|dag|nlb|farm|pair|load.?balanced)[0-9]*)\\b");
+            "(?i)^(?:(?:a[ck]tive?|passive?|primary|secondary)[,;] )?(?<name>[^,;.]{0,60}?\\b(?:cluster(?:ed|knoten)?|wsfc|fci|always ?on|availability group|sql a?ag|dag|nlb|farm|pair|load.?balanced)[0-9]*)\\b");
     private static final Pattern NOT_A_MEMBER = Pattern.compile(
             "(?i)\\b(vmware|vsphere|esxi?|vsan|nutanix|proxmox|(runs|hosted|vm|guest|läuft) (on|auf)|witness|zeuge|former(ly)?|ehemal\\w*"
                     + "|not|non|no|nicht|kein|uses|manages|monitors)\\b[^,;.]{0,25}cluster|cluster[^,;.]{0,25}witness");

@@ -55,6 +55,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -312,8 +313,13 @@ public record FleetSetup(
 
     private Written written(
             ScheduledRings.Draft draft, ScheduledRings scheduled, Fleet tables, TableReading reading, Context context) {
-        String text = text(draft.policy(), tables, scheduled.hasGroups());
+        String text = text(draft.policy(), tables, scheduled.hasGroups(), Set.of());
         Fleet result = reading.read(text);
+        if (!services.rolesApart().isEmpty()) {
+            // Only the fleet that the file makes shows which servers are in a test ring.
+            text = text(draft.policy(), tables, scheduled.hasGroups(), serversIn(result, result.policy()::isTestRing));
+            result = reading.read(text);
+        }
         List<Message> notes = new ArrayList<>(ringNotes(result));
         notes.addAll(draft.notes());
         if (result.machines().size() > PLANNED_MACHINES_MAX) {
@@ -323,6 +329,19 @@ public record FleetSetup(
         ScheduleCheck check = new ScheduleCheck(result, context.month(), context.vendor());
         notes.addAll(check.notes());
         return new Written(draft, text, result, notes, check.alerts(), check.delayedByRings(), check.nights());
+    }
+
+    private static Set<String> serversIn(Fleet fleet, IntPredicate rings) {
+        Policy policy = fleet.policy();
+        Set<String> names = IntStream.range(0, policy.rings().size())
+                .filter(rings)
+                .mapToObj(policy::ringName)
+                .collect(Collectors.toSet());
+        FleetRings ringOf = new FleetRings(fleet, FleetRings.DEFAULT_SEED, machine -> RingUnit.Takes.UNKNOWN);
+        return IntStream.range(0, fleet.machines().size())
+                .filter(i -> names.contains(ringOf.of(i)))
+                .mapToObj(i -> fleet.machines().get(i).name())
+                .collect(Collectors.toSet());
     }
 
     /// The members of patch groups stay in the tables, and are not copied into the file.
@@ -342,7 +361,7 @@ public record FleetSetup(
     private List<Message> ringNotes(Fleet result) {
         Policy policy = result.policy();
         List<Message> notes = new ArrayList<>();
-        if (policy.lastPilotRing() >= 0) {
+        if (!serversIn(result, policy::isPilotRing).isEmpty()) {
             notes.add(SetupText.PILOTS_ARE.of(
                     ChangeWords.names(IntStream.rangeClosed(0, policy.lastPilotRing())
                             .mapToObj(policy::ringName)
@@ -471,7 +490,7 @@ public record FleetSetup(
     }
 
     /// With patch groups there is no default window, because a later row would get it in place of its group's.
-    private String text(Policy policy, Fleet tables, boolean hasGroups) {
+    private String text(Policy policy, Fleet tables, boolean hasGroups, Set<String> testServers) {
         FleetText text = new FleetText();
         text.comment(
                 "Apply this file beside the tables that list the machines. docs/fleet-file.md explains every field.");
@@ -486,7 +505,7 @@ public record FleetSetup(
                         hotpatching == null ? null : hotpatching.word()));
         MachineGroup.Kind kind = MachineGroup.Kind.DOMAIN_CONTROLLERS;
         List<String> controllers = controllers(tables);
-        List<MachineGroup> groups = new ArrayList<>(services.groups(tables));
+        List<MachineGroup> groups = new ArrayList<>(services.groups(tables, testServers));
         if (!controllers.isEmpty()) {
             groups.addFirst(new MachineGroup(kind.word(), kind, controllers));
         }

@@ -42,6 +42,8 @@ final class ScheduledRings {
     private static final String TEST = "test";
     private static final String PILOT = "pilot";
     private static final String BROAD = "broad";
+    private static final int FEW_PILOTS_MAX = 5;
+    private static final double FEW_PILOTS_SHARE = 0.25;
     /// Stands for the window that the user has yet to give, when only the order of the groups is wanted.
     private static final String UNANSWERED = "saturday 22:00-04:00";
 
@@ -187,12 +189,25 @@ final class ScheduledRings {
     }
 
     /// Pilots get a weeknight at the prompt pace, so sharing the earliest window must not make a whole role pilots.
-    /// Empty if the user has chosen the pilots, or if only those rings give some servers a window.
+    /// Empty if the user has chosen the pilots, if they are few, or if only those rings give some servers a window.
     List<Draft> promptDrafts() {
         boolean allHaveWindows = withoutWindow().isEmpty() || answers.window() != null;
-        return members.isEmpty() && answers.test().isEmpty() && allHaveWindows
-                ? byShare(slots(BROAD, machines, false))
-                : List.of();
+        if (!members.isEmpty() || !answers.test().isEmpty() || !allHaveWindows) {
+            return List.of();
+        }
+        List<Slot> slots = slots(BROAD, machines, false);
+        return areFew(pilotsByWindow(slots)) ? List.of() : byShare(slots);
+    }
+
+    /// Whether they are a small part of the fleet, and leave a server of each role that has several.
+    private boolean areFew(Set<String> pilots) {
+        Map<String, List<String>> byRole = new HashMap<>();
+        for (Machine machine : machines) {
+            machine.facts().roles().forEach(role -> byRole.computeIfAbsent(role, unused -> new ArrayList<>())
+                    .add(machine.name()));
+        }
+        return pilots.size() <= Math.min(FEW_PILOTS_MAX, machines.size() * FEW_PILOTS_SHARE)
+                && byRole.values().stream().noneMatch(role -> role.size() > 1 && pilots.containsAll(role));
     }
 
     private List<String> orderOf(List<Stage> stages) {

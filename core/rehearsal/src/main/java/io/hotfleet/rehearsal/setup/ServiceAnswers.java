@@ -13,6 +13,7 @@ import io.hotfleet.windows.MachineRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// What the user says about the services of a new fleet, where its tables do not.
@@ -70,8 +71,9 @@ public record ServiceAnswers(List<String> witnesses, List<String> rolesApart) {
         return new InvalidInput("/witness", "\"%s\" %s".formatted(answer, why));
     }
 
+    /// @param testServers cannot stand in for production, so they are members only if too few others are
     /// @throws InvalidInput if a role has too few or too many servers for a group
-    List<MachineGroup> groups(Fleet tables) {
+    List<MachineGroup> groups(Fleet tables, Set<String> testServers) {
         List<MachineGroup> groups = new ArrayList<>();
         for (String role :
                 rolesApart.stream().map(MachineRole::named).distinct().toList()) {
@@ -79,6 +81,11 @@ public record ServiceAnswers(List<String> witnesses, List<String> rolesApart) {
                     .filter(machine -> machine.facts().roles().contains(role))
                     .map(Machine::name)
                     .toList();
+            List<String> production =
+                    servers.stream().filter(name -> !testServers.contains(name)).toList();
+            if (production.size() >= MachineGroup.MACHINES_MIN) {
+                servers = production;
+            }
             if (servers.size() < MachineGroup.MACHINES_MIN || servers.size() > MachineGroup.MACHINES_MAX) {
                 throw new InvalidInput(
                         "/keepApart",

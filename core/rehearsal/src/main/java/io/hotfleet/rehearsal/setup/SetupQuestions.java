@@ -30,6 +30,7 @@ final class SetupQuestions {
 
     private static final Pattern OF_ROLES = Pattern.compile("(server)?(function|funktion|purpose|zweck|aufgabe)");
     private static final Pattern OF_CORES = Pattern.compile("vcpus?|vcores?");
+    private static final Pattern OF_ENVIRONMENTS = Pattern.compile("env|environment|umgebung");
     private static final int EXAMPLES = 5;
 
     private SetupQuestions() {}
@@ -115,7 +116,7 @@ final class SetupQuestions {
                 Proposal.YES);
     }
 
-    /// The patch groups of a plain table are read without a question.
+    /// The patch groups of a plain table are read without a question. Without any, its environments can serve.
     private static @Nullable Topic topic(TableSurvey.Found column, boolean wantsGroups) {
         if (column.ofExport()) {
             boolean groups = ColumnChoices.namesPatchGroups(column.heading())
@@ -123,10 +124,20 @@ final class SetupQuestions {
             return groups && wantsGroups ? Topic.PATCH_GROUPS : null;
         }
         String key = Headings.key(column.heading());
+        if (wantsGroups && OF_ENVIRONMENTS.matcher(key).matches() && separatesTestServers(column)) {
+            return Topic.PATCH_GROUPS;
+        }
         if (OF_ROLES.matcher(key).matches() && column.canBeReadAs(Fact.ROLES)) {
             return Topic.ROLES;
         }
         return OF_CORES.matcher(key).matches() && column.canBeReadAs(Fact.CORES) ? Topic.CORES : null;
+    }
+
+    private static boolean separatesTestServers(TableSurvey.Found column) {
+        Set<String> cells = column.values().keySet();
+        return cells.size() <= PatchGroups.GROUPS_MAX
+                && cells.stream().anyMatch(PatchGroups::isPilot)
+                && !cells.stream().allMatch(PatchGroups::isPilot);
     }
 
     private static String examples(Collection<String> all) {

@@ -11,6 +11,7 @@ import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.eligibility.HotpatchAnswer;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.fleet.Window;
+import io.hotfleet.domain.message.SetupText;
 import io.hotfleet.inventory.Fleet;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.Source;
@@ -220,6 +221,28 @@ class ProposalsTest {
                     .isInstanceOf(InvalidInput.class)
                     .hasMessageContaining(wrong);
         }
+    }
+
+    @Test
+    void environmentsBecomeRingsAndATestServerIsNoStandIn() {
+        Source table = Setups.source(
+                "servers.csv",
+                "Name,OS,Role,Environment\nm1,Win2019,mail,prod\nm2,Win2019,mail,prod\nm3,Win2019,mail,dev");
+
+        SetupProposal proposal = Setups.accepting(answers(new ServiceAnswers(List.of(), List.of("mail"))), table);
+
+        assertThat(proposal.groups()).map(SetupProposal.PatchGroup::name).containsExactly("dev", "prod");
+        assertThat(Setups.fleet(proposal, table).related()).containsExactlyInAnyOrder("m1", "m2");
+    }
+
+    @Test
+    void nodesOfAnUnnamedClusterAreKeptApartAndNoPilotIsClaimed() {
+        Source table = Setups.source(
+                "servers.csv",
+                "Name;OS;Role\ns1;Win2019;primary, cluster node 1\ns2;Win2019;secondary, cluster node 2");
+
+        assertThat(accepted(table).related()).containsExactlyInAnyOrder("s1", "s2");
+        assertThat(Setups.accepting(ANSWERS, table).notes()).noneMatch(note -> note.is(SetupText.PILOTS_ARE));
     }
 
     private static List<?> outline(Fleet fleet) {

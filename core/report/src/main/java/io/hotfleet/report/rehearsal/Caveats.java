@@ -2,9 +2,11 @@ package io.hotfleet.report.rehearsal;
 
 import static io.hotfleet.report.wording.Language.tr;
 
+import io.hotfleet.domain.eligibility.Gate;
 import io.hotfleet.domain.eligibility.Remedy;
 import io.hotfleet.report.wording.Words;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -41,7 +43,14 @@ public final class Caveats {
                 manual += item.machines();
             }
         }
-        return Math.max(report.eligibility().unknown(), report.eligibility().afterFixes() == 0 ? unread - manual : 0);
+        // No further fact helps a server whose edition or build has no hotpatches. Each counts for its first gate.
+        Map<String, Integer> byGate = report.eligibility().byGate();
+        int possible = report.servers()
+                - byGate.getOrDefault(Gate.EDITION.name(), 0)
+                - byGate.getOrDefault(Gate.BUILD.name(), 0);
+        return Math.max(
+                report.eligibility().unknown(),
+                report.eligibility().afterFixes() == 0 ? Math.min(possible, unread - manual) : 0);
     }
 
     public static Optional<String> nodesDown(Report.Eligibility eligibility) {

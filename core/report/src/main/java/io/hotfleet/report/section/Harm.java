@@ -83,6 +83,7 @@ enum Harm {
                     WITNESS_HOST_NOT_MANAGED -> UNPROTECTED;
             case EXPORT_INCOMPLETE,
                     ROWS_LEFT_OUT,
+                    PRODUCT_UNSUPPORTED,
                     EXPORT_HAS_NEXT_PAGE,
                     EXPORT_AT_PAGE_LIMIT,
                     PLAN_INCOMPLETE,
