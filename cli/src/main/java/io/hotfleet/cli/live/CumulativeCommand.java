@@ -5,12 +5,12 @@ import io.hotfleet.cli.connection.JsonApi;
 import io.hotfleet.cli.connection.Responses;
 import io.hotfleet.planner.action.CumulativeSteering;
 import io.hotfleet.planner.action.RolloutAction;
+import io.hotfleet.stack.Failure;
 import io.hotfleet.stack.terminal.Messages;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -23,6 +23,8 @@ import picocli.CommandLine.Option;
             "For machines whose hotpatch is undone, missing from the catalogue, or installed while VBS does not run. They restart in their windows, and get no hotpatch until the next baseline."
         })
 final class CumulativeCommand extends RolloutCommand.Steer {
+    private static final int CONFLICT = 409;
+
     @Option(names = "--machine", paramLabel = "MACHINE", split = ",", description = "only these machines")
     private List<String> machines = new ArrayList<>();
 
@@ -41,15 +43,32 @@ final class CumulativeCommand extends RolloutCommand.Steer {
         return new RolloutAction.Cumulative(machines, confirmed);
     }
 
-    /// Any rollout of a month stands for all of its product, so the newest one of each product is enough.
     @Override
     List<RolloutView> candidates(List<RolloutView> all) {
-        Set<String> products = new HashSet<>();
-        return all.stream()
-                .filter(rollout -> rollout.id().matches("[0-9]{4}-[0-9]{2}-" + rollout.product()))
-                .sorted(Comparator.comparing(RolloutView::id).reversed())
-                .filter(rollout -> products.add(rollout.product()))
+        return all;
+    }
+
+    /// Either KB of a month names it. Of several products, it takes the only one that has such machines.
+    @Override
+    int decide(RolloutChoice.Chosen chosen) {
+        List<RolloutView> all = chosen.fleet().rollouts().items();
+        Map<String, RolloutView> newest = new TreeMap<>();
+        chosen.among(all, this::candidates)
+                .forEach(one -> newest.merge(
+                        one.product(), one, (first, other) -> other.month().isAfter(first.month()) ? other : first));
+        if (newest.isEmpty() && chosen.name() != null) {
+            throw Deployment.unknown("rollout", chosen.name(), RolloutChoice.ids(all));
+        }
+        List<RolloutView> found = newest.values().stream()
+                .filter(one -> newest.size() == 1 || isOffered(chosen.fleet(), one))
                 .toList();
+        if (found.size() != 1) {
+            throw Failure.badInput(
+                    found.isEmpty()
+                            ? "no such machine has a hotpatch that the cumulative update can replace"
+                            : "name one of these rollouts: " + Deployment.some(RolloutChoice.ids(found)));
+        }
+        return steer(chosen.fleet(), found.getFirst());
     }
 
     @Override
@@ -57,12 +76,7 @@ final class CumulativeCommand extends RolloutCommand.Steer {
         if (dryRun) {
             return preview(fleet, rollout);
         }
-        String path = fleet.path("/rollouts/" + rollout.id() + "/cumulative");
-        for (String machine : machines) {
-            path = JsonApi.with(path, "machine", machine);
-        }
-        CumulativeSteering.CumulativePreview preview =
-                Responses.read(fleet.patch().get(path), CumulativeSteering.CumulativePreview.class);
+        CumulativeSteering.CumulativePreview preview = offer(fleet, rollout, machines);
         String consequences = preview.consequences().stream()
                 .map(one -> Terminal.message(one.words()) + ".")
                 .collect(Collectors.joining(" "));
@@ -72,5 +86,31 @@ final class CumulativeCommand extends RolloutCommand.Steer {
         Terminal.confirm(yes, consequences);
         confirmed = preview.fingerprint();
         return super.steer(fleet, rollout);
+    }
+
+    @Override
+    void report(RolloutView installing, String subject) {
+        Terminal.line(
+                "Rollout %s installs it, and is %s".formatted(installing.id(), RolloutText.stateAndAuthor(installing)));
+    }
+
+    private boolean isOffered(FleetApi fleet, RolloutView rollout) {
+        try {
+            return offer(fleet, rollout, List.of()).machines().stream()
+                    .anyMatch(name -> machines.isEmpty() || machines.contains(name));
+        } catch (Failure failure) {
+            if (failure.status() != CONFLICT) {
+                throw failure;
+            }
+            return false;
+        }
+    }
+
+    private static CumulativeSteering.CumulativePreview offer(FleetApi fleet, RolloutView rollout, List<String> names) {
+        String path = fleet.path("/rollouts/" + rollout.id() + "/cumulative");
+        for (String machine : names) {
+            path = JsonApi.with(path, "machine", machine);
+        }
+        return Responses.read(fleet.patch().get(path), CumulativeSteering.CumulativePreview.class);
     }
 }

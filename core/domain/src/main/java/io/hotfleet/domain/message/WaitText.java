@@ -14,8 +14,8 @@ public enum WaitText implements MessageCode {
             "ob {0} hotpatchfähig ist, ist unbekannt; wenden Sie ein Inventar mit den fehlenden Angaben an",
             "it is unknown whether {0} can be hotpatched; report the facts for {1} to licensing-service"),
     HOTPATCH_MISSING(
-            "the catalogue has no hotpatch for {0}; import it, or import the cumulative update again as a baseline",
-            "der Katalog enthält keinen Hotpatch für {0}; importieren Sie ihn, oder importieren Sie das kumulative Update erneut als Baseline"),
+            "the catalogue has no hotpatch for {0}; import it, or install the cumulative update instead",
+            "der Katalog enthält keinen Hotpatch für {0}; importieren Sie ihn, oder installieren Sie stattdessen das kumulative Update"),
     TRACK_UNKNOWN(
             "it is unknown whether {0} is on the hotpatch track; wait for its agent to report, or register it again with its installed updates",
             "ob {0} im Hotpatch-Zyklus ist, ist unbekannt; warten Sie auf die Meldung des Agents, oder registrieren Sie den Computer erneut mit seinen installierten Updates"),

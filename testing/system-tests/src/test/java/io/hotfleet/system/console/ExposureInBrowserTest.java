@@ -64,16 +64,23 @@ class ExposureInBrowserTest {
         assertThat(page.locator(".exposure summary").allInnerTexts()).hasSize(3).containsOnly("Update undone");
         assertThat(visitor.barriersInBothLanguages(page, "exposed")).isEmpty();
 
+        assertThat(SharedStack.CLI
+                        .run("machine", "list", "exposed", "--lacks", CUMULATIVE)
+                        .out())
+                .containsPattern("web-2 .* missing +KB5131077 is undone");
+        assertThat(SharedStack.CLI
+                        .run("rollout", "cumulative", "exposed", CUMULATIVE)
+                        .err())
+                .contains("4 machines restart", "Add --yes");
+
         follow(page, "What you can do");
         follow(page, "Install " + CUMULATIVE + " instead");
         assertThat(page.innerText("#risks")).contains("4 machines restart", "2027-01", "same fault");
         assertThat(visitor.barriersInBothLanguages(page, "cumulative")).isEmpty();
         press(page, "Install " + CUMULATIVE);
         page.request().post(FLEET + "/resume");
-        page.waitForCondition(() -> !page.request()
-                .get(FLEET + "/machines?search=" + CUMULATIVE)
-                .text()
-                .contains("last-1"));
+        page.navigate(FLEET);
+        page.locator(".tile.is-DONE:has-text('last-1')").waitFor();
 
         page.navigate(FLEET + "/report?month=2026-11");
         assertThat(page.locator("main tbody").first().innerText())
