@@ -43,7 +43,7 @@ class NodeCodecTest extends LiveTest {
         REPORT_ONLY 7 false -
         OVERDUE 8 false KB2
         OUTSIDE_CLUSTER 8 false KB2
-            PAUSED 8 false -
+        PAUSED 8 false -
         WITH_HOST 23 true RETURNING 1736881200000 false
         CLAIM_TURN 90 false KB2
         RETURNED_WITHOUT 8 false KB2
