@@ -52,6 +52,24 @@ class ExposureTest extends LiveTest {
     }
 
     @Test
+    void aCveFindsTheMachinesWithoutEitherOfItsUpdates() {
+        Api.put(
+                        "fixed-cves",
+                        Stream.of(HOTPATCH, CUMULATIVE)
+                                .map(kb -> Map.of(
+                                        "product", "windows-server-2025", "kb", kb, "cves", List.of("CVE-2025-0002")))
+                                .toList())
+                .ok();
+        try {
+            assertThat(lacking("cve-2025-0002")).containsExactly("held ON_HOLD");
+        } finally {
+            Stream.of(HOTPATCH, CUMULATIVE)
+                    .forEach(kb -> Api.call("DELETE", "fixed-cves/windows-server-2025/" + kb, null)
+                            .ok());
+        }
+    }
+
+    @Test
     void anUnknownFixIsRefusedRatherThanLackedByNobody() {
         for (String fix : List.of("KB1234567", "CVE-2099-0001", "nonsense")) {
             assertThat(Api.call("GET", fleet.path("/inventory?lacks=" + fix), null)
