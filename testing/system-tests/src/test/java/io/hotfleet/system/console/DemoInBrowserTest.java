@@ -72,6 +72,7 @@ class DemoInBrowserTest {
         assertThat(linked.url()).endsWith(MAP);
         assertThat(visitor.barriersInBothLanguages(linked, "demo")).isEmpty();
         follow(linked, "sql-1");
+        follow(linked, "Look inside");
         assertThat(linked.innerText("main")).contains("sql-1", "KB5134633", "VBS");
     }
 }

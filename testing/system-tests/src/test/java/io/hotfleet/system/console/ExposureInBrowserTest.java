@@ -71,6 +71,8 @@ class ExposureInBrowserTest {
         assertThat(SharedStack.CLI
                         .run("rollout", "cumulative", "exposed", CUMULATIVE)
                         .err())
+                .singleElement()
+                .asString()
                 .contains("4 machines restart", "Add --yes");
 
         follow(page, "What you can do");
