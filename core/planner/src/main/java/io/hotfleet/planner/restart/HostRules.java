@@ -176,7 +176,7 @@ public record HostRules(RestartRules rules) {
                     WaitCode.NODE_DOWN,
                     HostText.GUEST_STOPPED.of(member(stopped.getFirst()).name()));
         }
-        Optional<Link> paused = pausedPeer(stake, partners);
+        Optional<Link> paused = pausedPeer(peersElsewhere(host, stake));
         if (paused.isPresent()) {
             return new Obstacle(
                     WaitCode.NODE_DOWN,
@@ -185,25 +185,36 @@ public record HostRules(RestartRules rules) {
         }
         return stake.service().kind() == Service.Kind.CONTROLLERS_BY_ROLE
                 ? controllers(partners).refusal(minute).orElse(null)
-                : failedWitness(stake, partners);
+                : failedWitness(stake, peersElsewhere(host, stake));
+    }
+
+    /// The other nodes of the guest's cluster that may run on another host. One that this host has only reported may
+    /// have left, because no report withdraws a guest during the host's slot.
+    private List<Link> peersElsewhere(Member host, Stake stake) {
+        List<Place> nodes = stake.service().members();
+        if (stake.service().votes() == null || !nodes.contains(stake.via())) {
+            return List.of();
+        }
+        Message why = HostText.SHARES_SERVICE.of(stake.service().name());
+        List<Link> peers = new ArrayList<>();
+        for (Place node : nodes) {
+            boolean isDeclaredHere = hosts().hostsOf(node.machine()).stream()
+                    .anyMatch(carried -> carried.declared() && carried.host().machine() == host.number());
+            if (!node.equals(stake.via()) && node.machine() != host.number() && !isDeclaredHere) {
+                peers.add(new Link(node.machine(), node.unit(), why, true));
+            }
+        }
+        return peers;
     }
 
     /// The guest's roles could not fail over to it.
-    private Optional<Link> pausedPeer(Stake stake, List<Link> partners) {
-        List<Place> nodes =
-                stake.service().votes() == null ? List.of() : stake.service().members();
-        return partners.stream()
-                .filter(link -> node(link).isPaused()
-                        && nodes.contains(stake.via())
-                        && nodes.contains(new Place(link.machine(), link.unit())))
-                .findFirst();
+    private Optional<Link> pausedPeer(List<Link> peers) {
+        return peers.stream().filter(link -> node(link).isPaused()).findFirst();
     }
 
     /// A node's agent checks the witness before its own restart, but a host's agent cannot see it.
-    private @Nullable Obstacle failedWitness(Stake stake, List<Link> partners) {
-        if (stake.service().kind() != Service.Kind.CLUSTER
-                || !stake.service().members().contains(stake.via())
-                || partners.isEmpty()) {
+    private @Nullable Obstacle failedWitness(Stake stake, List<Link> peers) {
+        if (stake.service().kind() != Service.Kind.CLUSTER || peers.isEmpty()) {
             return null;
         }
         UnitSnapshot unit = units().unit(stake.via().unit());

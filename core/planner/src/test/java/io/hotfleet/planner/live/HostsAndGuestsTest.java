@@ -220,6 +220,22 @@ class HostsAndGuestsTest extends FleetStory {
     }
 
     @Test
+    void aFailedWitnessHoldsAHostWhoseOtherNodeMayHaveLeftDuringItsSlot() {
+        createHosts("'allowOutages': ['sql']");
+        fleet.register(new ClusterSpec("sql", true, null, null, names("sql", 2), List.of(), null, Quorum.Mode.DEFAULT));
+        register("sql", names("sql", 2));
+        lists("hv-1", "sql-1", "sql-2");
+        settle();
+        assertThat(slot("hv-1", "agent")).isEqualTo("GRANTED");
+
+        lists("hv-1", "sql-2");
+        notice("sql-1", ReportMeaning.ReportCode.WITNESS_OFFLINE);
+        settle();
+
+        assertThat(slot("hv-1", "agent")).isEqualTo("QUORUM");
+    }
+
+    @Test
     void aHostWaitsWhileThePeerOfItsGuestIsPaused() {
         createHosts();
         fleet.register(new ClusterSpec("sql", true, null, null, names("sql", 2), List.of(), null, Quorum.Mode.DEFAULT));
