@@ -48,10 +48,13 @@ public record PatchNight(
         return of(plan, plan.timed().stream().filter(Entry::restart), Entry::evening);
     }
 
-    /// The first by [Entry#night], for the fields that programs already read with that meaning.
+    /// By [Entry#night], for the fields that programs already read with that meaning.
+    public static List<PatchNight> byWindowDate(UpdatePlan plan, Predicate<Entry> which) {
+        return of(plan, plan.timed().stream().filter(which), entry -> Objects.requireNonNull(entry.night()));
+    }
+
     public static Optional<PatchNight> firstByWindowDate(UpdatePlan plan, Predicate<Entry> which) {
-        return of(plan, plan.timed().stream().filter(which), entry -> Objects.requireNonNull(entry.night())).stream()
-                .findFirst();
+        return byWindowDate(plan, which).stream().findFirst();
     }
 
     private static List<PatchNight> of(UpdatePlan plan, Stream<Entry> timed, Function<Entry, LocalDate> date) {

@@ -137,7 +137,7 @@ final class ScheduleCheck {
     }
 
     List<PatchNight> nights() {
-        return PatchNight.of(plan);
+        return PatchNight.byWindowDate(plan, entry -> true);
     }
 
     List<Message> notes() {
