@@ -77,6 +77,16 @@ class ChangePreviewResourceTest {
     }
 
     @Test
+    void aCloudWitnessInPlaceOfAFileShareRemovesNoProtection() {
+        String change = "{'action': 'SET_WITNESS', 'name': 'c', 'witness': {'witness': '%s'}}";
+        Api.put(fleet + "/witnesses/c", json("{'witness': 'file-share', 'witnessHost': 's'}"))
+                .ok();
+
+        assertThat(risks(change.formatted("file-share"))).contains("lose their witness");
+        assertThat(risks(change.formatted("cloud"))).doesNotContain("lose their witness");
+    }
+
+    @Test
     void everyEditListsWhatItRemoves() {
         Api.put(fleet + "/groups", json("[{'group': 'g', 'machines': ['s', 't', 'c-1']}]"))
                 .ok();

@@ -51,8 +51,9 @@ final class Protections {
     }
 
     static boolean weakens(RegisteredCluster before, RegisteredCluster after) {
+        boolean needsNoHost = after.witness().equals("cloud") || after.witness().equals("disk");
         return (!before.witness().equals("none") && after.witness().equals("none"))
-                || (before.witnessHost() != null && after.witnessHost() == null)
+                || (before.witnessHost() != null && after.witnessHost() == null && !needsNoHost)
                 || (before.mode().pool() && !after.mode().pool())
                 || (!before.mode().dynamic() && after.mode().dynamic());
     }
