@@ -56,11 +56,14 @@ final class FailureDomains {
         }
     }
 
-    /// A single host fails like an entry of its name. A cluster does not fail as a whole.
+    /// A single host, a site and a rack each fail like an entry of their name. A cluster does not fail as a whole.
     void add(List<Placement> ofMachines, Hosts hosts) {
         placements.addAll(ofMachines);
         ofMachines.stream()
                 .filter(placement -> placement.host() != null && !hosts.isCluster(placement.name()))
+                .forEach(placement -> byName.putIfAbsent(NameIndex.lower(placement.name()), domain(placement, hosts)));
+        ofMachines.stream()
+                .filter(placement -> placement.host() == null)
                 .forEach(placement -> byName.putIfAbsent(NameIndex.lower(placement.name()), domain(placement, hosts)));
         joinForeignHosts(hosts);
     }
@@ -109,7 +112,7 @@ final class FailureDomains {
     FailureDomain require(String name, Location place) {
         FailureDomain found = byName.get(NameIndex.lower(name));
         if (found == null) {
-            throw place.invalid("\"" + name + "\" is not an entry of failsTogether"
+            throw place.invalid("\"" + name + "\" is not an entry of failsTogether, a host, a site or a rack"
                     + Spelling.nearest(name, byName.keySet())
                             .map("; did you mean %s?"::formatted)
                             .orElse(""));
