@@ -65,6 +65,9 @@ public enum StressText implements MessageCode {
     STRESS_YEAR_OMITS(
             "The minutes omit what was not tested, or what one node stops at any time: {0}.",
             "Die Minuten enthalten nicht, was ungetestet ist oder jederzeit durch einen Knoten ausfällt: {0}."),
+    STRESS_YEAR_ALWAYS(
+            "The minutes count only the risk that patching adds. Apart from them, one failure stops {0} at any time.",
+            "Die Minuten zählen nur das zusätzliche Risiko des Patchens. Unabhängig davon stoppt ein Ausfall jederzeit {0}."),
     STRESS_IF("If …", "Wenn …"),
     STRESS_CELL_STOPS("stops", "Ausfall"),
     STRESS_CELL_SERVES("serves", "läuft"),
@@ -111,6 +114,8 @@ public enum StressText implements MessageCode {
     STRESS_WITNESS_UNKNOWN("no witness for {0}, because none is stated", "kein Zeuge für {0}, da keiner angegeben ist"),
     STRESS_WITNESS_FAILED("no witness for {0}, because it has failed", "kein Zeuge für {0}, da er ausgefallen ist"),
     STRESS_INDEPENDENT_WITNESS("an independent witness for {0}", "ein unabhängiger Zeuge für {0}"),
+    STRESS_LOCATION_STAYS_UP(
+            "no failure of {0}, where all its members are", "kein Ausfall von {0}, wo alle Mitglieder stehen"),
     STRESS_UNSEEN_RUN("that machines without an agent are up", "Computer ohne Agent laufen"),
     STRESS_IS_DRAINED("{0} is drained", "{0} geleert ist"),
     STRESS_MAY_OVERLAP("{0}, which nothing keeps apart", "{0}, was zugleich geschehen kann"),
@@ -131,6 +136,7 @@ public enum StressText implements MessageCode {
             "In diesem Hotpatch-Monat starten möglicherweise berechtigte Server nicht neu. Ein Baseline-Monat birgt mehr Risiken."),
     STRESS_BRING_BACK("bring {0} back", "{0} wieder in Betrieb nehmen"),
     STRESS_MOVE_TO("move {0} to {1}", "{0} auf {1} verschieben"),
+    STRESS_MOVE_TO_LOCATION("move {0} to {1}, which is in {2}", "{0} auf {1} in {2} verschieben"),
     STRESS_MOVE_OUT("move {0} out of {1}", "{0} von {1} wegverschieben"),
     STRESS_MOVE_APART(
             "move {0} out of {1}, and away from the other members",

@@ -31,7 +31,7 @@ final class Additions {
                 String like = from.host();
                 Domain to = new Domain(
                         name, name, from.type(), like == null ? null : name, List.of(), List.of(), List.of());
-                next = new GuestMove(guests.get(i), from, Optional.of(to), List.of())
+                next = new GuestMove(guests.get(i), from, Optional.of(to))
                         .applyTo(like == null ? next : withCopy(next, like, name));
                 moved.add(guests.get(i));
             }

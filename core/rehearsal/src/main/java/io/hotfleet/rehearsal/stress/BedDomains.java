@@ -1,5 +1,6 @@
 package io.hotfleet.rehearsal.stress;
 
+import io.hotfleet.domain.cluster.Placement;
 import io.hotfleet.inventory.Cluster;
 import io.hotfleet.planner.cluster.Dependencies.Place;
 import io.hotfleet.planner.cluster.Placements;
@@ -9,6 +10,7 @@ import io.hotfleet.windows.HostName;
 import io.hotfleet.windows.MachineRole;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +38,8 @@ final class BedDomains {
     /// Each has only that machine, or the witness of its cluster, so a bed never reads a whole site.
     private final Map<String, List<Domain>> byMachine = new HashMap<>();
     private final Map<String, List<String>> machinesIn = new HashMap<>();
+    /// By name, whether a location is a site or a rack.
+    private final Map<String, Placement.Kind> locationKinds = new HashMap<>();
 
     /// @param clusters in the order of their units
     BedDomains(Topology topology, List<Cluster> clusters) {
@@ -83,8 +87,21 @@ final class BedDomains {
         return machinesIn.getOrDefault(domain.name(), List.of());
     }
 
+    /// Whether they are two sites or two racks, so that a machine belongs in only one of them.
+    boolean areAlternatives(Domain one, Domain other) {
+        Placement.Kind kind = locationKinds.get(one.name());
+        return kind != null && kind == locationKinds.get(other.name()) && !one.name().equals(other.name());
+    }
+
+    boolean hasAlternative(Domain location) {
+        return Collections.frequency(locationKinds.values(), locationKinds.get(location.name())) > 1;
+    }
+
     private void add(Placements.Domain placed) {
         Domain empty = emptyDomain(placed);
+        if (empty.isLocation()) {
+            locationKinds.put(empty.name(), placed.spec().kind());
+        }
         for (Place place : placed.machines()) {
             String machine = topology.machine(place.machine()).name();
             boolean stays = placements.drains(placed.host())

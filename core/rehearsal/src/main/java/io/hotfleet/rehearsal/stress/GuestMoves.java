@@ -76,7 +76,7 @@ final class GuestMoves {
     ///
     /// @param loadMax how many participants the new host may have already
     private Optional<GuestMove> move(String guest, Domain from, int loadMax) {
-        Optional<GuestMove> out = Optional.of(new GuestMove(guest, from, Optional.empty(), List.of()));
+        Optional<GuestMove> out = Optional.of(new GuestMove(guest, from, Optional.empty()));
         if (from.type() != Domain.Type.HOST) {
             boolean mayBeHost = from.type() == Domain.Type.WRITTEN
                     && beds.domains.of(guest).stream().noneMatch(Domain::hasGuests)
@@ -94,14 +94,20 @@ final class GuestMoves {
         return others.stream()
                 .filter(host -> loadOf(host) <= loadMax && canTake(host, otherPartners))
                 .min(nearestTo(from))
-                .map(host -> new GuestMove(guest, from, Optional.of(host), newLocations(from, host)));
+                .map(host -> moveTo(guest, from, host));
     }
 
-    /// A host of the fleet brings its own.
-    private List<Domain> newLocations(Domain from, Domain to) {
-        List<Domain> locations = new ArrayList<>(to.host() == null ? locationsOf(to) : List.of());
-        locations.removeAll(locationsOf(from));
-        return locations;
+    private GuestMove moveTo(String guest, Domain from, Domain to) {
+        List<Domain> there = locationsOf(to);
+        List<Domain> left = new ArrayList<>();
+        List<Domain> entered = new ArrayList<>(there);
+        entered.removeAll(locationsOf(from));
+        for (Domain own : beds.domains.of(guest)) {
+            if (there.stream().anyMatch(location -> beds.domains.areAlternatives(own, location))) {
+                left.add(own);
+            }
+        }
+        return new GuestMove(guest, from, Optional.of(to), left, entered);
     }
 
     /// A move must not join machines that another service keeps apart.

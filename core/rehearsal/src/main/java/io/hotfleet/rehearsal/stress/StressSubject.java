@@ -11,13 +11,21 @@ record StressSubject(TestBeds beds, TestBed bed, List<GuestMove> moves) {
     }
 
     TestBed after(List<GuestMove> chosen) {
+        if (chosen.isEmpty()) {
+            return bed;
+        }
         List<String> hosts = chosen.stream()
                 .flatMap(move -> move.to().map(TestBed.Domain::host).stream())
                 .toList();
-        TestBed next = hosts.isEmpty() ? bed : beds.including(bed, hosts);
+        TestBed next = new BedLocations(beds.domains, hosts.isEmpty() ? bed : beds.including(bed, hosts)).restored();
         for (GuestMove move : chosen) {
             next = move.applyTo(next);
         }
-        return next;
+        return new BedLocations(beds.domains, next).classified();
+    }
+
+    /// See [BedLocations#untried].
+    List<TestBed.Domain> untriedLocations() {
+        return new BedLocations(beds.domains, bed).untried();
     }
 }

@@ -101,8 +101,10 @@ record SubjectResult(
     private static List<StressReport.Place> places(StressSubject subject, FailureGrid grid) {
         TestBed bed = subject.bed();
         BedNames names = new BedNames(grid.night.bed, bed);
-        List<SingleFailure> stopping =
-                grid.whenQuiet().stream().map(failure -> failure.renamed(names)).toList();
+        List<SingleFailure> stopping = new ArrayList<>();
+        grid.whenQuiet().forEach(failure -> stopping.add(failure.renamed(names)));
+        subject.untriedLocations()
+                .forEach(location -> stopping.add(new SingleFailure(SingleFailure.Kind.DOMAIN, location.name())));
         List<StressReport.Place> places = new ArrayList<>();
         for (TestBed.Domain domain : subject.beds().domains.ofAll(bed.participants())) {
             boolean hasWitness = bed.ownClusters().stream()

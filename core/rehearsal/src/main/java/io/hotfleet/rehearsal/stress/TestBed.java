@@ -102,8 +102,13 @@ record TestBed(
                     union(staying, moreStaying));
         }
 
-        Domain asSurrounding() {
-            return new Domain(name, label, Type.SURROUNDING, host, machines, witnesses, staying);
+        Domain asLocation(boolean hasAllMembers) {
+            Type judged = hasAllMembers ? Type.SURROUNDING : Type.LOCATION;
+            return new Domain(name, label, judged, host, machines, witnesses, staying);
+        }
+
+        boolean isLocation() {
+            return type == Type.LOCATION || type == Type.SURROUNDING;
         }
 
         boolean isSingleFailure() {

@@ -143,10 +143,11 @@ final class TestBeds {
                 included,
                 own,
                 groups(machines, own, wholeGroups),
-                domains(members, machines),
+                domains.ofAll(machines),
                 policy(machines),
                 usual(isSoft));
-        return further.isEmpty() ? withSpareHost(spread(bed)) : spread(bed);
+        TestBed placed = spread(new BedLocations(domains, bed).classified());
+        return further.isEmpty() ? withSpareHost(placed) : placed;
     }
 
     /// They decide where a drain moves the guest. One for each node is enough.
@@ -249,29 +250,6 @@ final class TestBeds {
     private boolean is(MachineGroup group, Service.Kind kind) {
         return model.serviceMap().servicesOf(number(group.machines().getFirst())).stream()
                 .anyMatch(service -> service.kind() == kind && service.name().equals(group.name()));
-    }
-
-    /// A site or rack that has the whole subject is not tried, but it still decides where a drain moves a guest.
-    private List<TestBed.Domain> domains(List<String> members, Set<String> machines) {
-        List<TestBed.Domain> all = new ArrayList<>(domains.ofAll(machines));
-        all.replaceAll(domain -> domain.type() == TestBed.Domain.Type.LOCATION && areAllIn(domain, members, Set.of())
-                ? domain.asSurrounding()
-                : domain);
-        if (all.stream().allMatch(domain -> domain.host() == null)) {
-            all.removeIf(domain -> domain.type() == TestBed.Domain.Type.SURROUNDING);
-        }
-        return all;
-    }
-
-    /// Whether each machine is there, or else all its hosts are.
-    ///
-    /// @param passed the guests above them, because `failsTogether` may have a cycle
-    private boolean areAllIn(TestBed.Domain location, List<String> machines, Set<String> passed) {
-        Set<String> above = new HashSet<>(passed);
-        return above.addAll(machines)
-                && machines.stream()
-                        .allMatch(machine ->
-                                location.machines().contains(machine) || areAllIn(location, hosts(machine), above));
     }
 
     /// All nodes of a cluster on which it runs count.

@@ -33,6 +33,11 @@ record VerdictAssumptions(StressedFleet fleet) {
         if (needsAntiAffinity(bed, hosts)) {
             all.add(Assumption.of("anti-affinity", StressText.STRESS_ANTI_AFFINITY.of()));
         }
+        List<String> untried =
+                subject.untriedLocations().stream().map(Domain::label).toList();
+        if (!untried.isEmpty()) {
+            all.add(Assumption.of("one-location", StressText.STRESS_LOCATION_STAYS_UP.of(names(untried))));
+        }
         hosts.clusters.forEach(cluster -> ofWitness(cluster, bed).ifPresent(all::add));
         if (!Collections.disjoint(fleet.neverSeen(), hosts.machines)) {
             all.add(Assumption.of("running", StressText.STRESS_UNSEEN_RUN.of()));

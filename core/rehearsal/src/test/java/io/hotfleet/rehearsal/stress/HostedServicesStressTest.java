@@ -347,6 +347,83 @@ class HostedServicesStressTest {
         assertThat(page(report)).contains(shown, "東京", "大阪");
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true"})
+    void aMoveToAnotherSiteIsJudgedWithTheLossOfEither(boolean areHostsInFleet, boolean guestsStateSites) {
+        String bonn = guestsStateSites ? ", site: Bonn" : "";
+        String servers = areHostsInFleet
+                ? "{name: [h1, h2], site: Bonn}, {name: h9, site: Koeln, roles: [hyper-v]}"
+                : "{name: app, runsOn: h9, site: Koeln}";
+        String file = """
+                servers: [%s]
+                clusters: [{name: db, witness: cloud, nodes: [{name: a, runsOn: h1%s}, {name: b, %%s}%%s]}]
+                """.formatted(servers, bonn);
+        String stays = "runsOn: h1" + bonn;
+        String moved = "runsOn: h9" + bonn.replace("Bonn", "Koeln");
+        String third = ", {name: c, runsOn: h2%s}".formatted(bonn);
+
+        assertThat(subject(run(file.formatted(moved, third)), "db").failure().text())
+                .isEqualTo("if Bonn fails, even without patching");
+        assertThat(subject(run(file.formatted(stays, third)), "db").freeRemedy())
+                .as("a move that only exchanges one danger for another")
+                .isNull();
+
+        StressReport.Advice advice = subject(run(file.formatted(stays, "")), "db").freeRemedy();
+        Subject pair = subject(run(file.formatted(moved, "")), "db");
+        assertThat(advice.text()).isEqualTo("move b to h9, which is in Koeln");
+        assertThat(advice.pair()).isTrue();
+        assertThat(pair.pair()).isTrue();
+        assertThat(advice.minutesAtRisk()).isEqualTo(pair.minutesAtRisk());
+    }
+
+    @Test
+    void aGuestWhoseHostIsInAnotherSiteMakesItsServiceSpanBoth() {
+        Subject db = subject(run("""
+                servers: [{name: [h1, h2], site: Bonn}, {name: h9, site: Koeln}]
+                clusters:
+                  - name: db
+                    witness: cloud
+                    nodes: [{name: a, runsOn: h1, site: Bonn}, {name: b, runsOn: h9, site: Bonn}, {name: c, runsOn: h2, site: Bonn}]
+                """), "db");
+
+        assertThat(db.failure().text()).isEqualTo("if Bonn fails, even without patching");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Koeln, true", "Bonn, false"})
+    void aServiceInOneOfSeveralSitesAssumesThatItStaysUp(String otherSite, boolean isNamed) {
+        String file = """
+                servers: [{name: app, site: %s}]
+                clusters: [{name: db, witness: cloud, nodes: [{name: [a, b, c], site: Bonn}]}]
+                """.formatted(otherSite);
+
+        Subject db = subject(run(file), "db");
+
+        assertThat(db.survives()).isTrue();
+        assertThat(assumed(db).contains("one-location")).isEqualTo(isNamed);
+        assertThat(db.places()).map(StressReport.Place::stops).containsExactly(isNamed);
+    }
+
+    @Test
+    void aScenarioCanFailASite() {
+        EndedScenario run = simulate(DEFAULTS + """
+                servers: [{name: h1, site: Bonn}, {name: app, site: Koeln}]
+                clusters: [{name: db, witness: cloud, nodes: [{name: a, runsOn: h1}, {name: b, site: Bonn}, {name: c, site: Koeln}]}]
+                events: [{from: 2026-10-13T18:00:00Z, for: 1h, failsTogether: bonn, offline: true}]
+                scenario: {from: 2026-10}
+                """);
+
+        assertThat(run.outages().all())
+                .singleElement()
+                .satisfies(outage -> assertThat(outage.loss().machines()).contains("a", "b"));
+    }
+
+    @Test
+    void theYearNamesWhatItsMinutesCannotShow() {
+        assertThat(page(run("clusters: [{name: db, witness: cloud, nodes: [{name: [a, b], runsOn: esx}]}]")))
+                .contains("one failure stops db at any time");
+    }
+
     @Test
     void aLiveFleetHasItsVotesItsClaimsAndItsFailedWitnesses() {
         String file = DEFAULTS

@@ -67,6 +67,10 @@ final class VirtualEstate {
                 "failureGate: auto, clusterSoak: 20m, rings: [{name: test, machines: [app-1], soak: 1h}, {name: broad, share: 100%, batch: 50%, batchSoak: 10m}]",
                 "failureGate: auto",
                 "clusterSoak: 10m"));
+        if (random.nextInt(3) == 0) {
+            TestBed.union(clustered, alone)
+                    .forEach(host -> machines.get(host).put("site", pick(List.of("north", "north", "south"))));
+        }
     }
 
     String file() {
@@ -111,6 +115,7 @@ final class VirtualEstate {
         Map<String, Object> cluster = clusters.get(subject.replaceAll("\\..*", ""));
         switch (StressText.valueOf(remedy.code())) {
             case STRESS_MOVE_TO -> machines.get(words.getFirst()).put("runsOn", words.getLast());
+            case STRESS_MOVE_TO_LOCATION -> machines.get(words.getFirst()).put("runsOn", words.get(1));
             case STRESS_MOVE_OUT, STRESS_MOVE_APART ->
                 machines.get(words.getFirst()).put("runsOn", "for-" + words.getFirst());
             case STRESS_DYNAMIC_QUORUM -> cluster.remove("dynamicQuorum");

@@ -208,6 +208,10 @@ public record StressSections(StressReport report) {
             lines.add(
                     StressText.STRESS_YEAR_MINUTES.of(year.minutesWithHotpatching(), year.minutesWithoutHotpatching()));
         }
+        List<String> always = names(subject -> subject.failsWithoutPatching() && subject.minutesAtRisk() != null);
+        if (!always.isEmpty()) {
+            lines.add(StressText.STRESS_YEAR_ALWAYS.of(Words.names(always, NAMES_MAX)));
+        }
         return lines;
     }
 
