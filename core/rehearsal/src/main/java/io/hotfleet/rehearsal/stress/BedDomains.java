@@ -90,7 +90,9 @@ final class BedDomains {
     /// Whether they are two sites or two racks, so that a machine belongs in only one of them.
     boolean areAlternatives(Domain one, Domain other) {
         Placement.Kind kind = locationKinds.get(one.name());
-        return kind != null && kind == locationKinds.get(other.name()) && !one.name().equals(other.name());
+        return kind != null
+                && kind == locationKinds.get(other.name())
+                && !one.name().equals(other.name());
     }
 
     boolean hasAlternative(Domain location) {

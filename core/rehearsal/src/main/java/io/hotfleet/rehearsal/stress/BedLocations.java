@@ -25,7 +25,8 @@ record BedLocations(BedDomains fleet, TestBed bed) {
         List<String> machines = bed.servers().stream().map(TestBed.Server::name).toList();
         List<Domain> all = new ArrayList<>(bed.domains());
         for (Domain stated : fleet.ofAll(machines)) {
-            if (stated.isLocation() && all.stream().noneMatch(domain -> domain.name().equals(stated.name()))) {
+            if (stated.isLocation()
+                    && all.stream().noneMatch(domain -> domain.name().equals(stated.name()))) {
                 all.add(stated);
             }
         }

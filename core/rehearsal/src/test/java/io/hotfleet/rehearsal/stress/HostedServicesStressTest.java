@@ -368,7 +368,8 @@ class HostedServicesStressTest {
                 .as("a move that only exchanges one danger for another")
                 .isNull();
 
-        StressReport.Advice advice = subject(run(file.formatted(stays, "")), "db").freeRemedy();
+        StressReport.Advice advice =
+                subject(run(file.formatted(stays, "")), "db").freeRemedy();
         Subject pair = subject(run(file.formatted(moved, "")), "db");
         assertThat(advice.text()).isEqualTo("move b to h9, which is in Koeln");
         assertThat(advice.pair()).isTrue();

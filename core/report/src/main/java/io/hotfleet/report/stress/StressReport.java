@@ -170,7 +170,9 @@ public record StressReport(
 
     @Schema(name = "StressAssumption")
     public record Assumption(
-            @Schema(description = "separate-hosts, anti-affinity, one-location, no-witness, independent-witness or running.")
+            @Schema(
+                    description =
+                            "separate-hosts, anti-affinity, one-location, no-witness, independent-witness or running.")
             String kind,
 
             @Schema(description = "What is assumed, in English.")
