@@ -36,8 +36,9 @@ import org.jspecify.annotations.NullMarked;
 
 /// The machines that lack the fix for a CVE or the updates of a month, and the rollouts that bring it to them.
 ///
-/// Those are the rollouts of the fix itself, of a baseline or hotpatch that it needs first, and of the newest month if
-/// that has replaced it. A month includes its out-of-band releases.
+/// Those are the rollouts of the fix itself, of a baseline or hotpatch that it needs first, of the newest month if that
+/// has replaced it, and of an out-of-band release that follows a blocked one. A month includes its out-of-band
+// releases.
 @NullMarked
 public final class MissingFix {
     public static final String SYNTAX = "CVE-[0-9]{4}-[0-9]{4,19}|[0-9]{4}-(0[1-9]|1[0-2])";
@@ -242,6 +243,22 @@ public final class MissingFix {
             neededByProduct.merge(member.product(), needs, Math::max);
             if (newest != null && newest.appears() > needs) {
                 addSteps(newest, member, node);
+            }
+            addCorrection(member, node, needs);
+        }
+    }
+
+    /// The vendor need not list a CVE again for the release that corrects its fix.
+    private void addCorrection(Member member, Node node, long needs) {
+        Offer month = in.plan().monthAt(member.product(), in.minute());
+        long from = month == null ? needs : Math.max(needs, month.appears());
+        for (Offer offer : in.plan().offers(member.product())) {
+            boolean hasFix = offer.appears() >= from && offer.appears() <= in.minute();
+            if (hasFix && reader.canInstall(offer, node, member)) {
+                if (offer.appears() > from) {
+                    addSteps(offer, member, node);
+                }
+                return;
             }
         }
     }

@@ -71,11 +71,8 @@ public record CumulativeOffer(Offer.Regular month, ExposureCause cause) {
     /// Whether a later out-of-band release is on its way, which contains the month's fixes.
     private static boolean awaitsFix(UnitReader reader, Offer month, Node node, Member member) {
         return reader.plan().offers(member.product()).stream()
-                .filter(later -> later.index() > month.index()
-                        && later.appears() <= reader.minute()
-                        && !reader.gates().isAborted(later))
-                .flatMap(later -> reader.towards(later, node, member).stream())
-                .anyMatch(step -> !reader.plan().blocks().has(step.update().kb()));
+                .filter(later -> later.index() > month.index() && later.appears() <= reader.minute())
+                .anyMatch(later -> reader.canInstall(later, node, member));
     }
 
     private boolean canBeInstalled(UnitReader reader, Node node, Member member) {

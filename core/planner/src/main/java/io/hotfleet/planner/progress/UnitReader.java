@@ -172,6 +172,14 @@ public record UnitReader(LiveView in, RolloutGates gates) {
         return new LiveSelector(in.selector(gates)).towards(offer, node, member, minute(), gates);
     }
 
+    /// Whether the machine has a step towards the offer that is neither blocked nor aborted.
+    public boolean canInstall(Offer offer, Node node, Member member) {
+        return towards(offer, node, member)
+                .map(step -> step.update().kb())
+                .filter(kb -> !plan().blocks().has(kb) && !gates.isAborted(gates.part(offer, kb)))
+                .isPresent();
+    }
+
     boolean isFor(Offer cumulative, Node node, Member member) {
         return new LiveSelector(in.selector(gates)).isFor(cumulative, node, member, minute(), gates);
     }

@@ -63,6 +63,25 @@ class FixSteeringTest extends FleetStory {
     }
 
     @Test
+    void aCveCoversTheCorrectionOfItsUndoneHotpatchAlthoughThatDoesNotListIt() {
+        release("2025-02-12", Release.Kind.OUT_OF_BAND, FIX);
+        create();
+        servers("s", 1);
+        list(new FixedCves(PRODUCT, HOTPATCH, List.of(CVE)));
+        settle(Duration.ofDays(1));
+        assertThat(fix(CVE).expedite(WITH_RESTARTS).rollouts()).containsExactly(FEBRUARY);
+        fix(CVE).cancel();
+
+        steer(FEBRUARY).undo();
+        settle();
+
+        assertThat(fix(CVE).expedite(WITH_RESTARTS).rollouts()).containsExactly(FIX_ROLLOUT);
+        assertThat(work()).as("it may have the same fault").isEmpty();
+        steer(FIX_ROLLOUT).resume();
+        assertThat(work()).containsExactly("s-1 " + FIX);
+    }
+
+    @Test
     void anOutOfBandHotpatchTakesItsBaselineAlong() {
         releases.removeIf(release -> release.month().getMonthValue() == 2);
         release("2025-01-16", Release.Kind.OUT_OF_BAND, FIX);
