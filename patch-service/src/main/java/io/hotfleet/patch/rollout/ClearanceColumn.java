@@ -29,6 +29,7 @@ final class ClearanceColumn {
                 .heldTrials()
                 .forEach((role, trial) ->
                         Collections.addAll(texts, "HELD_TRIAL", role, trial.ring() + " " + trial.machine()));
+        clearance.triedRoles().forEach((role, since) -> Collections.addAll(texts, "TRIED", role, since.toString()));
         if (clearance.unproven()) {
             Collections.addAll(texts, "UNPROVEN", "", "");
         }
@@ -67,6 +68,7 @@ final class ClearanceColumn {
         Clearance.Suspicion suspicion = null;
         boolean unproven = false;
         Map<String, Clearance.HeldTrial> heldTrials = new HashMap<>();
+        Map<String, Long> triedRoles = new HashMap<>();
         for (int i = WIDTH; i < texts.length; i += WIDTH) {
             String subject = texts[i + 1];
             String value = texts[i + 2];
@@ -79,6 +81,7 @@ final class ClearanceColumn {
                     String[] parts = value.split(" ", 2);
                     heldTrials.put(subject, new Clearance.HeldTrial(Integer.parseInt(parts[0]), parts[1]));
                 }
+                case "TRIED" -> triedRoles.put(subject, Long.valueOf(value));
                 case "CAUSE" -> causes.add(subject);
                 case "SUSPICION" ->
                     suspicion = new Clearance.Suspicion(
@@ -95,6 +98,7 @@ final class ClearanceColumn {
                 Long.parseLong(texts[2]),
                 readWait(ringWait),
                 unproven,
-                heldTrials);
+                heldTrials,
+                triedRoles);
     }
 }

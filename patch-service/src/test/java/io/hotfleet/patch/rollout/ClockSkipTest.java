@@ -69,6 +69,7 @@ class ClockSkipTest {
                 minute(review),
                 new Clearance.RingWait(2, false, why),
                 false,
+                Map.of(),
                 Map.of());
 
         assertThat(NextChange.awaitedSoakEnds(clearance, 100)).isEqualTo(minute(end));

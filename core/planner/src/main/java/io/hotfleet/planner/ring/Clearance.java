@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// @param review the next minute in which time alone changes it; or NEVER
 /// @param unproven whether skips have finished the rollout while it was suspected, or before it had passed the pilots
 /// @param heldTrials by role, the machine that later rings have passed on hold although nobody had tried that role
+/// @param triedRoles the roles that no longer wait for such a machine, with the installation that has soaked instead.
+///     They stay tried if that other machine loses the update or is retired
 @NullMarked
 public record Clearance(
         int pilotRing,
@@ -37,9 +39,10 @@ public record Clearance(
         long review,
         @Nullable RingWait ringWait,
         boolean unproven,
-        Map<String, HeldTrial> heldTrials) {
+        Map<String, HeldTrial> heldTrials,
+        Map<String, Long> triedRoles) {
     public static final Clearance NONE =
-            new Clearance(-1, Map.of(), Map.of(), Set.of(), null, Minutes.NEVER, null, false, Map.of());
+            new Clearance(-1, Map.of(), Map.of(), Set.of(), null, Minutes.NEVER, null, false, Map.of(), Map.of());
 
     /// The names are stored.
     public enum Awaited {
@@ -99,7 +102,8 @@ public record Clearance(
     }
 
     public Clearance withoutSuspicion() {
-        return new Clearance(pilotRing, soaked, awaited, ahead, null, review, ringWait, unproven, heldTrials);
+        return new Clearance(
+                pilotRing, soaked, awaited, ahead, null, review, ringWait, unproven, heldTrials, triedRoles);
     }
 
     /// Null if the machine may install this update.

@@ -76,7 +76,9 @@ record Clearances(
         HeldTrials held = new HeldTrials(reader, counts, rollout, month);
         Map<String, Clearance.HeldTrial> heldTrials = over ? Map.of() : held.byRole();
         boolean unproven = isUnproven(rollout);
+        Map<String, Long> triedRoles = over ? Map.of() : held.triedRoles();
         if (heldTrials.isEmpty()
+                && triedRoles.isEmpty()
                 && suspicion == null
                 && ringWait == null
                 && !unproven
@@ -111,7 +113,8 @@ record Clearances(
                         suspicion == null ? Minutes.NEVER : nextCure),
                 ringWait,
                 unproven,
-                heldTrials);
+                heldTrials,
+                triedRoles);
     }
 
     /// It stays so until the skipped machines have the update or a later one.

@@ -24,6 +24,7 @@ final class HeldTrials {
     private final Rollout rollout;
     private final List<Rollout> month;
     private final Map<String, Clearance.HeldTrial> trials = new HashMap<>();
+    private final Map<String, Long> tried;
     private long review = Minutes.NEVER;
 
     HeldTrials(UnitReader reader, RolloutCounts counts, Rollout rollout, List<Rollout> month) {
@@ -31,6 +32,7 @@ final class HeldTrials {
         this.counts = counts;
         this.rollout = rollout;
         this.month = month;
+        this.tried = new HashMap<>(rollout.clearance().triedRoles());
     }
 
     Map<String, Clearance.HeldTrial> byRole() {
@@ -49,6 +51,11 @@ final class HeldTrials {
         return Map.copyOf(trials);
     }
 
+    /// Call it after [#byRole].
+    Map<String, Long> triedRoles() {
+        return Map.copyOf(tried);
+    }
+
     /// The next minute in which one of the roles that were found has soaked; or NEVER.
     long review() {
         return review;
@@ -65,11 +72,13 @@ final class HeldTrials {
             if (known != null && known.ring() <= ring) {
                 continue;
             }
-            long installed = month.stream()
-                    .mapToLong(one -> counts.of(one).firstInstalled(role))
-                    .min()
-                    .orElseThrow();
-            if (installed == Minutes.NEVER ? isExpected(unit, member) : installed + soak > reader.minute()) {
+            long installed = tried.getOrDefault(role, Minutes.NEVER);
+            for (Rollout one : month) {
+                installed = Math.min(installed, counts.of(one).firstInstalled(role));
+            }
+            if (installed != Minutes.NEVER && installed + soak <= reader.minute()) {
+                tried.put(role, installed);
+            } else if (installed != Minutes.NEVER || isExpected(unit, member)) {
                 trials.put(role, new Clearance.HeldTrial(ring, member.name()));
                 review = Math.min(review, installed + soak);
             }

@@ -87,7 +87,16 @@ record PilotWaits(
             dismissLapsed(rollout, awaited, ahead);
         }
         return new Clearance(
-                pilotRing, soaked, Map.copyOf(awaited), Set.copyOf(ahead), null, review, null, false, Map.of());
+                pilotRing,
+                soaked,
+                Map.copyOf(awaited),
+                Set.copyOf(ahead),
+                null,
+                review,
+                null,
+                false,
+                Map.of(),
+                Map.of());
     }
 
     /// One that no machine can replace stays ahead.

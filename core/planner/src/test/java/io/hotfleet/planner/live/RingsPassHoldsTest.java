@@ -79,6 +79,22 @@ class RingsPassHoldsTest extends FleetStory {
         assertThat(afterSoak()).containsExactly("erp");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {AUTO, GATE})
+    void aRoleStaysTriedWhenTheMachineThatSoakedTheUpdateIsGone(String gate) {
+        waves(gate, WAVES);
+        roles = List.of("erp");
+        register(null, List.of("wave-erp", "wave-erp-2", "erp"));
+        pass("wave-erp", null);
+        pass("erp", null);
+        assertThat(afterSoaks()).contains("wave-erp-2", "s-1");
+
+        fleet.remove(number("wave-erp-2"));
+        fleet.lift("erp");
+
+        assertThat(afterSoak()).containsExactly("erp");
+    }
+
     @Test
     void theOrderStillApplies() {
         waves(AUTO, WAVES, "'order': [{'first': ['wave-1'], 'then': ['app-1']}]");
