@@ -9,6 +9,8 @@ import io.hotfleet.api.RolloutView;
 import io.hotfleet.api.UndoPreview;
 import io.hotfleet.api.UnitView;
 import io.hotfleet.console.page.Address;
+import io.hotfleet.console.page.Refusal;
+import io.hotfleet.console.page.Rejection;
 import io.hotfleet.console.preview.ActionForm;
 import io.hotfleet.console.preview.Confirmations;
 import io.hotfleet.domain.apply.ChangePreview;
@@ -76,7 +78,11 @@ class RolloutResource {
 
     /// @param machine the names to which the operator has narrowed it
     record CumulativePage(
-            String fleet, CumulativeSteering.CumulativePreview preview, String machine, ChangePreview effect)
+            String fleet,
+            CumulativeSteering.CumulativePreview preview,
+            String machine,
+            ChangePreview effect,
+            Rejection error)
             implements TemplateInstance {}
 
     /// Says what will happen, before it does.
@@ -181,17 +187,25 @@ class RolloutResource {
 
     @GET
     @Path("{rollout}/cumulative")
-    public TemplateInstance confirmCumulative(
+    public Response confirmCumulative(
             @PathParam("fleet") String fleet, @PathParam("rollout") String rollout, @RestQuery String machine) {
         List<String> names = Address.names(machine);
-        CumulativeSteering.CumulativePreview preview = rollouts.previewCumulative(fleet, rollout, names);
+        return Refusal.orForm(
+                () -> Response.ok(cumulativePage(fleet, rollout, names, names, Rejection.NONE))
+                        .build(),
+                error -> cumulativePage(fleet, rollout, names, List.of(), error));
+    }
+
+    private CumulativePage cumulativePage(
+            String fleet, String rollout, List<String> typed, List<String> previewed, Rejection error) {
         return new CumulativePage(
                 fleet,
-                preview,
-                String.join(", ", names),
+                rollouts.previewCumulative(fleet, rollout, previewed),
+                String.join(", ", typed),
                 confirmations
-                        .effect(fleet, PreviewRequest.of(new RolloutAction.Cumulative(names, null), rollout))
-                        .orElse(null));
+                        .effect(fleet, PreviewRequest.of(new RolloutAction.Cumulative(previewed, null), rollout))
+                        .orElse(null),
+                error);
     }
 
     @POST
@@ -202,12 +216,16 @@ class RolloutResource {
             @PathParam("rollout") String rollout,
             MultivaluedMap<String, String> submitted) {
         ActionForm form = new ActionForm(submitted);
-        RolloutAction chosen =
-                new RolloutAction.Cumulative(Address.names(form.text("machine")), form.required("confirmed"));
-        return Address.seeOther(
-                "/fleets/{fleet}/rollouts/{rollout}",
-                fleet,
-                rollouts.steer(fleet, rollout, chosen.kind().verb(), form.query(chosen))
-                        .id());
+        List<String> names = Address.names(form.text("machine"));
+        RolloutAction chosen = new RolloutAction.Cumulative(names, form.required("confirmed"));
+        // A list that was edited after the preview is refused, and gets a preview of its own.
+        return Refusal.orForm(
+                () -> Address.seeOther(
+                        "/fleets/{fleet}/rollouts/{rollout}",
+                        fleet,
+                        rollouts.steer(fleet, rollout, chosen.kind().verb(), form.query(chosen))
+                                .id()),
+                error -> cumulativePage(
+                        fleet, rollout, names, error.problem().equals("preview-outdated") ? names : List.of(), error));
     }
 }

@@ -199,15 +199,23 @@ public record Steering(LiveContext in, Rollout before, Remark remark) {
 
     List<Member> members(List<String> names) {
         return names.stream()
-                .distinct()
                 .map(name -> in.topology()
                         .find(name)
+                        .or(() -> inAnotherCase(name))
                         .filter(member -> member.product().equals(before.key().product()))
                         .orElseThrow(() -> new ActionRefused(
                                 ActionRefused.Why.MACHINE_NOT_FOUND,
                                 "Rollout '%s' has no machine '%s'."
                                         .formatted(before.key().id(), name))))
+                .distinct()
                 .toList();
+    }
+
+    private Optional<Member> inAnotherCase(String name) {
+        return in.topology()
+                .machines()
+                .filter(member -> member.name().equalsIgnoreCase(name))
+                .findFirst();
     }
 
     private Rollout touchedIf(boolean changed) {

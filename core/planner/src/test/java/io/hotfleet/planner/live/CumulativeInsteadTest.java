@@ -59,6 +59,12 @@ class CumulativeInsteadTest extends FleetStory {
     }
 
     @Test
+    void machinesMayBeNamedInAnyCase() {
+        undo();
+        assertThat(steering().preview(List.of("S-1", "s-1")).machines()).containsExactly("s-1");
+    }
+
+    @Test
     void theSameFaultStopsItAtThePilots() {
         undo();
         choose();

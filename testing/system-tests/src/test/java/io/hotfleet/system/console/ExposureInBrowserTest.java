@@ -79,6 +79,17 @@ class ExposureInBrowserTest {
         follow(page, "Install " + CUMULATIVE + " instead");
         assertThat(page.innerText("#risks")).contains("4 machines restart", "2027-01", "same fault");
         assertThat(visitor.barriersInBothLanguages(page, "cumulative")).isEmpty();
+        page.click("summary:has-text('4 machines')");
+        page.fill("[name=machine]", "web-9");
+        press(page, "Preview");
+        assertThat(page.innerText("[role=alert]")).contains("web-9");
+        page.fill("[name=machine]", "WEB-2");
+        press(page, "Install " + CUMULATIVE);
+        assertThat(page.innerText("#risks"))
+                .as("a list without a preview gets one first")
+                .contains("1 machine restarts");
+        page.fill("[name=machine]", "");
+        press(page, "Preview");
         press(page, "Install " + CUMULATIVE);
         page.request().post(FLEET + "/resume");
         page.navigate(FLEET);
