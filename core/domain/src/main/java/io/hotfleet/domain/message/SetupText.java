@@ -61,6 +61,9 @@ public enum SetupText implements MessageCode {
     CONTROLLERS_ARE_PILOTS(
             "Your first patch groups or test servers include every domain controller, so a bad update reaches them untested. Move at least one to a later group: {0}",
             "Ihre ersten Patchgruppen oder Testserver enthalten alle Domänencontroller, sodass ein fehlerhaftes Update sie ungetestet erreicht. Verschieben Sie mindestens einen in eine spätere Gruppe: {0}"),
+    NAMED_LIKE_CONTROLLERS(
+            "These servers are only named like domain controllers, so they restart apart from them, but do not count as their stand-ins. If one is a domain controller, give it that role: {0}",
+            "Diese Server heißen nur wie Domänencontroller. Sie starten daher getrennt von diesen neu, gelten aber nicht als deren Ersatz. Wenn einer ein Domänencontroller ist, geben Sie ihm diese Rolle: {0}"),
     WINDOW_IN_OTHER_RING(
             "Servers with the window {0} join the ring {1}, because in their own ring they would miss it or delay others: {2}",
             "Server mit dem Wartungsfenster {0} kommen in den Ring {1}, weil sie es in ihrem eigenen Ring verpassen oder andere verzögern würden: {2}"),

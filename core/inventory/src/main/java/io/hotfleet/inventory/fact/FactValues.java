@@ -125,9 +125,12 @@ public final class FactValues {
     }
 
     private static List<Value> rolesOfText(Value value, String text) {
-        return Stream.of(text.replaceAll("(?iu)dom(ä|ae)nen-?controller", "domain-controller")
+        Stream<String> written = Stream.of(text.replaceAll("(?iu)dom(ä|ae)nen-?controller", "domain-controller")
                         .split("[|,;/、，；]+", -1))
-                .flatMap(part -> rolesOfPart(part, text.matches("(?s).*[|,;、，；].*")))
+                .flatMap(part -> rolesOfPart(part, text.matches("(?s).*[|,;、，；].*")));
+        Stream<String> implied =
+                ControllerWords.nameController(text) ? Stream.of(MachineRole.DOMAIN_CONTROLLER) : Stream.empty();
+        return Stream.concat(written, implied)
                 .filter(role -> !role.isEmpty())
                 .distinct()
                 .<Value>map(role -> new Value.Scalar(value.place(), role))

@@ -40,6 +40,11 @@ public final class ColumnFindings {
     /// The questions about hosts, sites and racks, each with what a yes would read.
     final Map<ColumnQuestion, List<PlacementRecord>> possiblePlacements = new LinkedHashMap<>();
 
+    /// The machines that a remark calls domain controllers, and those to which the same column gives another purpose.
+    final Set<String> controllers = new TreeSet<>();
+
+    final Set<String> describedOtherwise = new HashSet<>();
+
     private @Nullable Location unreadSchedule;
     private boolean onlyWithoutWindow;
 
@@ -59,6 +64,14 @@ public final class ColumnFindings {
         if (cluster && HostName.isValid(label)) {
             clusters.put(name, label);
         }
+    }
+
+    public void controllers(List<String> machines) {
+        controllers.addAll(machines);
+    }
+
+    public void describedOtherwise(String machine) {
+        describedOtherwise.add(machine);
     }
 
     /// The question is asked only if the placements could affect a service, which other files may declare.

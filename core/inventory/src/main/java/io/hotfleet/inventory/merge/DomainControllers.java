@@ -9,6 +9,7 @@ import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.inventory.Machine;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,8 +27,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class DomainControllers {
     private static final String ROLE = "domain-controller";
-    private static final Pattern NAME = Pattern.compile("(?i)[^.]*dc[-_]?[0-9]+(\\..*)?");
-    private static final int NAMED_PLAUSIBLE = 4;
 
     private final MachineLookup lookup;
     /// The names in the exports, by domain in lower case; the domain is empty if the export lacks it.
@@ -36,15 +34,28 @@ final class DomainControllers {
     /// By the fleet's name of the machine.
     private final Map<String, String> domains = new HashMap<>();
 
+    /// An export lists all controllers. A hand-written column may not.
+    private final boolean allListed;
+
+    private final Set<String> describedOtherwise = new HashSet<>();
+    private ControllerNames guessed = ControllerNames.NONE;
+
     DomainControllers(List<InventoryFile> files, MachineLookup lookup) {
         this.lookup = lookup;
+        files.forEach(file -> file.domainControllers.forEach(this::add));
+        this.allListed = !domains.isEmpty();
         for (InventoryFile file : files) {
-            file.domainControllers.forEach((name, written) -> {
-                String domain = written.isEmpty() ? lookup.domain(name) : NameIndex.lower(written);
-                exported.computeIfAbsent(domain, unused -> new TreeSet<>()).add(name);
-                lookup.find(name).forEach(machine -> domains.put(machine, domain));
-            });
+            file.columns.controllers.stream()
+                    .filter(name -> lookup.find(name).stream().noneMatch(domains::containsKey))
+                    .forEach(name -> add(name, ""));
+            file.columns.describedOtherwise.forEach(name -> describedOtherwise.addAll(lookup.find(name)));
         }
+    }
+
+    private void add(String name, String writtenDomain) {
+        String domain = writtenDomain.isEmpty() ? lookup.domain(name) : NameIndex.lower(writtenDomain);
+        exported.computeIfAbsent(domain, unused -> new TreeSet<>()).add(name);
+        lookup.find(name).forEach(machine -> domains.put(machine, domain));
     }
 
     /// Adds the role to those that other files list, because known issues are matched to it.
@@ -52,25 +63,18 @@ final class DomainControllers {
     /// @param mayGuess whether the machine's name may decide
     void addRoles(List<Machine> machines, Predicate<Machine> mayGuess) {
         machines.replaceAll(machine -> domains.containsKey(machine.name()) ? withRole(machine) : machine);
-        List<Machine> known = machines.stream()
-                .filter(machine -> machine.facts().roles().contains(ROLE))
-                .toList();
-        // An export lists them all. A hand-written column may not, if those that it marks have such names too.
-        if (!domains.isEmpty()
-                || !known.stream()
-                        .allMatch(machine -> NAME.matcher(machine.name()).matches())) {
-            return;
-        }
-        Predicate<Machine> named =
-                mayGuess.and(machine -> NAME.matcher(machine.name()).matches());
-        // If most names have it, DC means a data centre.
-        if (machines.stream().filter(named).count() <= Math.max(NAMED_PLAUSIBLE, machines.size() / 2)) {
-            machines.replaceAll(machine -> named.test(machine) ? withRole(machine) : machine);
+        if (!allListed) {
+            guessed = ControllerNames.of(machines, mayGuess, describedOtherwise);
+            machines.replaceAll(machine -> guessed.likely().contains(machine.name()) ? withRole(machine) : machine);
         }
     }
 
+    static boolean hasRole(Machine machine) {
+        return machine.facts().roles().contains(ROLE);
+    }
+
     private static Machine withRole(Machine machine) {
-        if (machine.facts().roles().contains(ROLE)) {
+        if (hasRole(machine)) {
             return machine;
         }
         Set<String> roles = new TreeSet<>(machine.facts().roles());
@@ -102,6 +106,9 @@ final class DomainControllers {
                         .about(excluded));
             }
         });
+        if (!declared.containsAll(guessed.doubtful())) {
+            keepDoubtfulApart(machines, groups);
+        }
         List<String> ungrouped = ungrouped(machines, groups.toList());
         if (!ungrouped.isEmpty() && !autoGate) {
             conflicts.add(
@@ -109,10 +116,18 @@ final class DomainControllers {
         }
     }
 
+    private void keepDoubtfulApart(List<Machine> machines, GroupMerge groups) {
+        Set<String> members = new LinkedHashSet<>(guessed.doubtful());
+        machines.stream().filter(DomainControllers::hasRole).map(Machine::name).forEach(members::add);
+        if (members.size() >= MachineGroup.MACHINES_MIN && members.size() <= MachineGroup.MACHINES_MAX) {
+            groups.add(ControllerNames.GROUP, Kind.GENERAL, members);
+        }
+    }
+
     /// The controllers that share no group with another one, although another may serve the same domain.
     private List<String> ungrouped(List<Machine> machines, List<MachineGroup> groups) {
         Set<String> controllers = machines.stream()
-                .filter(machine -> machine.facts().roles().contains(ROLE))
+                .filter(DomainControllers::hasRole)
                 .map(Machine::name)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         Set<String> grouped = groups.stream()

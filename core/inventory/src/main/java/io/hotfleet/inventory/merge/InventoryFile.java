@@ -4,6 +4,7 @@ import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.diagnostic.DiagnosticGroups;
+import io.hotfleet.domain.eligibility.Fact;
 import io.hotfleet.domain.fleet.ColumnQuestion;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.Window;
@@ -18,6 +19,7 @@ import io.hotfleet.inventory.document.Row;
 import io.hotfleet.inventory.document.Value;
 import io.hotfleet.inventory.fact.FactSheet;
 import io.hotfleet.windows.HostName;
+import io.hotfleet.windows.MachineRole;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -132,6 +134,19 @@ public final class InventoryFile {
         return machines.isEmpty() || machines.getLast().line() != line
                 ? Optional.empty()
                 : Optional.of(machines.getLast().name()).filter(machine -> !leftOut.containsKey(machine));
+    }
+
+    /// The machines that this file states to be domain controllers.
+    public Set<String> statedControllers() {
+        Set<String> names = new HashSet<>(domainControllers.keySet());
+        names.addAll(columns.controllers);
+        for (MachineRecord machine : machines) {
+            if (machine.facts().get(Fact.ROLES) instanceof List<?> roles
+                    && roles.contains(MachineRole.DOMAIN_CONTROLLER)) {
+                names.add(machine.name());
+            }
+        }
+        return names;
     }
 
     /// The members of each cluster and group of a table.

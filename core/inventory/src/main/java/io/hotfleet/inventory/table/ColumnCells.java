@@ -6,6 +6,7 @@ import io.hotfleet.domain.fleet.ColumnQuestion.Topic;
 import io.hotfleet.domain.fleet.ColumnUse;
 import io.hotfleet.inventory.document.Cells;
 import io.hotfleet.inventory.document.PlainText;
+import io.hotfleet.inventory.fact.ControllerWords;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -60,8 +61,10 @@ final class ColumnCells {
         }
         Rows rows = cells.get(cell);
         if (rows == null) {
-            boolean complete =
-                    keepsAll || Remarks.mayMatter(cell) || (cells.size() < DISTINCT_MAX && PartnerCells.isSide(cell));
+            boolean complete = keepsAll
+                    || Remarks.mayMatter(cell)
+                    || ControllerWords.nameController(cell)
+                    || (cells.size() < DISTINCT_MAX && PartnerCells.isSide(cell));
             if ((!complete && cells.size() >= DISTINCT_MAX) || MachineRows.isDash(cell)) {
                 return;
             }

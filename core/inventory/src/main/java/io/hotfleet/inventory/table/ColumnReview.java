@@ -50,6 +50,12 @@ final class ColumnReview {
             HeadingWords.beginning("annotation descr beschr note comment remark bemerk kommentar tags");
 
     private static final Pattern OF_ZONES = HeadingWords.beginning("tz$ .*time.?zone .*zeitzone");
+    private static final Set<ColumnUse> NEEDING_ALL_ROWS = EnumSet.of(
+            ColumnUse.ORDER,
+            ColumnUse.NEVER_TOGETHER,
+            ColumnUse.WITNESS,
+            ColumnUse.CLUSTER_NOTES,
+            ColumnUse.PARTNER_NOTES);
     private static final int REMARKS_MAX = 30;
     private static final int HEADING_CHARS_MAX = 1_000;
 
@@ -93,10 +99,7 @@ final class ColumnReview {
         for (int index = 0; index < layout.header().size(); index++) {
             String heading = layout.header().get(index);
             Optional<ColumnUse> use = choices.takeUse(heading);
-            boolean needsAll =
-                    use.filter(EnumSet.of(ColumnUse.ORDER, ColumnUse.NEVER_TOGETHER, ColumnUse.WITNESS)::contains)
-                                    .isPresent()
-                            || PartnerCells.isHeaded(heading);
+            boolean needsAll = use.filter(NEEDING_ALL_ROWS::contains).isPresent() || PartnerCells.isHeaded(heading);
             ColumnCells column = new ColumnCells(index, heading, read.contains(index), needsAll);
             boolean mayBeDoubtful = (!column.isRead() && !ofTool.contains(index))
                     || isStatusOfTool(column)
@@ -188,6 +191,7 @@ final class ColumnReview {
         }
         open.removeIf(column -> is(column, Other.CLUSTER) || is(column, Other.RING));
         askAboutPartners(open);
+        askAboutControllers(open);
         open.removeIf(column -> ofExport && !column.isHeaded(FILLED_BY_PEOPLE));
         open.addAll(ofPartners);
         open.addAll(ofOrder);
@@ -207,7 +211,8 @@ final class ColumnReview {
         found.forEach(one -> inventory
                 .columns()
                 .partners(one.label(), one.failover() && uses.get(column) == ColumnUse.CLUSTER_NOTES, one.machines()));
-        if (found.isEmpty()) {
+        boolean namesControllers = isNotes(column) && ControllerCells.read(column, inventory);
+        if (found.isEmpty() && !namesControllers) {
             inventory.note(Diagnostic.of(
                     DiagnosticCode.COLUMN_NOT_FOLLOWED, ColumnText.NO_PARTNERS_FOUND.of(column.heading())));
         }
@@ -338,6 +343,17 @@ final class ColumnReview {
                 });
     }
 
+    /// A yes to a question about a column's partners also reads its domain controllers.
+    private void askAboutControllers(List<ColumnCells> open) {
+        Set<String> asked = inventory.columns().questions().stream()
+                .flatMap(question -> question.headings().stream())
+                .collect(Collectors.toSet());
+        List<ColumnCells> unasked = open.stream()
+                .filter(column -> !column.isRead() && !asked.contains(column.heading()))
+                .toList();
+        ControllerCells.question(unasked, inventory).ifPresent(inventory::ask);
+    }
+
     private ColumnQuestion aboutPartners(ColumnCells column, List<Partners> found, boolean wholeColumn) {
         String example = ColumnCells.listed(found.stream().map(Partners::toString), "; ");
         if (hasLabels(column)) {
@@ -356,7 +372,7 @@ final class ColumnReview {
         boolean clusters = !ofObjects && found.stream().anyMatch(Partners::failover);
         return column.question(
                 clusters ? Topic.CLUSTER : Topic.PARTNERS,
-                example,
+                ControllerCells.addedTo(example, column),
                 (clusters ? ColumnUse.CLUSTER_NOTES : ColumnUse.PARTNER_NOTES).label(),
                 true);
     }

@@ -38,6 +38,7 @@ import io.hotfleet.inventory.FleetInvalid;
 import io.hotfleet.inventory.FleetRings;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.Source;
+import io.hotfleet.inventory.merge.ControllerNames;
 import io.hotfleet.inventory.reader.TableSurvey;
 import io.hotfleet.inventory.setup.FleetText;
 import io.hotfleet.inventory.table.ColumnChoices;
@@ -187,7 +188,7 @@ public record FleetSetup(
         }
         List<String> controllers = tables == null ? List.of() : controllers(tables);
         ScheduledRings scheduled = tables != null && isNew
-                ? new ScheduledRings(this, tables, base(tables), controllers, context.month())
+                ? new ScheduledRings(this, tables, base(tables), takingTurns(tables), context.month())
                 : null;
         Written written = tables == null || scheduled == null || zone == null || problem != null
                 ? null
@@ -322,6 +323,9 @@ public record FleetSetup(
         }
         List<Message> notes = new ArrayList<>(ringNotes(result));
         notes.addAll(draft.notes());
+        if (!namedLikeControllers(result).isEmpty()) {
+            notes.add(SetupText.NAMED_LIKE_CONTROLLERS.of(ChangeWords.names(namedLikeControllers(result))));
+        }
         if (result.machines().size() > PLANNED_MACHINES_MAX) {
             notes.add(SetupText.SCHEDULE_NOT_COMPARED.of(PLANNED_MACHINES_MAX));
             return new Written(draft, text, result, notes, List.of(), 0, List.of());
@@ -512,6 +516,26 @@ public record FleetSetup(
         text.section("clusters", services.clusters(tables));
         text.groups(groups);
         return text.toString();
+    }
+
+    private static List<String> takingTurns(Fleet tables) {
+        return Stream.concat(controllers(tables).stream(), keptApartByName(tables).stream())
+                .toList();
+    }
+
+    private static List<String> namedLikeControllers(Fleet fleet) {
+        Set<String> members = keptApartByName(fleet);
+        return fleet.machines().stream()
+                .filter(machine -> members.contains(machine.name()) && !ScheduledRings.isController(machine))
+                .map(Machine::name)
+                .toList();
+    }
+
+    private static Set<String> keptApartByName(Fleet fleet) {
+        return fleet.groups().stream()
+                .filter(group -> group.name().equals(ControllerNames.GROUP))
+                .flatMap(group -> group.machines().stream())
+                .collect(Collectors.toSet());
     }
 
     private static List<String> controllers(Fleet tables) {

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// refused, and the other columns are useful, but restrict no server.
 final class SetupQuestions {
 
-    private static final Pattern OF_ROLES = Pattern.compile("(server)?(function|funktion|purpose|zweck|aufgabe)");
+    private static final Pattern OF_ROLES =
+            Pattern.compile("(server)?(function|funktion|purpose.*|zweck|aufgabe)|rôles?");
     private static final Pattern OF_CORES = Pattern.compile("vcpus?|vcores?");
     private static final Pattern OF_ENVIRONMENTS = Pattern.compile("env|environment|umgebung");
     private static final int EXAMPLES = 5;

@@ -268,8 +268,15 @@ final class TableReading {
                 .filter(question -> question.topic() == ColumnQuestion.Topic.PATCH_GROUPS)
                 .forEach(question -> byColumn.put(question.headings(), question));
         Stream.concat(questions.stream(), aboutColumns.stream())
-                .forEach(question -> byColumn.putIfAbsent(question.headings(), question));
+                .forEach(question -> byColumn.merge(question.headings(), question, TableReading::askedFirst));
         return Stream.concat(byColumn.values().stream(), aboutProducts.stream()).toList();
+    }
+
+    /// Roles also identify the domain controllers, and a column of roles is still asked about other partners.
+    private static ColumnQuestion askedFirst(ColumnQuestion earlier, ColumnQuestion later) {
+        boolean rolesMaySettle =
+                earlier.topic() == ColumnQuestion.Topic.PARTNERS && later.topic() == ColumnQuestion.Topic.ROLES;
+        return rolesMaySettle ? later : earlier;
     }
 
     Fleet read(@Nullable String fleetFile) {
