@@ -68,7 +68,7 @@ final class InitCommand implements Runnable {
         }
         Pace chosen = pace();
         if (setup != null) {
-            setup.write(output, file, columns, chosen, details.foldsMessages());
+            setup.write(output, file, columns, chosen, details);
             return;
         }
         output.write(chosen == Pace.PROMPT ? promptExample() : example());

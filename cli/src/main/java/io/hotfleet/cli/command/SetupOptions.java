@@ -1,5 +1,6 @@
 package io.hotfleet.cli.command;
 
+import io.hotfleet.cli.output.DetailsOption;
 import io.hotfleet.cli.output.OutputFile;
 import io.hotfleet.cli.vendor.LocalVendorData;
 import io.hotfleet.domain.InvalidInput;
@@ -133,13 +134,15 @@ final class SetupOptions {
             SetupText.PILOTS_ARE, SetupText.SCHEDULE_KEPT, SetupText.OWN_RINGS_COST, SetupText.ROLE_RESTARTS_TOGETHER);
 
     private static final int DOUBTS_SHOWN_MAX = 5;
+    private static final int DOUBTS_LOGGED_MAX = 20;
 
     private final Set<String> printed = new HashSet<>();
+
+    /// Whether to print only the result, and what can do harm.
     private boolean folded;
 
-    /// @param folded whether to print only the result, and what can do harm
-    void write(OutputFile output, String name, ColumnOption columns, Pace pace, boolean folded) {
-        this.folded = folded;
+    void write(OutputFile output, String name, ColumnOption columns, Pace pace, DetailsOption details) {
+        folded = details.foldsMessages();
         SetupProposal proposal = propose(columns, pace, List.of());
         if (leaveOutDoubtful && !proposal.doubts().isEmpty()) {
             proposal = propose(
@@ -150,7 +153,7 @@ final class SetupOptions {
                             .toList());
         }
         if (!proposal.doubts().isEmpty()) {
-            printDoubts(proposal);
+            printDoubts(proposal, details.isRequested());
             if (!proposal.withoutEdition().isEmpty()) {
                 Messages.print(SetupText.EDITION_2022_OPEN.of() + ": " + ChangeWords.names(proposal.withoutEdition()));
             }
@@ -238,11 +241,13 @@ final class SetupOptions {
         Messages.print((output.standardOutput() ? "" : "wrote " + name + "; ") + "next, run: " + command);
     }
 
-    /// A terminal gets only the first rows, so that the question which may settle them stays in view.
-    private void printDoubts(SetupProposal proposal) {
+    /// Only the first rows are printed, so that the question which may settle them stays in view.
+    private void printDoubts(SetupProposal proposal, boolean all) {
+        int usualLimit = folded ? DOUBTS_SHOWN_MAX : DOUBTS_LOGGED_MAX;
+        int limit = all ? proposal.doubts().size() : usualLimit;
         List<SetupProposal.Omission> unreadable =
                 proposal.doubts().stream().filter(row -> !row.lacksProduct()).toList();
-        int shown = folded ? Math.min(DOUBTS_SHOWN_MAX, unreadable.size()) : unreadable.size();
+        int shown = Math.min(limit, unreadable.size());
         unreadable.subList(0, shown).forEach(row -> Messages.print(String.valueOf(row.doubt())));
         if (shown < unreadable.size()) {
             Messages.print("and %d more, which --all lists".formatted(unreadable.size() - shown));
@@ -254,8 +259,7 @@ final class SetupOptions {
         if (!withoutSystem.isEmpty()) {
             Messages.print(
                     "no column shows the Windows version of %s; add a column OS with cells such as \"Windows Server 2025\", or pass an export of Active Directory or RVTools as well"
-                            .formatted(ChangeWords.names(
-                                    withoutSystem, folded ? DOUBTS_SHOWN_MAX : withoutSystem.size())));
+                            .formatted(ChangeWords.names(withoutSystem, limit)));
         }
     }
 

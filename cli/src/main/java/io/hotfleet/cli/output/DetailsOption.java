@@ -25,6 +25,11 @@ public final class DetailsOption {
         return !all && Messages.onTerminal();
     }
 
+    /// Whether to print even a list that is too long for a log.
+    public boolean isRequested() {
+        return all;
+    }
+
     /// Standard output, for a text.
     public OutputFile text() {
         return !all && isTerminal() ? OutputFile.firstScreen() : OutputFile.of("-");

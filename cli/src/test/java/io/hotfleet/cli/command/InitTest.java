@@ -59,6 +59,39 @@ class InitTest {
     }
 
     @Test
+    void manyUnusableRowsAreCountedAndLeftOut() throws IOException {
+        String table = withUnusableRows(1_200);
+
+        Result refused = run("init", "-", "--zone=UTC", "--from", table);
+        Result written = run("init", "-", "--zone=UTC", "--leave-out-doubtful", "--from", table);
+
+        assertThat(refused.err()).hasSizeLessThan(30).anyMatch(line -> line.contains("1200 rows cannot be used"));
+        assertThat(written.exitCode()).isZero();
+        assertThat(written.out()).contains("machine=box1200");
+    }
+
+    @Test
+    void moreUnusableRowsThanAFleetCanLeaveOutMustBeCorrected() throws IOException {
+        Result refused = run("init", "-", "--zone=UTC", "--leave-out-doubtful", "--from", withUnusableRows(5_200));
+
+        assertThat(refused.exitCode()).isEqualTo(2);
+        assertThat(refused.err())
+                .singleElement()
+                .asString()
+                .containsPattern("5,?200 rows cannot be used")
+                .contains("correct or delete")
+                .doesNotContain("--leave-out-doubtful");
+    }
+
+    private String withUnusableRows(int count) throws IOException {
+        StringBuilder table = new StringBuilder("Name,OS,Window\nweb1,Windows Server 2019,Sat 22:00-04:00\n");
+        for (int row = 1; row <= count; row++) {
+            table.append("box").append(row).append(",Appliance,Sat 22:00-04:00\n");
+        }
+        return Files.writeString(folder.resolve("servers.csv"), table).toString();
+    }
+
+    @Test
     void aFewPilotsStayAtThePromptPaceAndOlderWindowsSavesNothing() throws IOException {
         String table = Files.writeString(folder.resolve("servers.csv"), """
                         Name,OS,Role,Window,OS build

@@ -37,6 +37,9 @@ public enum SetupText implements MessageCode {
     CORRECT_OR_LEAVE_OUT(
             "correct these rows, or leave them out with --leave-out machine=NAME",
             "korrigieren Sie diese Zeilen, oder lassen Sie sie mit --leave-out machine=NAME aus"),
+    TOO_MANY_DOUBTS(
+            "{0} rows cannot be used, but a fleet can leave out at most {1} by name. Answer any open questions, or correct or delete these rows. The first: {2}",
+            "{0} Zeilen sind nicht verwendbar, aber eine Flotte kann höchstens {1} namentlich auslassen. Beantworten Sie offene Fragen, oder korrigieren oder löschen Sie diese Zeilen. Die erste: {2}"),
     ADD_RING_OR_LEAVE_OUT(
             "add a ring for such a group to the policy, or leave it out with --leave-out group=NAME",
             "fügen Sie der Richtlinie einen Ring für eine solche Gruppe hinzu, oder lassen Sie sie mit --leave-out group=NAME aus"),

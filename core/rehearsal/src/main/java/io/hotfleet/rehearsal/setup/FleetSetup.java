@@ -167,7 +167,8 @@ public record FleetSetup(
                     order.groups(),
                     isNew);
             tables = reading.withoutDoubts(isNew ? reading.withRingsFor(reading.groups(columns), zone) : null);
-            problem = reading.problem();
+            problemMessage = reading.tooManyDoubts();
+            problem = problemMessage == null ? reading.problem() : problemMessage.toString();
         } catch (FleetInvalid e) {
             problemMessage = e.withoutQuestions();
             // The user has never seen the fleet file with which the tables of a new fleet are read.

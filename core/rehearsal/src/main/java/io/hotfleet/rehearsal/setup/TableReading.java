@@ -58,7 +58,9 @@ final class TableReading {
     private static final Pattern ANY_TIME = Pattern.compile("(?i)any([ -]?time)?|always|jederzeit|immer");
     private static final Set<ColumnQuestion.Topic> OF_PLACES =
             Set.of(ColumnQuestion.Topic.HOST, ColumnQuestion.Topic.SITE, ColumnQuestion.Topic.RACK);
-    private static final int DOUBTS_MAX = 1_000;
+
+    /// A fleet remembers each row that is left out, and needs some entries for its other choices.
+    private static final int LEFT_OUT_ROWS_MAX = TableChoices.ENTRIES_MAX - 100;
 
     private final List<Source> files;
     private final VendorData vendor;
@@ -233,9 +235,27 @@ final class TableReading {
                 e.doubts().forEach(doubts::putIfAbsent);
             }
         } while (known < doubts.size()
-                && doubts.size() <= DOUBTS_MAX
+                && !hasTooManyDoubts()
                 && doubts.keySet().stream().allMatch(TableChoices.ENTRY.asMatchPredicate()));
         return fleet;
+    }
+
+    private boolean hasTooManyDoubts() {
+        long leftOut = choices.stream()
+                .filter(choice -> choice.startsWith(LEAVE_OUT + MACHINE))
+                .count();
+        return !doubts.isEmpty() && doubts.size() + leftOut > LEFT_OUT_ROWS_MAX;
+    }
+
+    /// Why the doubtful rows cannot be left out; null if they can.
+    @Nullable
+    Message tooManyDoubts() {
+        return hasTooManyDoubts()
+                ? SetupText.TOO_MANY_DOUBTS.of(
+                        doubts.size(),
+                        LEFT_OUT_ROWS_MAX,
+                        doubts.values().iterator().next())
+                : null;
     }
 
     private List<String> stillOpen(@Nullable String fleetFile, List<String> answers, List<String> open) {
@@ -310,14 +330,16 @@ final class TableReading {
 
     /// The doubtful rows, what is left out, and what is kept although it seems exempt.
     List<Omission> omissions(@Nullable Fleet fleet) {
+        if (hasTooManyDoubts()) {
+            return List.of();
+        }
         Map<String, Omission> all = new LinkedHashMap<>();
-        doubts.entrySet().stream()
-                .limit(DOUBTS_MAX)
-                .forEach(doubt ->
-                        all.put(doubt.getKey(), new Omission(doubt.getKey(), false, doubt.getValue(), List.of())));
+        doubts.forEach((choice, doubt) -> all.put(choice, new Omission(choice, false, doubt, List.of())));
         for (Diagnostic warning : fleet == null ? List.<Diagnostic>of() : fleet.diagnostics()) {
             if (warning.code() == DiagnosticCode.ROWS_LEFT_OUT) {
-                omitted(warning).filter(one -> !isDoubted(one)).forEach(one -> all.putIfAbsent(one.choice(), one));
+                omitted(warning)
+                        .filter(one -> !all.containsKey(one.choice()) && !isDoubted(one))
+                        .forEach(one -> all.putIfAbsent(one.choice(), one));
             }
         }
         (fleet == null ? List.<String>of() : selection().with(List.of()).keep())
