@@ -71,6 +71,9 @@ public enum ColumnText implements MessageCode {
     NAMES_NOT_FOUND(
             "has no column with machine names, only {0}: rename one of them to name",
             "hat keine Spalte mit Computernamen, nur {0}: Benennen Sie eine davon in name um"),
+    NAME_IS_RANGE(
+            "These names look like ranges, but each is read as one machine. Give every machine its own row",
+            "Diese Namen sehen wie Bereiche aus, werden aber jeweils als ein Computer gelesen. Geben Sie jedem Computer eine eigene Zeile"),
     CLUSTER_EXPECTED("the name of a failover cluster, or nothing", "den Namen eines Failoverclusters oder nichts"),
     /// The second argument is advice for the command line, which the console omits.
     WITH_OPTION("{0}{1}{2}", "{0}{1}{2}"),

@@ -64,6 +64,9 @@ public enum SetupText implements MessageCode {
     CONTROLLERS_ARE_PILOTS(
             "Your first patch groups or test servers include every domain controller, so a bad update reaches them untested. Move at least one to a later group: {0}",
             "Ihre ersten Patchgruppen oder Testserver enthalten alle Domänencontroller, sodass ein fehlerhaftes Update sie ungetestet erreicht. Verschieben Sie mindestens einen in eine spätere Gruppe: {0}"),
+    NO_SERVER_IS_PILOT(
+            "No server is among the pilots, and workstations do not test the servers' updates. Add a server to the first patch group or the test servers.",
+            "Unter den Piloten ist kein Server, und Arbeitsstationen testen die Updates der Server nicht. Nehmen Sie einen Server in die erste Patchgruppe oder unter die Testserver auf."),
     NAMED_LIKE_CONTROLLERS(
             "These servers are only named like domain controllers, so they restart apart from them, but do not count as their stand-ins. If one is a domain controller, give it that role: {0}",
             "Diese Server heißen nur wie Domänencontroller. Sie starten daher getrennt von diesen neu, gelten aber nicht als deren Ersatz. Wenn einer ein Domänencontroller ist, geben Sie ihm diese Rolle: {0}"),

@@ -146,6 +146,12 @@ public final class MachineRows {
         }
         inventory.listed(name, result.facts(), cluster, window, line.number());
         noteIfLabel(name, line);
+        if (result.exclusion() == null && NameCell.looksLikeRange(name)) {
+            grouped.add(
+                    Diagnostic.of(DiagnosticCode.COLUMN_NOT_FOLLOWED, ColumnText.NAME_IS_RANGE.of())
+                            .in(inventory.name()),
+                    name);
+        }
 
         if (!line.cell(ringIndex).isEmpty() && !isDash(line.cell(ringIndex)) && result.exclusion() == null) {
             inventory.settings().ring(name, cell(line, ringIndex));

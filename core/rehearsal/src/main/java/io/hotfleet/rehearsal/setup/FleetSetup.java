@@ -374,6 +374,9 @@ public record FleetSetup(
                     Duration.ofMinutes(
                             policy.rings().get(policy.lastPilotRing()).soakMinutes())));
         }
+        if (ScheduledRings.hasOnlyWorkstationsAsPilots(result.machines(), policy)) {
+            notes.add(SetupText.NO_SERVER_IS_PILOT.of());
+        }
         FleetRings ringOf = new FleetRings(result, FleetRings.DEFAULT_SEED, machine -> RingUnit.Takes.UNKNOWN);
         List<Integer> controllers = IntStream.range(0, result.machines().size())
                 .filter(i -> ScheduledRings.isController(result.machines().get(i)))

@@ -1,6 +1,7 @@
 package io.hotfleet.rehearsal.setup;
 
 import io.hotfleet.domain.Names;
+import io.hotfleet.domain.Product;
 import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.fleet.NamePatterns;
 import io.hotfleet.domain.fleet.Policy;
@@ -10,7 +11,9 @@ import io.hotfleet.domain.fleet.TableChoices.OtherRing;
 import io.hotfleet.domain.fleet.Window;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.SetupText;
+import io.hotfleet.domain.ring.RingUnit;
 import io.hotfleet.inventory.Fleet;
+import io.hotfleet.inventory.FleetRings;
 import io.hotfleet.inventory.Machine;
 import io.hotfleet.inventory.merge.CommonWindow;
 import io.hotfleet.inventory.table.WindowCells;
@@ -32,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Turns the servers of the tables into the groups of a [RingLayout], and its stages into the rings of a policy.
@@ -302,9 +306,7 @@ final class ScheduledRings {
     /// The servers with the earliest window. If every domain controller is among them, only the first of several
     /// stays, because a bad update must not reach them all untested.
     private Set<String> pilotsByWindow(List<Slot> slots) {
-        Set<String> names = new HashSet<>(
-                Collections.min(slots, Comparator.comparingLong(slot -> CommonWindow.opening(slot.window())))
-                        .machines());
+        Set<String> names = upToFirstServer(slots);
         List<Machine> earliest = machines.stream()
                 .filter(machine -> names.contains(machine.name()))
                 .toList();
@@ -321,6 +323,55 @@ final class ScheduledRings {
                     .forEach(names::remove);
         }
         return names;
+    }
+
+    /// The machines of the earliest window, and of the following ones until a server is among them.
+    private Set<String> upToFirstServer(List<Slot> slots) {
+        Set<String> servers = machines.stream()
+                .filter(ScheduledRings::isServer)
+                .map(Machine::name)
+                .collect(Collectors.toSet());
+        Set<String> names = new HashSet<>();
+        for (Slot slot : slots.stream()
+                .sorted(Comparator.comparingLong(one -> CommonWindow.opening(one.window())))
+                .toList()) {
+            names.addAll(slot.machines());
+            if (servers.isEmpty() || !Collections.disjoint(servers, slot.machines())) {
+                break;
+            }
+        }
+        return names;
+    }
+
+    static boolean isServer(Machine machine) {
+        return !Product.isClient(machine.facts().product());
+    }
+
+    /// Whether the fleet has servers, but only workstations would try an update before them.
+    static boolean hasOnlyWorkstationsAsPilots(List<Machine> machines, Policy policy) {
+        long servers = machines.stream().filter(ScheduledRings::isServer).count();
+        if (servers == 0 || servers == machines.size() || policy.lastPilotRing() < 0) {
+            return false;
+        }
+        Set<String> pilotRings = IntStream.rangeClosed(0, policy.lastPilotRing())
+                .mapToObj(policy::ringName)
+                .collect(Collectors.toSet());
+        FleetRings rings = new FleetRings(machines, policy, FleetRings.DEFAULT_SEED, machine -> RingUnit.Takes.UNKNOWN);
+        return IntStream.range(0, machines.size())
+                .noneMatch(i -> isServer(machines.get(i)) && pilotRings.contains(rings.of(i)));
+    }
+
+    /// The server whose failure is likely to affect the fewest others. It is never the only domain controller.
+    private Optional<String> spareServer() {
+        return machines.stream()
+                .filter(ScheduledRings::isServer)
+                .filter(server -> !isController(server) || !hasAllControllers(List.of(server)))
+                .min(Comparator.comparing(
+                                (Machine server) -> server.facts().roles().contains(MachineRole.HYPER_V))
+                        .thenComparing(server -> controllers.contains(server.name()))
+                        .thenComparing(server -> server.cluster() != null)
+                        .thenComparingInt(server -> server.facts().roles().size()))
+                .map(ScheduledRings::unit);
     }
 
     private static String unit(Machine machine) {
@@ -464,12 +515,21 @@ final class ScheduledRings {
                 .toList();
     }
 
-    /// The rings of the file that `hotfleet init` writes, with and without batches.
+    /// A share takes no server that is the only one of its role or product, so the ring may have to name one.
     private List<Draft> byShare(List<Slot> slots) {
+        List<Draft> drafts = byShare(slots, List.of());
+        return hasOnlyWorkstationsAsPilots(machines, drafts.getFirst().policy())
+                ? byShare(slots, spareServer().stream().toList())
+                : drafts;
+    }
+
+    /// The rings of the file that `hotfleet init` writes, with and without batches.
+    private List<Draft> byShare(List<Slot> slots, List<String> namedPilots) {
+        Policy.Ring pilot =
+                new Policy.Ring(PILOT, 5, 2 * RingLayout.SOAK_MINUTES, namedPilots, null, null, 1, null, null);
         String window = slots.size() == 1 ? text(slots.getFirst()) : answers.window();
         Policy.Ring test =
                 new Policy.Ring(TEST, 0, RingLayout.SOAK_MINUTES, answers.test(), null, null, null, null, null);
-        Policy.Ring pilot = new Policy.Ring(PILOT, 5, 2 * RingLayout.SOAK_MINUTES, null, null, null, 1, null, null);
         return Stream.of(
                         new Policy.Ring(BROAD, 100, 0, null, null, null, null, 50.0, 60),
                         new Policy.Ring(BROAD, 100, 0))
