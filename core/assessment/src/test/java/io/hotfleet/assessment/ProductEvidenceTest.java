@@ -64,7 +64,7 @@ class ProductEvidenceTest {
         assertThat(verdicts(
                         NOVEMBER,
                         text("f.yaml", "servers: [a1, a2, a3]"),
-                        csv("name,os", "a1,", "a2,Microsoft Windows Server 2022 (64-bit)", "a3,PAN-OS")))
+                        csv("name,os", "a1,", "a2,Microsoft Windows Server 2022 (64-bit)", "a3,Appliance")))
                 .containsExactly("a1 server-2025 UNKNOWN", "a2 unknown UNKNOWN", "a3 unknown UNKNOWN");
     }
 

@@ -76,7 +76,10 @@ public sealed interface SystemName {
         private static final Pattern OPEN_ENDED = Pattern.compile("orlater|andlater|oderhoeher|oderspaeter|oderneuer");
         private static final Pattern OTHER_SYSTEM = Pattern.compile("linux|ubuntu|debian|centos|redhat|rhel|suse|sles"
                 + "|photon|coreos|bsd|solaris|macos|macmdm|android|chromeos|esxi|ontap"
-                + "|fedora|rocky|darwin|netapp|onefs|synology|truenas|samba|^(ios|ipados|aix|unix)");
+                + "|fedora|rocky|darwin|netapp|onefs|synology|truenas|samba|^(ios|ipados|aix|unix|kali|alpine)"
+                + "|^cisco(ios|nxos|asa|ftd|aireos)|^(paloalto(networks)?)?panos|^(nxos|gaia|vyos)|forti(os|gate)|junos"
+                + "|^(f5)?(tmos|bigip)|arubaos|sonicos|routeros|netscaler|pfsense|opnsense|openwrt"
+                + "|proxmox|^(pve|pbs)[0-9]|xenserver|xcpng");
 
         private Parser() {}
 

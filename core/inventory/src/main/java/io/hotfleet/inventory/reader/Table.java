@@ -13,6 +13,7 @@ import io.hotfleet.inventory.document.Cells.Line;
 import io.hotfleet.inventory.document.CsvReader;
 import io.hotfleet.inventory.document.Headings;
 import io.hotfleet.inventory.document.Location;
+import io.hotfleet.inventory.document.MarkdownCells;
 import io.hotfleet.inventory.document.Row;
 import io.hotfleet.inventory.document.Separators;
 import io.hotfleet.inventory.document.TextFile;
@@ -72,13 +73,15 @@ final class Table implements AutoCloseable {
     }
 
     static Table of(TextFile file, ColumnChoices choices) {
-        Cells cells = AlignedText.of(file)
-                .orElseGet(() -> new CsvReader(
-                        file,
-                        Separators.of(
-                                file.head(),
-                                cell -> Column.BY_HEADING.containsKey(Headings.key(cell)) || choices.names(cell))));
+        Cells cells = AlignedText.of(file).orElseGet(() -> separated(file, choices));
         return new Table(file.name(), cells, choices);
+    }
+
+    private static Cells separated(TextFile file, ColumnChoices choices) {
+        char separator = Separators.of(
+                file.head(), cell -> Column.BY_HEADING.containsKey(Headings.key(cell)) || choices.names(cell));
+        Cells cells = new CsvReader(file, separator);
+        return separator == '|' ? new MarkdownCells(cells) : cells;
     }
 
     /// Skips what Export-Csv and Excel write for their own use.

@@ -44,6 +44,10 @@ final class FactCells {
     private static final Pattern VSPHERE_SERVER_2022 =
             Pattern.compile("(?i)Microsoft Windows Server 2022 \\(64[- ]bit\\)");
 
+    /// The version of a workstation beside a column that says only "Windows". A bare 10 may be that of any kernel.
+    private static final Pattern CLIENT_VERSION =
+            Pattern.compile("(?i)11|(7|8|8\\.1|10|11) (pro|ent|edu|home|business|ultimate|iot|ltsc).*");
+
     private static final Pattern BUILD_OF_WINDOWS_11 = Pattern.compile("(10\\.0\\.)?26[0-9]{3}([. ].*)?");
     private static final String UEFI = "uefi";
     private static final String SECURE_BOOT = "uefi-secure-boot";
@@ -185,7 +189,8 @@ final class FactCells {
                 return null;
             }
             String version = text(Fact.BUILD).matches("(?i)2[0-9]H[12]") ? " " + text(Fact.BUILD) : "";
-            return switch (SystemName.of(corrected(text(source)) + version)) {
+            String system = source == Fact.BUILD ? withWindows(text(source)) : text(source);
+            return switch (SystemName.of(corrected(system) + version)) {
                 case SystemName.Supported supported -> {
                     facts.putAll(supported.facts());
                     yield null;
@@ -371,8 +376,13 @@ final class FactCells {
         return SystemName.of(text) instanceof SystemName.Vague;
     }
 
+    private static String withWindows(String version) {
+        return CLIENT_VERSION.matcher(version).matches() ? "Windows " + version : version;
+    }
+
     private static boolean isSystemName(String text) {
-        return text.matches("[A-Za-z].*|20(12|16|19|22|25)( .*)?")
-                && !(SystemName.of(text) instanceof SystemName.Unrecognised);
+        String system = withWindows(text);
+        return system.matches("[A-Za-z].*|20(03|08|12|16|19|22|25)( .*)?")
+                && !(SystemName.of(system) instanceof SystemName.Unrecognised);
     }
 }
