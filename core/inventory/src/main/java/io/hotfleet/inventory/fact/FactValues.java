@@ -33,6 +33,10 @@ public final class FactValues {
     private static final Pattern KB_NUMBER = Pattern.compile("(?i)(?:KB[ -]?)?([0-9][.,' ]?[0-9]{3}[.,' ]?[0-9]{3})");
     private static final Pattern BUILD = Pattern.compile("(" + Pattern.quote(BUILD_PREFIX) + ")?" + Fact.BUILD_NUMBER);
 
+    private static final Pattern CONJUNCTION = Pattern.compile(" (and|und|et|&|\\+) ");
+    private static final Pattern PREPOSITION =
+            Pattern.compile(" (for|of|the|with|für|von|der|mit|à|de|du|des|pour|avec) ");
+
     private static final Map<Fact, List<String>> WORDS = new EnumMap<>(Fact.class);
 
     static {
@@ -138,15 +142,23 @@ public final class FactValues {
     }
 
     /// Spaces separate roles in `erp crm` and `Legacy WSUS`, but not in `Domain Controller`, `Legacy app` or `tier 1`,
-    /// nor before a bracket, nor in a cell that has commas for that.
+    /// nor before a bracket, nor in a cell that has commas for that. Prose such as `WSUS for clients` is one role,
+    /// besides the known ones that it mentions.
     private static Stream<String> rolesOfPart(String text, boolean inList) {
         String part = PlainText.of(text);
         List<String> words = List.of(part.split(" ", -1));
         boolean phrase = (inList || words.stream().anyMatch(word -> word.matches("\\p{Lu}\\p{Ll}.*|[0-9.]+")))
                 && words.stream().noneMatch(MachineRole::isKnown);
-        return phrase || part.contains(" (") || MachineRole.isKnown(part)
-                ? Stream.of(part)
-                : Stream.of(part.replaceAll("(?i)(failover )?cluster (node|member)", "failover-cluster")
-                        .split(" ", -1));
+        if (phrase || part.contains(" (") || MachineRole.isKnown(part)) {
+            return Stream.of(part);
+        }
+        Stream<String> roles = Stream.of(CONJUNCTION
+                .matcher(part)
+                .replaceAll(" ")
+                .replaceAll("(?i)(failover )?cluster (node|member)", "failover-cluster")
+                .split(" ", -1));
+        return PREPOSITION.matcher(part).find()
+                ? Stream.concat(Stream.of(part), roles.filter(MachineRole::isKnown))
+                : roles;
     }
 }

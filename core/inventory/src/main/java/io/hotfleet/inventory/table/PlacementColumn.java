@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -43,6 +43,18 @@ public final class PlacementColumn {
     private static final Pattern OF_HYPER_V =
             Pattern.compile("isclustered|memoryassigned.*|cpuusage|automaticstartaction");
     private static final Pattern OF_VSPHERE = Pattern.compile("osaccordingtothe.*|powerstate|vmhost");
+
+    /// Under any other heading, the cells must show that they name hosts.
+    private static final Pattern HYPERVISOR_NAME = Pattern.compile(
+            "(?i)([\\w-]*[-_])?(pve|proxmox|esxi?|hv|hyper-?v|xen|xcp|kvm|ahv|ntnx|vmhost)[-_]?[0-9]+(\\.[\\w.-]+)?");
+
+    private static final Pattern OF_NODES = Pattern.compile("node|knoten|nœud|noeud|nodo|hôte");
+
+    /// Not `node1` or `2`, which only number the nodes of each cluster.
+    private static final Pattern NODE_NAME = Pattern.compile("(?i)(?!node|knoten)[a-z]{2}[\\w.-]*[0-9][\\w.-]*");
+
+    private static final Pattern OF_OTHER_HOSTS = HeadingWords.beginning(
+            "cluster .*cluster group grupp pool store .*store backup replica target ziel prev former old prefer failover");
 
     private static final Pattern WITH_DOMAIN = Pattern.compile("[\\w.-]+\\\\[^\\\\]+");
 
@@ -100,23 +112,43 @@ public final class PlacementColumn {
                 return index;
             }
         }
-        Predicate<String> fits =
+        List<String> keys = layout.sample().keys();
+        IntPredicate fits =
                 switch (kind) {
-                    case SITE -> OF_SITES.asMatchPredicate();
-                    case RACK -> OF_RACKS.asMatchPredicate();
-                    default ->
-                        OF_HOSTS.asMatchPredicate()
-                                .or(key -> key.equals("computername")
-                                        && (has(layout, OF_HYPER_V)
-                                                || layout.sample().writtenKeys().contains("state")));
+                    case SITE -> index -> OF_SITES.matcher(keys.get(index)).matches();
+                    case RACK -> index -> OF_RACKS.matcher(keys.get(index)).matches();
+                    default -> index -> isHeadedAsHosts(layout, index);
                 };
         boolean isOff = choices.mappings().stream().anyMatch((kind.field() + "=")::equalsIgnoreCase);
-        return layout.unread()
-                .filter(index -> !isOff
-                        && choices.use(header.get(index)).isEmpty()
-                        && fits.test(layout.sample().keys().get(index)))
+        List<Integer> open = layout.unread()
+                .filter(index -> !isOff && choices.use(header.get(index)).isEmpty())
+                .boxed()
+                .toList();
+        return open.stream()
+                .filter(fits::test)
                 .findFirst()
+                .or(() -> open.stream()
+                        .filter(index -> kind == Placement.Kind.RUNS_ON && hasSharedHosts(layout, index))
+                        .findFirst())
                 .orElse(-1);
+    }
+
+    private static boolean isHeadedAsHosts(Layout layout, int index) {
+        List<String> keys = layout.sample().writtenKeys();
+        return OF_HOSTS.matcher(keys.get(index)).matches()
+                || (keys.get(index).equals("computername") && (has(layout, OF_HYPER_V) || keys.contains("state")));
+    }
+
+    /// Whether most cells look like the names of hosts, and several rows have the same one.
+    private static boolean hasSharedHosts(Layout layout, int index) {
+        Sample sample = layout.sample();
+        boolean ofNodes = OF_NODES.matcher(sample.keys().get(index)).matches();
+        return sample.most(index, (ofNodes ? NODE_NAME : HYPERVISOR_NAME).asMatchPredicate())
+                && sample.values(index).distinct().count()
+                        < sample.values(index).count()
+                && !OF_OTHER_HOSTS
+                        .matcher(HeadingWords.of(layout.header().get(index)))
+                        .find();
     }
 
     private static boolean has(Layout layout, Pattern heading) {
@@ -153,6 +185,9 @@ public final class PlacementColumn {
     public boolean isRead(Supplier<Stream<String>> knownHosts) {
         if (answered || kind != Placement.Kind.RUNS_ON) {
             return answered;
+        }
+        if (!isHeadedAsHosts(layout, index)) {
+            return false;
         }
         Set<String> named = rows.keySet().stream()
                 .map(cells -> HostName.stem(cells.getFirst()))

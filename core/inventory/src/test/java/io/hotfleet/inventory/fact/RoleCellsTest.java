@@ -21,6 +21,8 @@ class RoleCellsTest {
     erp crm                   | crm erp
     EPR database (SQL AG)     | epr-database-sql-ag
     Legacy WSUS               | legacy wsus
+    Accès à distance RDS      | accès-à-distance-rds rds
+    DNS and DHCP              | dhcp dns
     本番、検証                | 本番 検証
     Büro, C#, C++, dc本番     | büro c# c++ dc本番
     """)

@@ -88,6 +88,25 @@ class ProposalsTest {
                 .containsExactlyInAnyOrder("orv-hv02", "orv-sql01", "orv-sql02", "orv-sql03");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Nœud        | pve07  | true
+            Knoten      | blade3 | true
+            Node        | web1   | true
+            Placed      | hv-01  | true
+            Node        | node1  | false
+            Backup goal | esx01  | false
+            """)
+    void hostsUnderAnUnknownHeadingAreAQuestion(String heading, String host, boolean asked) {
+        String table = "Name,OS,%1$s\ndc1,Win2019,%2$s\ndc2,Win2019,%2$s\nweb1,Win2019,\n".formatted(heading, host);
+
+        assertThat(Setups.propose(ANSWERS, table).questions())
+                .filteredOn(question -> question.proposed().contains("runsOn=" + heading))
+                .hasSize(asked ? 1 : 0);
+        assertThat(accepted(Setups.source("servers.csv", table)).policy().allPlacements())
+                .hasSize(asked ? 1 : 0);
+    }
+
     @Test
     void namesUnderAnUnknownHeadingAreProposed() {
         assertThat(accepted(Setups.source("servers.csv", "No,Stage,Item,OS\n1,Prod,a1,Win2019\n2,Prod,a2,Win2019"))
