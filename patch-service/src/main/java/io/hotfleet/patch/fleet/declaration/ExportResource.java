@@ -40,7 +40,7 @@ class ExportResource {
             description = "Applying the file to this fleet changes nothing.")
     public String export(
             @PathParam("fleet") FleetId fleet,
-            @RestQuery
+            @RestQuery("reportedGuests")
                     @Parameter(
                             description =
                                     "Whether the placements that hosts report are written too, so that applying the file records them",
