@@ -13,6 +13,16 @@ import org.jspecify.annotations.NullMarked;
 /// that they load, already parsed and linked, and the profiles of their methods.
 @NullMarked
 final class CacheTraining {
+    /// A stress test of it tries drains, sites and remedies.
+    private static final String GUESTS = """
+            clusters:
+              - {name: hv, witness: cloud, nodes: [{name: [hv-1, hv-2], site: a}, {name: hv-3, site: b}]}
+              - {name: db, witness: cloud, nodes: [{name: [db-1, db-2], runsOn: hv-1}, {name: db-3, runsOn: hv-3}]}
+            servers: [{name: web-1, runsOn: hv-2}, {name: web-2, runsOn: hv-3}]
+            neverTogether: [{name: web, machines: [web-1, web-2]}]
+            policy: {failureGate: auto, healthFindings: hold, clusterSoak: 30m}
+            """;
+
     private static final int CLUSTERS = 250;
 
     private CacheTraining() {}
@@ -57,6 +67,7 @@ final class CacheTraining {
                         output.resolve("scenario.yaml"),
                         "clusters: [{name: c, nodes: 4, witness: cloud}]\nscenario: {from: 2025-10}\n")
                 .toString();
+        Path guests = Files.writeString(output.resolve("guests.yaml"), GUESTS);
         String json = "--json=" + output.resolve("report.json");
         String csv = "--csv=" + output.resolve("report.csv");
         String html = "--html=" + output.resolve("report.html");
@@ -69,7 +80,7 @@ final class CacheTraining {
                 List.of("explain", "legacy-01", fleet),
                 List.of("compliance", fleet),
                 List.of("simulate", scenario, "--in-memory"),
-                List.of("stress", scenario),
+                List.of("stress", guests.toString()),
                 List.of("plan", rings.toString(), "--month=2025-01", json),
                 List.of("rehearse", fleet, json, csv, html),
                 List.of("rehearse", clusters.toString(), json));
