@@ -8,6 +8,7 @@ import io.hotfleet.cli.output.ReportOutputs;
 import io.hotfleet.cli.vendor.LocalVendorData;
 import io.hotfleet.domain.vendor.VendorData;
 import io.hotfleet.rehearsal.stress.FleetStress;
+import io.hotfleet.rehearsal.stress.FleetStress.Detail;
 import io.hotfleet.rehearsal.stress.StressedFleet;
 import io.hotfleet.report.stress.StressReport;
 import io.hotfleet.report.stress.StressSections;
@@ -21,6 +22,7 @@ import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -91,7 +93,9 @@ final class StressCommand implements Callable<Integer> {
         Optional<EvidenceFolder> folder = Optional.ofNullable(out).map(EvidenceFolder::create);
         Map<String, OutputFile> outputs = options.outputs(inputs);
         Language chosen = options.language.language();
-        StressReport report = fleet == null ? ofFiles(inputs) : ofLiveFleet(fleet);
+        boolean isOnlyText = folder.isEmpty() && outputs.keySet().equals(Set.of("text/plain"));
+        Detail detail = isOnlyText ? Detail.VERDICTS : Detail.EVIDENCE;
+        StressReport report = fleet == null ? ofFiles(inputs, detail) : ofLiveFleet(fleet, detail);
         Messages.clear();
         int written = folder.map(evidence -> evidence.write(report, inputs)).orElse(0);
         ReportOutputs.write(outputs, new StressSections(report).document(chosen));
@@ -102,22 +106,23 @@ final class StressCommand implements Callable<Integer> {
         return fail && !report.passes() ? 1 : 0;
     }
 
-    private StressReport ofFiles(List<InputFile> inputs) {
+    private StressReport ofFiles(List<InputFile> inputs, Detail detail) {
         VendorData vendor = LocalVendorData.current();
-        return run(StressedFleet.of(new Assessments(vendor).fleet(LocalFiles.sources(inputs), false)), vendor);
+        return run(StressedFleet.of(new Assessments(vendor).fleet(LocalFiles.sources(inputs), false)), vendor, detail);
     }
 
-    private StressReport ofLiveFleet(String name) {
+    private StressReport ofLiveFleet(String name, Detail detail) {
         LiveStress live = LiveStress.fetch(connection, name);
-        return run(live.fleet(), live.vendor());
+        return run(live.fleet(), live.vendor(), detail);
     }
 
-    private StressReport run(StressedFleet stressed, VendorData vendor) {
+    private StressReport run(StressedFleet stressed, VendorData vendor, Detail detail) {
         ProgressLine progress = new ProgressLine(options.quiet.on());
         return FleetStress.run(
                 stressed,
                 Optional.ofNullable(month),
                 vendor,
+                detail,
                 (percent, subject) -> progress.show(percent, subject, ""));
     }
 }

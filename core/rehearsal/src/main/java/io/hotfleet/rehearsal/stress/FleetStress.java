@@ -53,8 +53,19 @@ public final class FleetStress {
     private final VendorData vendor;
     private final StressWorkers workers;
     private final SubjectResult.Writer writer;
+    private final Detail detail;
 
-    private FleetStress(StressedFleet fleet, StressMonths months, VendorData vendor, StressWorkers workers) {
+    /// What a report contains.
+    public enum Detail {
+        /// All that its text shows.
+        VERDICTS,
+        /// Also the pictures and the scenarios with remedies, each of which costs a whole run.
+        EVIDENCE
+    }
+
+    private FleetStress(
+            StressedFleet fleet, StressMonths months, VendorData vendor, StressWorkers workers, Detail detail) {
+        this.detail = detail;
         this.fleet = fleet;
         this.months = months;
         this.vendor = vendor;
@@ -72,16 +83,21 @@ public final class FleetStress {
         return run(StressedFleet.of(files), month, vendor, progress);
     }
 
+    public static StressReport run(
+            StressedFleet fleet, Optional<YearMonth> month, VendorData vendor, Progress progress) {
+        return run(fleet, month, vendor, Detail.EVIDENCE, progress);
+    }
+
     /// @param month empty for the catalogue's latest baseline month, without freezes
     /// @throws FleetInvalid if the catalogue lacks that month
     public static StressReport run(
-            StressedFleet fleet, Optional<YearMonth> month, VendorData vendor, Progress progress) {
+            StressedFleet fleet, Optional<YearMonth> month, VendorData vendor, Detail detail, Progress progress) {
         Set<String> products = fleet.files().machines().stream()
                 .map(machine -> machine.facts().product())
                 .collect(Collectors.toSet());
         StressMonths months = StressMonths.of(products, month, vendor.catalogue());
         try (StressWorkers workers = new StressWorkers(progress)) {
-            return new FleetStress(fleet, months, vendor, workers).report(month.isPresent());
+            return new FleetStress(fleet, months, vendor, workers, detail).report(month.isPresent());
         }
     }
 
@@ -141,7 +157,7 @@ public final class FleetStress {
 
     private List<SubjectResult> testAlike(List<StressSubject> alike) {
         SubjectTrials.Outcome outcome = new SubjectTrials(alike.getFirst(), months, vendor).run();
-        SubjectEvidence evidence = new SubjectEvidence(outcome, vendor);
+        SubjectEvidence evidence = new SubjectEvidence(outcome, vendor, detail);
         List<SubjectResult> results = new ArrayList<>();
         for (StressSubject subject : alike) {
             StressWorkers.checkCancelled();
@@ -151,7 +167,8 @@ public final class FleetStress {
     }
 
     private List<StressReport.Subject> withPictures(List<SubjectResult> results) {
-        List<SubjectResult> drawn = results.subList(0, Math.min(results.size(), PICTURES_MAX));
+        int count = detail == Detail.EVIDENCE ? Math.min(results.size(), PICTURES_MAX) : 0;
+        List<SubjectResult> drawn = results.subList(0, count);
         Optional<EndedScenario> wholeNight = drawn.stream()
                 .map(SubjectResult::grid)
                 .filter(FailureGrid::isStoppedByPatching)

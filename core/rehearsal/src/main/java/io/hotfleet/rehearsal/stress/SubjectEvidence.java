@@ -26,10 +26,12 @@ import java.util.function.BiFunction;
 final class SubjectEvidence {
     private final SubjectTrials.Outcome outcome;
     private final VendorData vendor;
+    private final FleetStress.Detail detail;
     /// Whether the file with the remedy passes, by the cure that it was written for.
     private final Map<Cure<?>, Boolean> passes = new HashMap<>();
 
-    SubjectEvidence(SubjectTrials.Outcome outcome, VendorData vendor) {
+    SubjectEvidence(SubjectTrials.Outcome outcome, VendorData vendor, FleetStress.Detail detail) {
+        this.detail = detail;
         this.outcome = outcome;
         this.vendor = vendor;
     }
@@ -111,13 +113,15 @@ final class SubjectEvidence {
         }
         Remedy remedy = cure.get().recipe().applyTo(subject);
         String fixed = file.apply(remedy.bed(), "Passes with this remedy: %s.".formatted(remedy.words()));
+        boolean isConfirmed =
+                detail == FleetStress.Detail.EVIDENCE && passes.computeIfAbsent(cure.get(), absent -> passes(fixed));
         return new Weakness(
                 words.toString(),
                 words,
                 remedy.words(),
                 remaining.apply(cure.get().left(), remedy.bed()).orElse(null),
                 failing,
-                passes.computeIfAbsent(cure.get(), absent -> passes(fixed)) ? fixed : null);
+                isConfirmed ? fixed : null);
     }
 
     private boolean passes(String file) {

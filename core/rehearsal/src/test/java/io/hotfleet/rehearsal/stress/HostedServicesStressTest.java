@@ -11,6 +11,7 @@ import static io.hotfleet.rehearsal.stress.StressRuns.replay;
 import static io.hotfleet.rehearsal.stress.StressRuns.run;
 import static io.hotfleet.rehearsal.stress.StressRuns.simulate;
 import static io.hotfleet.rehearsal.stress.StressRuns.subject;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +21,7 @@ import io.hotfleet.inventory.Sources;
 import io.hotfleet.inventory.reader.FleetReader;
 import io.hotfleet.rehearsal.MonthPlan;
 import io.hotfleet.rehearsal.scenario.EndedScenario;
+import io.hotfleet.report.Format;
 import io.hotfleet.report.HtmlReport;
 import io.hotfleet.report.scenario.ClusterTimeline;
 import io.hotfleet.report.stress.StressReport;
@@ -403,6 +405,18 @@ class HostedServicesStressTest {
         assertThat(db.survives()).isTrue();
         assertThat(assumed(db).contains("one-location")).isEqualTo(isNamed);
         assertThat(db.places()).map(StressReport.Place::stops).containsExactly(isNamed);
+    }
+
+    @Test
+    void theTextNeedsNoEvidence() {
+        StressedFleet fleet = StressedFleet.of(Sources.read(
+                DEFAULTS + "clusters: [{name: db, witness: cloud, nodes: [{name: [a, b], runsOn: esx}]}]"));
+        List<byte[]> texts = Stream.of(FleetStress.Detail.values())
+                .map(detail -> FleetStress.run(fleet, Optional.of(MONTH), VENDOR, detail, (percent, name) -> {}))
+                .map(report -> new StressSections(report).document(Language.EN).render(Format.TEXT))
+                .toList();
+
+        assertThat(texts.getFirst()).isEqualTo(texts.getLast()).asString(UTF_8).contains("move b out of esx");
     }
 
     @Test
