@@ -15,15 +15,16 @@ import java.util.stream.IntStream;
 /// Changes often help only together, so it begins with all free ones, and then drops each that is not needed, the
 /// dearest first. Every step is judged by a new night and grid.
 final class RemedySearch {
-    private static final Comparator<FailureGrid> BY_VERDICT = Comparator.comparing(FailureGrid::grade)
-            .thenComparingInt(grid -> grid.whenQuiet().size());
+    private final Comparator<FailureGrid> byVerdict =
+            Comparator.comparing(FailureGrid::grade).thenComparingLong(this::singlePoints);
     /// A setting is also worth changing if it only shortens the risk.
-    private static final Comparator<FailureGrid> BY_RISK =
-            BY_VERDICT.thenComparingLong(grid -> grid.minutesAtRisk().orElse(Long.MAX_VALUE));
+    private final Comparator<FailureGrid> byRisk =
+            byVerdict.thenComparingLong(grid -> grid.minutesAtRisk().orElse(Long.MAX_VALUE));
 
     private final StressSubject subject;
     private final FailureGrid before;
     private final Function<TestBed, PatchNight> nights;
+    private final List<String> untriedLocations;
     private final Map<TestBed, FailureGrid> grids = new HashMap<>();
 
     /// A remedy in a form that applies to every subject of one shape.
@@ -52,6 +53,8 @@ final class RemedySearch {
         this.subject = subject;
         this.before = before;
         this.nights = nights;
+        this.untriedLocations =
+                subject.untriedLocations().stream().map(TestBed.Domain::name).toList();
         grids.put(subject.bed(), before);
     }
 
@@ -61,15 +64,15 @@ final class RemedySearch {
         }
         Recipe best = new Recipe(promisingMoves(), Remedy.FREE);
         if (result(best).hasDangerousOverlap() && result(best).grade() == Grade.FAILS_DURING_PATCHING) {
-            best = better(best.plus(Remedy::hostsFirst), best, BY_VERDICT);
+            best = better(best.plus(Remedy::hostsFirst), best, byVerdict);
         }
         for (Integer move : best.moves().reversed()) {
-            best = better(best, new Recipe(without(best.moves(), move), best.changes()), BY_VERDICT);
+            best = better(best, new Recipe(without(best.moves(), move), best.changes()), byVerdict);
         }
         for (UnaryOperator<Remedy> change : Remedy.FREE.reversed()) {
-            best = better(best, new Recipe(best.moves(), without(best.changes(), change)), BY_RISK);
+            best = better(best, new Recipe(best.moves(), without(best.changes(), change)), byRisk);
         }
-        return BY_RISK.compare(result(best), before) < 0
+        return byRisk.compare(result(best), before) < 0
                 ? Optional.of(new Cure<>(best, result(best)))
                 : Optional.empty();
     }
@@ -80,7 +83,7 @@ final class RemedySearch {
         for (UnaryOperator<Remedy> addition : Additions.ALL) {
             if (result(best).grade() != Grade.SURVIVES
                     && before.weakness(subject.bed()).isPresent()) {
-                best = better(free.plus(addition), best, BY_VERDICT);
+                best = better(free.plus(addition), best, byVerdict);
             }
         }
         return best.equals(free) ? Optional.empty() : Optional.of(new Cure<>(best, result(best)));
@@ -96,6 +99,13 @@ final class RemedySearch {
                 })
                 .boxed()
                 .toList();
+    }
+
+    /// A site that is tried only after a move out of it would have stopped the subject before the move too.
+    private long singlePoints(FailureGrid grid) {
+        return grid.whenQuiet().stream()
+                .filter(failure -> !untriedLocations.contains(failure.target()))
+                .count();
     }
 
     private Recipe better(Recipe dearer, Recipe cheaper, Comparator<FailureGrid> order) {

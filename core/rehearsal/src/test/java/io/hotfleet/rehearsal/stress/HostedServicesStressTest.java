@@ -364,11 +364,14 @@ class HostedServicesStressTest {
         String moved = "runsOn: h9" + bonn.replace("Bonn", "Koeln");
         String third = ", {name: c, runsOn: h2%s}".formatted(bonn);
 
-        assertThat(subject(run(file.formatted(moved, third)), "db").failure().text())
-                .isEqualTo("if Bonn fails, even without patching");
-        assertThat(subject(run(file.formatted(stays, third)), "db").freeRemedy())
-                .as("a move that only exchanges one danger for another")
-                .isNull();
+        StressReport.Advice partial =
+                subject(run(file.formatted(stays, third)), "db").freeRemedy();
+        assertThat(partial.text()).isEqualTo("move b to h9, which is in Koeln");
+        assertThat(partial.remaining().toString())
+                .isEqualTo("if Bonn fails, even without patching")
+                .isEqualTo(subject(run(file.formatted(moved, third)), "db")
+                        .failure()
+                        .text());
 
         StressReport.Advice advice =
                 subject(run(file.formatted(stays, "")), "db").freeRemedy();
