@@ -262,7 +262,7 @@ class SimulateTest {
                 folder.toString());
 
         assertThat(result.exitCode()).as("%s", result).isEqualTo(1);
-        assertThat(result.out()).contains("sql stops if site-a fails").endsWith("64 with hotpatching, 192 without.\n");
+        assertThat(result.out()).contains("In danger. It stops if site-a", "64 with hotpatching, 192 without.");
         assertThat(Simulation.verdict(folder.resolve("sql.yaml"))
                         .at("/figures/quorumLosses")
                         .asInt())
