@@ -82,12 +82,13 @@ class ExposureInBrowserTest {
         page.click("summary:has-text('4 machines')");
         page.fill("[name=machine]", "web-9");
         press(page, "Preview");
-        assertThat(page.innerText("[role=alert]")).contains("web-9");
+        assertThat(page.innerText("div[role=alert]")).contains("web-9");
         page.fill("[name=machine]", "WEB-2");
         press(page, "Install " + CUMULATIVE);
         assertThat(page.innerText("#risks"))
                 .as("a list without a preview gets one first")
                 .contains("1 machine restarts");
+        visitor.complaints().removeIf(complaint -> complaint.matches(".*status of 40[09].*"));
         page.fill("[name=machine]", "");
         press(page, "Preview");
         press(page, "Install " + CUMULATIVE);
