@@ -216,6 +216,9 @@ class RolloutResource {
             @PathParam("rollout") String rollout,
             MultivaluedMap<String, String> submitted) {
         ActionForm form = new ActionForm(submitted);
+        if (submitted.containsKey("preview")) {
+            return confirmCumulative(fleet, rollout, form.text("machine"));
+        }
         List<String> names = Address.names(form.text("machine"));
         RolloutAction chosen = new RolloutAction.Cumulative(names, form.required("confirmed"));
         // A list that was edited after the preview is refused, and gets a preview of its own.
