@@ -37,8 +37,8 @@ import org.jspecify.annotations.NullMarked;
 /// The machines that lack the fix for a CVE or the updates of a month, and the rollouts that bring it to them.
 ///
 /// Those are the rollouts of the fix itself, of a baseline or hotpatch that it needs first, of the newest month if that
-/// has replaced it, and of an out-of-band release that follows a blocked one. A month includes its out-of-band
-// releases.
+/// has replaced it, and of an out-of-band release that follows a blocked one.
+/// A month includes its out-of-band releases.
 @NullMarked
 public final class MissingFix {
     public static final String SYNTAX = "CVE-[0-9]{4}-[0-9]{4,19}|[0-9]{4}-(0[1-9]|1[0-2])";
