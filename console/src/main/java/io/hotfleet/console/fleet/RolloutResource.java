@@ -191,7 +191,8 @@ class RolloutResource {
             @PathParam("fleet") String fleet, @PathParam("rollout") String rollout, @RestQuery String machine) {
         List<String> names = Address.names(machine);
         return Refusal.orForm(
-                () -> Response.ok(cumulativePage(fleet, rollout, names, names, Rejection.NONE))
+                () -> Response.ok(cumulativePage(fleet, rollout, names, names, Rejection.NONE)
+                                .render())
                         .build(),
                 error -> cumulativePage(fleet, rollout, names, List.of(), error));
     }
