@@ -88,7 +88,7 @@ class ExposureInBrowserTest {
         assertThat(page.innerText("#risks"))
                 .as("a list without a preview gets one first")
                 .contains("1 machine restarts");
-        visitor.complaints().removeIf(complaint -> complaint.matches(".*status of 40[09].*"));
+        visitor.complaints().removeIf(complaint -> complaint.matches(".*status of 40[49].*"));
         page.fill("[name=machine]", "");
         press(page, "Preview");
         press(page, "Install " + CUMULATIVE);
