@@ -31,6 +31,11 @@ import org.jspecify.annotations.Nullable;
 
 /// The declaration of each setting of a [Policy]. The fleet file's reader and schema, the export, the
 /// checks of requests, the preview of a change and the simple fields of the console's form follow it.
+///
+/// To add a setting, declare it here with its type, label, default, place in the form and what weakens it. Add its
+/// component to `Policy` and `DeclaredPolicy`, the words of new choices to `ChangeText`, and a row to
+/// `docs/fleet-file.md`; then regenerate the references. Older clients cannot erase it. Only a new kind of value needs
+/// a `SettingType`, and `PolicyRoundTripTest` then needs samples of it.
 public final class PolicySetting<T> {
     private static final List<PolicySetting<?>> DEFINED = new ArrayList<>();
 
