@@ -430,6 +430,7 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
         boolean missed = span.start() <= state.at()
                 && span.end() <= reader.minute()
                 && state.restedFrom() < span.start()
+                && !wasSupersededSince(span.start())
                 && FreezeCalendar.of(reader.in().policy())
                         .during(unit.ring(), span.start(), span.end())
                         .isEmpty()
@@ -439,6 +440,15 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
         return missed
                 ? plain(ProblemKind.WINDOW_MISSED, ProblemText.CAUSE_WINDOW_MISSED, ProblemText.DO_READ_LOG, span.end())
                 : Optional.empty();
+    }
+
+    /// Whether an agent of the unit has returned its command, because only a later release was offered.
+    private boolean wasSupersededSince(long minute) {
+        return facts.snapshot().nodes().stream()
+                .flatMap(node -> node.marks().entries().stream())
+                .anyMatch(mark -> mark instanceof Mark.Event event
+                        && event.kind() == Mark.Kind.SUPERSEDED
+                        && event.at() >= minute);
     }
 
     /// Ordinary work may wait for the end of a freeze, but whoever expedites or undoes an update expects it soon.

@@ -3,6 +3,7 @@ package io.hotfleet.planner.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.apply.FleetPause;
+import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
 import io.hotfleet.domain.message.ProblemText;
 import io.hotfleet.domain.time.Minutes;
@@ -249,6 +250,28 @@ class ProblemsTest extends FleetStory {
         servers("web", 1);
         pass(5 * 24);
         assertThat(problems()).containsExactly("WINDOW_MISSED [web-1]");
+    }
+
+    @Test
+    void aServerThatFoundItsUpdateSupersededHasMissedNoWindow() {
+        create("'rings': [{'name': 'pilot', 'sharePercent': 30, 'soakMinutes': 4320}, {'sharePercent': 100}]");
+        servers("web", 3);
+        now = SATURDAY;
+        settle();
+        work();
+        release("2025-02-20", Release.Kind.OUT_OF_BAND, FIX);
+        now = SATURDAY.plus(Duration.ofDays(7));
+        settle();
+        String late = ring(1).getFirst();
+        String asleep = ring(1).getLast();
+        finish(ring(0).getFirst());
+
+        answer(command(late), Outcome.DEFERRED, "not offered by the update source", List.of(FIX));
+        pass(5 * 24);
+        assertThat(problems()).containsExactly("WINDOW_MISSED [" + asleep + "]");
+
+        pass(4 * 24);
+        assertThat(problems()).containsExactly("WINDOW_MISSED [" + late + ", " + asleep + "]");
     }
 
     @Test
