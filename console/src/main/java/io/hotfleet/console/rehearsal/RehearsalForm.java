@@ -139,7 +139,7 @@ public final class RehearsalForm {
             parts.binaryFileUpload(
                     "files", setup.fileName(), setup.uploadedFile().toString(), MediaType.APPLICATION_OCTET_STREAM);
         }
-        mappings.forEach(choice -> parts.attribute("columns", choice, null));
+        ChoiceParts.add(parts, mappings);
         told(columns).stream()
                 .flatMap(String::lines)
                 .filter(line -> !line.isBlank())

@@ -315,7 +315,7 @@ public final class SetupForm {
         if (files == null || files.isEmpty()) {
             throw ProblemException.invalid("/files", "is missing; select at least one inventory file");
         }
-        mappings.forEach(mapping -> parts.attribute("columns", mapping, null));
+        ChoiceParts.add(parts, mappings);
         files.forEach(file -> parts.binaryFileUpload(
                 "files", file.fileName(), file.uploadedFile().toString(), MediaType.APPLICATION_OCTET_STREAM));
         return parts;

@@ -27,6 +27,8 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -183,6 +185,27 @@ class SetupAndChoresTest {
         run("hold", "add", "exempt", "year-end", "--from=2098-12-24", "--until=2099-01-06");
         page.navigate("/fleets/exempt/holds");
         assertThat(page.innerText("#freezes")).contains("year-end", "06.01.2099");
+    }
+
+    @Test
+    void everyUnusableRowCanBeLeftOutByName(Visitor visitor, @TempDir Path folder) throws IOException {
+        String unusable = IntStream.range(0, 1_500)
+                .mapToObj(n -> "Büro-" + n + ",Windows Server 2019 Standard,Sat 25:00\n")
+                .collect(Collectors.joining());
+        Path table = Files.writeString(
+                folder.resolve("servers.csv"),
+                "Server,OS,Maintenance window\nt1,Windows Server 2019 Standard,Sat 22:00-04:00\n" + unusable);
+        Page page = visitor.signedIn("operator", new NewContextOptions());
+        upload(page, "unusable", table);
+        reach(page, "#leave-out-all").click();
+        step(page, "questions");
+        step(page, "preview");
+        step(page, "apply");
+        page.waitForURL("**/fleets/*/setup");
+
+        assertThat(api.get("fleets/unusable/inventory").findValuesAsText("machine"))
+                .containsExactly("t1");
+        assertThat(run("fleet", "export", "unusable")).contains("machine=Büro-0", "machine=Büro-1499");
     }
 
     @Test
