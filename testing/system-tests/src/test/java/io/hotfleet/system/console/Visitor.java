@@ -39,7 +39,7 @@ public final class Visitor implements AutoCloseable {
     private static final int PHONE = 390;
     private static final int WIDE = 1280;
     private static final int HEIGHT = 800;
-    private static final int PICTURE_HEIGHT_MAX = 1_500;
+    private static final int PICTURE_HEIGHT_MAX = 1_800;
     private static final int WAIT_MS_MAX = 180_000;
 
     private final Playwright playwright;
