@@ -10,12 +10,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
-/// Asks the same at a steady rate, each time on a new connection and whatever became of the times before.
+/// Asks the same at a steady rate, each time on a new connection. It keeps to a caller's limit of concurrent requests,
+/// so any refusal is caused by others. A request that must wait for that limit is timed from when it was due.
 final class Bystander {
     private static final long EVERY_MS = 50;
 
+    /// A little below the default of `hotfleet.limits.caller-requests-max`, because the service counts a request until
+    /// just after its response.
+    private static final int AT_ONCE_MAX = 56;
+
     private final ScheduledExecutorService ticks = Executors.newSingleThreadScheduledExecutor();
-    private final ExecutorService calls = Executors.newCachedThreadPool();
+    private final ExecutorService calls = Executors.newFixedThreadPool(AT_ONCE_MAX);
     private final Histogram nanos = new ConcurrentHistogram(3);
     private final AtomicLong wrong = new AtomicLong();
 
@@ -28,8 +33,11 @@ final class Bystander {
     }
 
     Bystander(URI service, String request, Wire.Answer right) {
-        ticks.scheduleAtFixedRate(
-                () -> calls.execute(() -> ask(service, request, right)), 0, EVERY_MS, TimeUnit.MILLISECONDS);
+        Runnable tick = () -> {
+            long due = System.nanoTime();
+            calls.execute(() -> ask(service, request, right, due));
+        };
+        ticks.scheduleAtFixedRate(tick, 0, EVERY_MS, TimeUnit.MILLISECONDS);
     }
 
     Fared end() {
@@ -38,8 +46,7 @@ final class Bystander {
         return new Fared(nanos.getTotalCount(), wrong.get(), nanos.getValueAtPercentile(99) / 1e6);
     }
 
-    private void ask(URI service, String request, Wire.Answer right) {
-        long start = System.nanoTime();
+    private void ask(URI service, String request, Wire.Answer right, long start) {
         try (Wire wire = new Wire(service)) {
             wrong.addAndGet(wire.ask(request).equals(right) ? 0 : 1);
         } catch (IOException e) {
