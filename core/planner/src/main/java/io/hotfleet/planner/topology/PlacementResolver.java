@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +64,21 @@ final class PlacementResolver {
     }
 
     Placements build() {
-        return new Placements(List.copyOf(guests), List.copyOf(domains), clustered);
+        return new Placements(withAgreedDeclarations(), List.copyOf(domains), clustered);
+    }
+
+    /// An entry of `failsTogether` cannot say that a guest stays, so another declaration for the same host decides.
+    /// Otherwise the guest would both stay and migrate, and stop with its node's partners and cluster too.
+    private List<Guest> withAgreedDeclarations() {
+        Set<Guest> staying = guests.stream()
+                .filter(guest -> guest.stays() && guest.report() == null)
+                .collect(Collectors.toSet());
+        return guests.stream()
+                .map(guest -> {
+                    Guest pinned = new Guest(guest.place(), guest.host(), true, guest.report());
+                    return staying.contains(pinned) ? pinned : guest;
+                })
+                .toList();
     }
 
     /// Whether the machine is the host itself, or runs on it at any depth.

@@ -114,6 +114,24 @@ class RelatedMachinesScenarioTest {
                 .containsExactlyInAnyOrder("staying", "nested");
     }
 
+    @Test
+    void aGuestThatStaysOutlivesItsHostsClusterAlsoIfFailsTogetherNamesItsHost() {
+        Map<String, MachineLog> logs = logs("""
+                clusters: [{name: hv, nodes: 2, witness: cloud}]
+                servers: [{name: moving, runsOn: hv-1}, {name: staying, runsOn: hv-1, migrates: false}]
+                failsTogether: [{name: a, host: hv-1, machines: [moving, staying]}]
+                events:
+                  - {from: 2026-11-19T10:00Z, for: 1h, cluster: hv, witness: offline}
+                  - {from: 2026-11-19T10:00Z, for: 1h, machine: hv-2, offline: true}
+                scenario: {from: 2026-11}
+                """);
+        long failure = Instant.parse("2026-11-19T10:30:00Z").getEpochSecond();
+
+        assertThat(logs.keySet())
+                .filteredOn(name -> logs.get(name).downtimes().stream().anyMatch(down -> down.covers(failure)))
+                .containsExactlyInAnyOrder("hv-2", "moving");
+    }
+
     private static Map<String, MachineLog> logs(String file) {
         return new InMemoryScenario(
                         CheckedScenario.of(Sources.read(COMMON + file), VENDOR.catalogue()), VENDOR.catalogue())

@@ -26,6 +26,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -262,6 +263,24 @@ class FleetStressTest {
         assertThat(stops).isEqualTo(!when.equals("never"));
         assertThat(!grid.whenQuiet().isEmpty()).isEqualTo(when.equals("always"));
         assertThat(grid.isStoppedByPatching()).isFalse();
+    }
+
+    @Test
+    void aGuestThatStaysOnADrainedNodeSurvivesTheFailureOfTheOtherNode() {
+        FailureGrid grid = grid(beds(Sources.read(DEFAULTS + """
+                clusters: [{name: hv, nodes: 2, witness: cloud, window: "sunday 20:00-04:00 UTC"}]
+                servers: [{name: a, runsOn: hv-1, migrates: false}, {name: b, runsOn: hv-2, migrates: false}]
+                neverTogether: [{name: web, machines: [a, b]}]
+                """)).getLast());
+        SingleFailure otherNode = new SingleFailure(SingleFailure.Kind.DOMAIN, "hv-2");
+        Moment drained = grid.moments.stream()
+                .filter(moment -> moment.phases().equals(Map.of("hv-1", Moment.Phase.INSTALLS)))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(grid.stops(otherNode, drained)).isFalse();
+        assertThat(grid.night.losses(grid.night.with(otherNode, drained, drained.minute())))
+                .isEmpty();
     }
 
     @Test
