@@ -1,5 +1,6 @@
 # Runs the services as native executables (./hotfleet images --native), which start quickly and need less memory.
-# The request covers what patch-service was measured to use (docs/native.md); the limit leaves room for large rehearsals.
+# patch-service 0.5.0 used 282 MiB with two fleets of 20 servers, which the request covers.
+# The limit leaves room for large rehearsals.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:
