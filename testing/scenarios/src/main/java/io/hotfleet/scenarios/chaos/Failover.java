@@ -100,9 +100,12 @@ public final class Failover {
         await(
                 "the first writes",
                 () -> writes.reports().hasReceipts() && writes.changes().hasReceipts());
+        // The other clusters' first nodes are then installing, and restart during the cut. Later, each cluster might be
+        // waiting for a node of the simulator that is cut off, so that the other would have nothing to report.
         await(
-                "the first restarts",
-                () -> simulated.fleet().summary().path("restarts").asInt() > 0);
+                "the first hotpatches",
+                () -> simulated.fleet().machines().stream()
+                        .anyMatch(machine -> machine.required("hotpatches").asInt() > 0));
         int done = simulated.fleet().rollout().done();
         requireOnVictim(database.primary());
         Messages.print("disconnecting node %s; %d nodes are done".formatted(suite.victim(), done));
@@ -112,8 +115,7 @@ public final class Failover {
 
         await("an accepted report", () -> writes.reports().resumedAfter(cut).isPresent());
         double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
-        int reports = simulated.fleet().reports();
-        await("a report of a simulated node", () -> simulated.fleet().reports() > reports);
+        await("a report of a simulated node", () -> simulated.hasReportedAfter(cut));
         Duration nodes = Duration.ofNanos(System.nanoTime() - cut);
         await(
                 "an accepted licence change",

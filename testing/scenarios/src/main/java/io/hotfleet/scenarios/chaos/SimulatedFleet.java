@@ -6,6 +6,7 @@ import io.hotfleet.scenarios.suite.Licences;
 import io.hotfleet.scenarios.suite.LiveFleet;
 import io.hotfleet.scenarios.suite.Suite;
 import io.hotfleet.stack.Service;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,8 @@ final class SimulatedFleet {
     private final String from;
     private final String kb;
     private final int eligible;
+    private long beginNanos;
+    private int factor;
 
     /// @param kb what the nodes run at first
     /// @param eligible how many nodes may take hotpatches
@@ -98,6 +101,8 @@ final class SimulatedFleet {
     ///
     /// @param factor fleet seconds in a second
     void begin(int factor) {
+        this.beginNanos = System.nanoTime();
+        this.factor = factor;
         suite.api(Service.SIMULATOR)
                 .put(
                         "/api/v1/fleets/" + ID,
@@ -121,6 +126,16 @@ final class SimulatedFleet {
                                         "shape",
                                         "core"))));
         fleet.pace(factor);
+    }
+
+    /// Whether patch-service has stored an update that a node reported after that moment of [System#nanoTime].
+    boolean hasReportedAfter(long nanos) {
+        // Neither clock can have been later, because both started after `beginNanos`.
+        Instant latest = Instant.parse(from).plusNanos((nanos - beginNanos) * factor);
+        return IntStream.rangeClosed(1, NODES)
+                .mapToObj(number -> suite.api(Service.PATCH).get(fleet.path("/machines/" + name(number) + "/updates")))
+                .flatMap(page -> page.path("items").valueStream())
+                .anyMatch(update -> Instant.parse(update.path("at").asText()).isAfter(latest));
     }
 
     Ending ending() {
