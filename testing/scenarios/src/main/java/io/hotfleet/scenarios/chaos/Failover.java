@@ -102,10 +102,8 @@ public final class Failover {
                 () -> writes.reports().hasReceipts() && writes.changes().hasReceipts());
         // The other clusters' first nodes are then installing, and restart during the cut. Later, each cluster might be
         // waiting for a node of the simulator that is cut off, so that the other would have nothing to report.
-        await(
-                "the first hotpatches",
-                () -> simulated.fleet().machines().stream()
-                        .anyMatch(machine -> machine.required("hotpatches").asInt() > 0));
+        await("the first hotpatches", () -> simulated.fleet().machines().stream()
+                .anyMatch(machine -> machine.required("hotpatches").asInt() > 0));
         int done = simulated.fleet().rollout().done();
         requireOnVictim(database.primary());
         Messages.print("disconnecting node %s; %d nodes are done".formatted(suite.victim(), done));
