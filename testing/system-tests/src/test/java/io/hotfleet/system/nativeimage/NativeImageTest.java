@@ -28,7 +28,7 @@ class NativeImageTest {
     private static final Pattern AT_RUN_TIME = Pattern.compile("--initialize-at-run-time=([\\w.$,\\\\]+)");
     private static final Pattern MEMORY_REQUEST = Pattern.compile("requests: .*memory: (\\d+)Mi");
 
-    /// What a native patch-service had resident with two small fleets (docs/native.md).
+    /// What a native patch-service had resident with two small fleets.
     private static final int MEASURED_MIB = 282;
 
     static List<Service> services() {
