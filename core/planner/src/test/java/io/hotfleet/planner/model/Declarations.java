@@ -1,10 +1,13 @@
 package io.hotfleet.planner.model;
 
+import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.apply.Change;
 import io.hotfleet.domain.apply.DeclarationResult;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.DeclaredPolicy;
+import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.track.Standing;
 import io.hotfleet.planner.registry.FleetDeclaration;
 import io.hotfleet.planner.topology.ClusterSpec;
@@ -16,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -50,7 +54,7 @@ record Declarations(Simulation simulation, Dice dice) {
         Policy policy = dice.oneIn(2) ? world.policy : simulation.operator.feasible(RandomFleet.policy(dice));
         world.schedules.follow(policy);
         FleetDeclaration file = fleetFile(policy, declared, groups, prune);
-        DeclarationResult result = apply(file, added);
+        DeclarationResult result = applyWithOtherRings(file, added);
         if (prune) {
             omitted.ifPresent(world.machines::remove);
             omitted.ifPresent(world.retired::add);
@@ -134,6 +138,26 @@ record Declarations(Simulation simulation, Dice dice) {
                     "a machine with a slot is not pruned",
                     busy);
         }
+    }
+
+    /// A file is refused if it lacks a ring whose window or freeze was made elsewhere. The operator removes those.
+    private DeclarationResult applyWithOtherRings(FleetDeclaration file, List<Machine> added) {
+        World world = simulation.world;
+        try {
+            return apply(file, added);
+        } catch (InvalidInput refusal) {
+            world.log("the file is refused:", refusal.getMessage());
+        }
+        List<String> rings =
+                file.policy().rings().stream().map(Policy.Ring::name).toList();
+        Map<String, String> windows = new TreeMap<>(PolicySetting.RING_WINDOWS.inEffect(world.policy));
+        windows.keySet().retainAll(rings);
+        List<Freeze> freezes = world.policy.allFreezes().stream()
+                .filter(freeze -> freeze.ring() == null || rings.contains(freeze.ring()))
+                .toList();
+        world.fleet.setPolicy(
+                world.policy.with(PolicySetting.RING_WINDOWS, windows).with(PolicySetting.FREEZES, freezes));
+        return apply(file, added);
     }
 
     private DeclarationResult apply(FleetDeclaration declaration, List<Machine> added) {

@@ -76,6 +76,8 @@ public interface FleetUnderTest {
     void setPolicy(Policy policy);
 
     /// Empty if it is refused because a machine is busy.
+    ///
+    /// @throws io.hotfleet.domain.InvalidInput if the resulting policy is contradictory
     Optional<DeclarationResult> apply(FleetDeclaration declaration);
 
     /// The service notices that its present state is that of a backup.

@@ -1,10 +1,12 @@
 package io.hotfleet.planner.model;
 
+import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.apply.DeclarationResult;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.fleet.Policy;
+import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.planner.action.Holds;
 import io.hotfleet.planner.action.Restore;
 import io.hotfleet.planner.cluster.ReportedVm;
@@ -118,6 +120,7 @@ public final class MemoryFleetUnderTest implements FleetUnderTest {
 
     @Override
     public void setPolicy(Policy policy) {
+        requireValid(policy);
         fleet.setPolicy(policy);
     }
 
@@ -212,6 +215,7 @@ public final class MemoryFleetUnderTest implements FleetUnderTest {
             }
             return Optional.empty();
         }
+        requireValid(difference.afterwards().plan().definition().policy());
         List<Unit> previewed =
                 difference.afterwards().model().topology().units().toList();
         difference.apply(fleet);
@@ -238,5 +242,12 @@ public final class MemoryFleetUnderTest implements FleetUnderTest {
     @Override
     public void trustBackup() {
         new Holds(fleet).resume(true);
+    }
+
+    /// patch-service checks this before a policy reaches the engine.
+    private static void requireValid(Policy policy) {
+        PolicySetting.checkAll(policy, (pointer, detail) -> {
+            throw new InvalidInput("/policy" + pointer, detail);
+        });
     }
 }

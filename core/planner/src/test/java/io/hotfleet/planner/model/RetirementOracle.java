@@ -2,10 +2,11 @@ package io.hotfleet.planner.model;
 
 import static io.hotfleet.planner.model.Violation.check;
 
-import io.hotfleet.domain.time.Minutes;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// A machine that is retired while it is up and holds a restart slot may still restart.
 final class RetirementOracle {
@@ -23,8 +24,11 @@ final class RetirementOracle {
         if (!machine.holdsSlot || !machine.isRestarting() || !isListedAsUp(machine)) {
             return;
         }
-        world.fleet.with(in -> in.state().slots().find(machine.name)).ifPresent(slot -> world.partners(machine)
-                .forEach(partner -> waits.merge(partner, Minutes.of(slot.until()), Math::max)));
+        // A slot ends by the service's clock, which differs from the fleet's.
+        Optional<Duration> left = world.fleet.with(
+                in -> in.state().slots().find(machine.name).map(slot -> Duration.between(in.real(), slot.until())));
+        left.ifPresent(time -> world.partners(machine)
+                .forEach(partner -> waits.merge(partner, world.now + time.toMinutes(), Math::max)));
     }
 
     void checkRestart(Machine machine) {
