@@ -18,10 +18,11 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The contract of all live stores on PostgreSQL, and the model test's histories over REST. `-Dseed=17` runs one
-/// history, and `-Dhotfleet.all-seeds` runs 300.
+/// The contract of all live stores on PostgreSQL, and the model test's histories over REST. `-Dseed=17,25` runs
+/// those histories, and `-Dhotfleet.all-seeds` runs 300.
 @QuarkusTest
 @Tag("seeds")
 @Tag("thorough")
@@ -40,15 +41,30 @@ class PostgresLiveStateTest extends LiveStateContract {
     }
 
     static LongStream seeds() {
-        Long one = Long.getLong("seed");
-        return one != null
-                ? LongStream.of(one)
+        String chosen = System.getProperty("seed");
+        return chosen != null
+                ? Arrays.stream(chosen.split(",")).mapToLong(Long::parseLong)
                 : LongStream.range(0, Boolean.getBoolean("hotfleet.all-seeds") ? 300 : Integer.getInteger("seeds", 3));
     }
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void aHistoryGivesTheSameCommandsAsInMemory(long seed) {
+        traceOfBoth(seed);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            a partner restarts after the slot of a retired machine has ended | 224 | remove c1-4
+            the reported build shows what a removed baseline has left        | 289 | uninstalled; build
+            a policy ends the need for approvals                             | 214 | approvalRequired=true
+            a file lacks a ring whose window was made elsewhere              | 110 | the file is refused
+            """)
+    void aRareHistoryGivesTheSameCommandsAsInMemory(String name, long seed, String event) {
+        assertThat(traceOfBoth(seed)).as(name).anyMatch(line -> line.contains(event));
+    }
+
+    private List<String> traceOfBoth(long seed) {
         History history = History.of(seed);
 
         List<String> expected = history.trace(MemoryFleetUnderTest::hurrying);
@@ -59,6 +75,7 @@ class PostgresLiveStateTest extends LiveStateContract {
                 .as(() -> "the first line that differs; in memory:%n%s%non PostgreSQL:%n%s"
                         .formatted(around(expected, first), around(stored, first)))
                 .isEqualTo(-1);
+        return stored;
     }
 
     @ParameterizedTest(name = "seed {0}")

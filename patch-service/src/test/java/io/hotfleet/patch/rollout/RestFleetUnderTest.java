@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotfleet.assessment.monthly.PatchMonth;
+import io.hotfleet.domain.InvalidInput;
 import io.hotfleet.domain.apply.DeclarationResult;
 import io.hotfleet.domain.catalog.Release;
 import io.hotfleet.domain.cluster.MachineGroup;
@@ -51,6 +52,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Drives a live fleet of patch-service over REST. It stops the service's clock, and acts as the leader.
 final class RestFleetUnderTest implements FleetUnderTest {
@@ -162,6 +164,9 @@ final class RestFleetUnderTest implements FleetUnderTest {
         // An omitted field may keep its value.
         ObjectNode body = json.valueToTree(policy);
         PolicySetting.ALL.forEach(setting -> body.putIfAbsent(setting.field(), body.nullNode()));
+        // These must be stated to change them.
+        Stream.of(PolicySetting.INSTALLER, PolicySetting.ORDER, PolicySetting.APPROVAL_REQUIRED)
+                .forEach(setting -> body.putPOJO(setting.field(), setting.inEffect(policy)));
         body.path("rings").forEach(ring -> ((ObjectNode) ring).putIfAbsent("pilot", body.nullNode()));
         put("/policy", body);
     }
@@ -267,6 +272,7 @@ final class RestFleetUnderTest implements FleetUnderTest {
                 .put("downSeconds", report.downSeconds())
                 .putPOJO("cause", report.cause())
                 .putPOJO("code", report.meaning().code())
+                .put("build", report.meaning().build())
                 .putPOJO("offered", report.offered())
                 .putPOJO("others", report.others()));
         String path = driver.path("/reports");
@@ -315,6 +321,11 @@ final class RestFleetUnderTest implements FleetUnderTest {
         Api.Answer answer = Api.put(driver.path("/declaration?prune=" + declaration.prunes()), body);
         if (answer.status() == 409 && answer.body().path("type").asText().endsWith("machine-busy")) {
             return Optional.empty();
+        }
+        if (answer.status() == 400) {
+            JsonNode fault = answer.body().at("/errors/0");
+            throw new InvalidInput(
+                    fault.path("pointer").asText(), fault.path("detail").asText());
         }
         declaration.machines().stream()
                 .map(machine -> machine.spec().name())
