@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -140,7 +139,8 @@ record Declarations(Simulation simulation, Dice dice) {
         }
     }
 
-    /// A file is refused if it lacks a ring whose window or freeze was made elsewhere. The operator removes those.
+    /// A file is refused if it lacks a ring whose window or freeze was made elsewhere. The operator then removes
+    /// that freeze and all windows of rings, which the file states anew.
     private DeclarationResult applyWithOtherRings(FleetDeclaration file, List<Machine> added) {
         World world = simulation.world;
         try {
@@ -150,13 +150,11 @@ record Declarations(Simulation simulation, Dice dice) {
         }
         List<String> rings =
                 file.policy().rings().stream().map(Policy.Ring::name).toList();
-        Map<String, String> windows = new TreeMap<>(PolicySetting.RING_WINDOWS.inEffect(world.policy));
-        windows.keySet().retainAll(rings);
         List<Freeze> freezes = world.policy.allFreezes().stream()
                 .filter(freeze -> freeze.ring() == null || rings.contains(freeze.ring()))
                 .toList();
         world.fleet.setPolicy(
-                world.policy.with(PolicySetting.RING_WINDOWS, windows).with(PolicySetting.FREEZES, freezes));
+                world.policy.with(PolicySetting.RING_WINDOWS, Map.of()).with(PolicySetting.FREEZES, freezes));
         return apply(file, added);
     }
 
