@@ -30,6 +30,9 @@ public interface Conditions {
 
     default void wentDown(SimulatedMachine machine, Downtime.Reason reason) {}
 
+    /// The machine is about to come up, after a restart or after it was switched on. It may still be restarted.
+    default void booting(SimulatedMachine machine) {}
+
     default void cameUp(SimulatedMachine machine) {}
 
     /// Takes a report to the fleet.

@@ -54,11 +54,6 @@ public final class SimulatedMachine {
         return down != null;
     }
 
-    /// When its latest restart ends.
-    public long bootMinute() {
-        return bootMinute;
-    }
-
     public List<Downtime> downtimes() {
         List<Downtime> all = new ArrayList<>(past);
         currentDowntime().ifPresent(all::add);
@@ -170,8 +165,13 @@ public final class SimulatedMachine {
         if (down == null || switchedOff > 0 || bootMinute > site.time.minute()) {
             return;
         }
-        if (site.needsAllDowntimes(this) || down.reason() != Reason.UPDATE) {
-            past.add(ended(down));
+        Downtime ending = down;
+        site.conditions.booting(this);
+        if (!ending.equals(down)) {
+            return;
+        }
+        if (site.needsAllDowntimes(this) || ending.reason() != Reason.UPDATE) {
+            past.add(ended(ending));
         }
         down = null;
         site.conditions.cameUp(this);

@@ -207,9 +207,13 @@ public final class InMemoryScenario implements Conditions, VirtualTime.Observer 
     @Override
     public void wentDown(SimulatedMachine machine, Downtime.Reason reason) {
         if (reason.isRestart()) {
-            machine(machine.name()).restarting();
             trigger(firstRestarts, machine, Minutes.seconds(time.minute()));
         }
+    }
+
+    @Override
+    public void booting(SimulatedMachine machine) {
+        machine(machine.name()).booting();
     }
 
     @Override

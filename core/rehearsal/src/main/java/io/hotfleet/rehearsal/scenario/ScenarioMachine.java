@@ -169,8 +169,8 @@ final class ScenarioMachine {
                 open.drains()));
     }
 
-    void restarting() {
-        time.at(machine.bootMinute(), Turn.CHECK, () -> losePowerIn(Step.RESTART));
+    void booting() {
+        losePowerIn(Step.RESTART);
     }
 
     void cameUp() {

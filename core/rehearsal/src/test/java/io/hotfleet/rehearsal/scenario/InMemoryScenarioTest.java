@@ -11,6 +11,7 @@ import io.hotfleet.report.scenario.ClusterTimeline.Activity;
 import io.hotfleet.report.scenario.ClusterTimeline.Period;
 import io.hotfleet.report.scenario.ScenarioVerdict;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -100,6 +101,25 @@ class InMemoryScenarioTest {
                 events: [{whenRestarting: s-2, machine: s-3, fault: power-loss}]
                 scenario: {from: 2026-10}
                 """))).contains("serviceDownMinutes", "pool");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {at: 2026-11-12T08:00Z, machine: db-1, restart: true}                | 2026-11-12T08:08:00Z
+            {from: 2026-11-12T08:00Z, for: 20m, machine: db-1, shutdown: true}   | 2026-11-12T08:20:00Z
+            {from: 2026-11-12T08:00Z, for: 20m, machine: host, offline: true}    | 2026-11-12T08:20:00Z
+            """)
+    void aPowerLossInTheRestartStepEndsTheNextBootWhateverItsCause(String event, Instant boot) {
+        ScenarioVerdict verdict = run("""
+                servers: [host]
+                clusters: [{name: db, witness: cloud, nodes: [{name: db-1, runsOn: host}, db-2]}]
+                assumptions: {restart: {fixed: 8m}}
+                events: [{at: 2026-11-11, machine: db-1, fault: power-loss, step: restart}, %s]
+                scenario: {from: 2026-11}
+                """.formatted(event));
+
+        assertThat(verdict.clusters().getFirst().nodes().getFirst().periods())
+                .containsOnlyOnce(new Period(Activity.DOWN, boot, boot.plus(Duration.ofMinutes(8)), null));
     }
 
     @Test
