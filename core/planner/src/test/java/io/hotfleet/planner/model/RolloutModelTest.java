@@ -8,6 +8,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Runs the rollout engine in memory against seeded histories of everything that operators, machines and the vendor
 /// can do ([Event]). The [Oracle] checks safety after every round and every slot request, and [Recovery] checks
@@ -44,6 +46,12 @@ class RolloutModelTest {
     void aClusterOfHostsGoesOnWithAnotherNodeWhenANestedHostBeginsItsRestart() {
         assertThat(new HostHistory(16352).trace(MemoryFleetUnderTest::new))
                 .contains("1104 nested-1 installs", "1104 node-2 installs");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"24398, 1184", "51720, 1180"})
+    void aHostIsNoLongerHeldOnceTheGuestThatLeftItIsBackWithItsNewHost(long seed, int minute) {
+        assertThat(new HostHistory(seed).trace(MemoryFleetUnderTest::new)).contains(minute + " sql-1 moves to hv-3");
     }
 
     @Test
