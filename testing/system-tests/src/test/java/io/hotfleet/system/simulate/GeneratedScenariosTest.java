@@ -8,6 +8,7 @@ import io.hotfleet.system.access.Api;
 import io.hotfleet.system.stack.BesideSharedStack;
 import io.hotfleet.system.stack.Json;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// A scenario has the same figures and timelines in memory and on the services. There, the verdict reads the nodes'
 /// logs and patch-service their reports, so both must also agree unless a fault hides a node.
-/// `-Dhotfleet.all-seeds=true` runs 200 scenarios.
+/// `-Dhotfleet.all-seeds=true` runs 200 scenarios, and `-Dseed=17,25` those two.
 @ExtendWith(Simulation.class)
 @BesideSharedStack
 @Tag("essential")
@@ -30,7 +31,10 @@ class GeneratedScenariosTest {
     Path folder;
 
     static IntStream seeds() {
-        return IntStream.rangeClosed(1, Boolean.getBoolean("hotfleet.all-seeds") ? 200 : 3);
+        String chosen = System.getProperty("seed");
+        return chosen != null
+                ? Arrays.stream(chosen.split(",")).mapToInt(Integer::parseInt)
+                : IntStream.rangeClosed(1, Boolean.getBoolean("hotfleet.all-seeds") ? 200 : 3);
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -51,6 +55,38 @@ class GeneratedScenariosTest {
                 """);
 
         assertThat(verdict.at("/figures/quorumLosses").asInt()).isZero();
+    }
+
+    /// The figure counts the guest's power loss, and not its start with its host.
+    @Test
+    void theyAgreeOnAGuestThatLosesPowerAsItStartsWithItsHost() {
+        JsonNode verdict = assertAgreement("""
+                fleet: generated
+                defaults: {kb: up-to-date, window: "saturday 20:00-02:00 UTC"}
+                servers: [host]
+                clusters: [{name: a, witness: cloud, nodes: [{name: a-1, runsOn: host}, a-2]}]
+                events:
+                  - {at: 2026-11-11, machine: a-1, fault: power-loss, step: restart}
+                  - {at: 2026-11-12T08:00Z, machine: host, restart: true}
+                scenario: {from: 2026-11}
+                """);
+
+        assertThat(verdict.at("/clusters/0/nodes/0/periods").findValuesAsText("activity"))
+                .startsWith("DOWN", "DOWN");
+        assertThat(verdict.at("/figures/restartsPerMachine").asInt()).isEqualTo(1);
+    }
+
+    @Test
+    void theyAgreeOnARestartFromWhichAMachineNeverReturns() {
+        JsonNode verdict = assertAgreement("""
+                fleet: generated
+                defaults: {kb: up-to-date, window: "saturday 20:00-02:00 UTC"}
+                servers: [a]
+                events: [{whenRestarting: a, machine: a, offline: true}]
+                scenario: {from: 2026-10}
+                """);
+
+        assertThat(verdict.at("/figures/restartsPerMachine").asInt()).isEqualTo(1);
     }
 
     /// a-1 reports its installation and its stopped Cluster service together, after its return.
@@ -139,15 +175,27 @@ class GeneratedScenariosTest {
             losses += live.path("quorumLosses").asInt();
         }
         assertThat(verdict.at("/figures/quorumLosses").asInt()).as(file).isEqualTo(losses);
+        assertRestartsAgree(file, verdict, patch);
+        return verdict;
+    }
+
+    /// A guest also reports its start with its host, which the verdict does not count. A machine that stays down, as in
+    /// a boot loop, never reports its last restart.
+    private static void assertRestartsAgree(String file, JsonNode verdict, Api patch) {
         JsonNode machines = patch.get("fleets/generated/machines").path("items");
-        int reported = machines.valueStream()
-                .mapToInt(machine -> machine.path("restarts").asInt())
-                .max()
-                .orElseThrow();
-        // A machine in a boot loop never reports its last restart.
+        int least = 0;
+        int most = 0;
+        for (JsonNode machine : machines) {
+            int reported = machine.path("restarts").asInt();
+            String placement = "fleets/generated/machines/%s/placement"
+                    .formatted(machine.path("machine").asText());
+            if (patch.get(placement).path("hosts").isEmpty()) {
+                least = Math.max(least, reported);
+            }
+            most = Math.max(most, machine.path("online").asBoolean() ? reported : reported + 1);
+        }
         assertThat(verdict.at("/figures/restartsPerMachine").asInt())
                 .as("%s%npatch-service: %s%nverdict: %s", file, machines, verdict.path("clusters"))
-                .isBetween(reported, reported + (file.contains("boot-loop") ? 1 : 0));
-        return verdict;
+                .isBetween(least, most);
     }
 }
