@@ -146,7 +146,7 @@ public enum ScenarioText implements MessageCode {
     STORY_OFFLINE("{0} went offline", "{0} fiel aus"),
     STORY_BOOT_LOOP("{0} entered a boot loop", "{0} startete nicht mehr"),
     STORY_LEFT_CLUSTER("the Cluster service of {0} stopped", "der Clusterdienst von {0} fiel aus"),
-    STORY_WITH_HOST("{0} went down with its host", "{0} fiel mit seinem Host aus"),
+    STORY_WITH_HOST("{0} went down with {1}", "{0} fiel mit {1} aus"),
     STORY_HARMED("the faulty update began to harm {0}", "das fehlerhafte Update beeinträchtigte {0}"),
     STORY_FAULT("{0} got the fault {1}", "{0} erhielt den Fehler {1}"),
     STORY_FACTS("{0} was set to {1}", "{0} wurde geändert ({1})"),

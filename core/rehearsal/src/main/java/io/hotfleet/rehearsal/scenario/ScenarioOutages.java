@@ -55,6 +55,8 @@ public final class ScenarioOutages {
         }
     }
 
+    private record HostStop(Hosting hosting, Downtime time) {}
+
     /// @param logs of every machine, by its name
     /// @param witnessFailures those that events caused
     ScenarioOutages(ScenarioTerms terms, Map<String, MachineLog> logs, List<Outage> witnessFailures) {
@@ -109,18 +111,37 @@ public final class ScenarioOutages {
 
     /// Empty if the machine was up. One that is in no cluster does not need the Cluster service.
     Optional<Message> whyDown(String machine, Instant at) {
+        return hostStop(machine, at)
+                .map(stop -> stop.hosting().clusters().isEmpty()
+                        ? ScenarioText.SCENARIO_DOWN_WITH_HOST.of(
+                                machine, text(stop.time().reason()).of(causeOf(stop)))
+                        : ScenarioText.SCENARIO_DOWN_WITH_CLUSTER.of(
+                                machine, stop.hosting().host()))
+                .or(() -> ownDowntime(machine, at));
+    }
+
+    /// The host or cluster of hosts that keeps a guest down.
+    Optional<String> downWith(String machine, Instant at) {
+        return hostStop(machine, at).map(this::causeOf);
+    }
+
+    private String causeOf(HostStop stop) {
+        return downtimes.causeOf(stop.hosting(), stop.time());
+    }
+
+    private Optional<HostStop> hostStop(String guest, Instant at) {
         for (Hosting hosting : terms.hosts()) {
-            List<Downtime> stops = hosting.guests().contains(machine) ? downtimes.stops(hosting) : List.of();
+            List<Downtime> stops = hosting.guests().contains(guest) ? downtimes.stops(hosting) : List.of();
             for (Downtime stop : stops.reversed()) {
                 if (stop.covers(at.getEpochSecond())) {
-                    return Optional.of(
-                            hosting.clusters().isEmpty()
-                                    ? ScenarioText.SCENARIO_DOWN_WITH_HOST.of(
-                                            machine, text(stop.reason()).of(downtimes.causeOf(hosting, stop)))
-                                    : ScenarioText.SCENARIO_DOWN_WITH_CLUSTER.of(machine, hosting.host()));
+                    return Optional.of(new HostStop(hosting, stop));
                 }
             }
         }
+        return Optional.empty();
+    }
+
+    private Optional<Message> ownDowntime(String machine, Instant at) {
         return log(machine)
                 .downtimeAt(at)
                 .map(Downtime::reason)

@@ -139,20 +139,13 @@ public final class ScenarioStory {
             case STOP_ERROR -> ScenarioText.STORY_CRASHED.of(machine);
             case POWER_LOSS -> ScenarioText.STORY_LOST_POWER.of(machine);
             case OFFLINE ->
-                isDownWithHost(machine, from)
-                        ? ScenarioText.STORY_WITH_HOST.of(machine)
-                        : ScenarioText.STORY_OFFLINE.of(machine);
+                outages.downWith(machine, from)
+                        .map(host -> ScenarioText.STORY_WITH_HOST.of(machine, host))
+                        .orElseGet(() -> ScenarioText.STORY_OFFLINE.of(machine));
             case SHUTDOWN -> ScenarioText.SCENARIO_DOWN_SHUTDOWN.of(machine);
             case BOOT_LOOP -> ScenarioText.STORY_BOOT_LOOP.of(machine);
             case CLUSTER_SERVICE -> ScenarioText.STORY_LEFT_CLUSTER.of(machine);
         };
-    }
-
-    private boolean isDownWithHost(String machine, Instant at) {
-        return outages.whyDown(machine, at)
-                .filter(why ->
-                        why.is(ScenarioText.SCENARIO_DOWN_WITH_HOST) || why.is(ScenarioText.SCENARIO_DOWN_WITH_CLUSTER))
-                .isPresent();
     }
 
     private Message restartForUpdate(String machine, MachineLog log, Instant at) {
@@ -235,7 +228,7 @@ public final class ScenarioStory {
     private static List<StoryEvent> withHotpatchesJoined(List<StoryEvent> events) {
         List<StoryEvent> joined = new ArrayList<>();
         for (StoryEvent event : events) {
-            if (joined.isEmpty() || !continuesRun(joined.getLast(), event)) {
+            if (joined.isEmpty() || !continuesRun(joined.getLast(), event) || wasDown(event, joined)) {
                 joined.add(event);
                 continue;
             }
@@ -253,6 +246,14 @@ public final class ScenarioStory {
                 && next.kind() == Kind.HOTPATCH
                 && kb(run).equals(kb(next))
                 && next.from().isBefore(run.from().plus(HOTPATCH_RUN_MAX));
+    }
+
+    /// A joined line shows only its beginning, so it must not name a machine that was down then.
+    private static boolean wasDown(StoryEvent hotpatch, List<StoryEvent> earlier) {
+        Instant begin = earlier.getLast().from();
+        return earlier.stream()
+                .filter(event -> event.kind() != Kind.HOTPATCH && event.to().isAfter(begin))
+                .anyMatch(event -> event.machines().equals(hotpatch.machines()));
     }
 
     private static Object kb(StoryEvent hotpatch) {

@@ -68,13 +68,55 @@ class ScenarioStoryTest {
     }
 
     @Test
+    void aMachineThatWasDownDoesNotShareTheLineOfAnEarlierHotpatch() {
+        ScenarioVerdict verdict = run("""
+                servers: [web-1, web-2]
+                policy: {outOfBand: none}
+                events: [{whenInstalling: web-1, machine: web-1, fault: power-loss}]
+                scenario: {from: 2026-11}
+                """);
+
+        assertThat(verdict.story())
+                .extracting(StoryEvent::text)
+                .endsWith(
+                        "KB5131077 hotpatched web-2 without a restart", "KB5131077 hotpatched web-1 without a restart");
+    }
+
+    @Test
+    void theCircumstancesOfAnOutageLeaveRoomForAHotpatch() {
+        ScenarioVerdict verdict = run("""
+                servers: [hv, {name: "app-[1-9]", runsOn: hv}]
+                clusters: [{name: db, witness: cloud, nodes: [{name: db-1, runsOn: hv}, {name: db-2, runsOn: hv}]}]
+                events: [{whenInstalling: app-1, machine: hv, fault: power-loss}]
+                scenario: {from: 2026-11}
+                """);
+
+        assertThat(text(verdict)).contains("db LOST ITS QUORUM", "KB5131077 hotpatched", "more events");
+    }
+
+    @Test
     void aGuestGoesDownWithItsHost() {
         ScenarioVerdict verdict = run("""
                 servers: [{name: app, runsOn: hv}, hv]
                 scenario: {from: 2026-10}
                 """);
 
-        assertThat(text(verdict)).containsSubsequence("hv restarted for KB5126646", "app went down with its host");
+        assertThat(text(verdict)).containsSubsequence("hv restarted for KB5126646", "app went down with hv");
+    }
+
+    @Test
+    void aDrainedGuestGoesDownWithItsNewHostAndEachClusterHasItsVotes() {
+        ScenarioVerdict verdict = run("""
+                clusters:
+                  - {name: hv, nodes: 3, witness: cloud}
+                  - {name: sql, witness: cloud, nodes: [{name: sql-1, runsOn: hv-1}, {name: sql-2, runsOn: hv-2}]}
+                events: [{whenRestarting: hv-1, machine: hv-3, fault: power-loss}]
+                scenario: {from: 2026-10}
+                """);
+
+        assertThat(text(verdict))
+                .containsPattern("hv-3 lost power .* hv: \\d of")
+                .containsPattern("sql-1 went down with hv-3 .* sql: \\d of");
     }
 
     @Test

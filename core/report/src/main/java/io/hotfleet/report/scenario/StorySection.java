@@ -19,7 +19,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /// The story of a small scenario as a short table, followed by the final state of its machines.
 record StorySection(ScenarioVerdict verdict) {
@@ -54,13 +53,16 @@ record StorySection(ScenarioVerdict verdict) {
                 new Section.Paragraph(text(ScenarioText.STORY_MORE.of(ranked.size() - shown))));
     }
 
-    /// Outages, the first hotpatch, disturbances, and then the rest from the beginning.
+    /// The first outage and hotpatch, outages, disturbances, and then the rest from the beginning.
     private List<StoryEvent> mostImportantFirst() {
-        Set<StoryEvent> ranked = new LinkedHashSet<>(withCircumstances(Kind.OUTAGE));
-        verdict.story().stream()
-                .filter(event -> event.kind() == Kind.HOTPATCH)
-                .findFirst()
-                .ifPresent(ranked::add);
+        Set<StoryEvent> ranked = new LinkedHashSet<>();
+        for (Kind kind : List.of(Kind.OUTAGE, Kind.HOTPATCH)) {
+            verdict.story().stream()
+                    .filter(event -> event.kind() == kind)
+                    .findFirst()
+                    .ifPresent(ranked::add);
+        }
+        ranked.addAll(withCircumstances(Kind.OUTAGE));
         ranked.addAll(withCircumstances(Kind.DISTURBANCE));
         ranked.addAll(verdict.story());
         return List.copyOf(ranked);
@@ -98,16 +100,30 @@ record StorySection(ScenarioVerdict verdict) {
         ZonedDateTime local = event.from().atZone(ZoneId.of(verdict.zone()));
         String time = TimeText.of(local.toLocalDate(), Language.locale()) + ", "
                 + local.toLocalTime().truncatedTo(ChronoUnit.MINUTES);
-        return List.of(time, text(Message.beside(event.text(), event.message())), votes(event.votes()));
+        return List.of(time, text(Message.beside(event.text(), event.message())), votes(event));
     }
 
-    private String votes(StoryEvent.@Nullable Votes votes) {
+    private String votes(StoryEvent event) {
+        StoryEvent.Votes votes = event.votes();
         if (votes == null) {
             return "";
         }
         ScenarioText count =
                 votes.witness() ? ScenarioText.STORY_VOTES_WITH_WITNESS : ScenarioText.STORY_VOTES_OF_NODES;
-        return text(count.of(votes.present(), votes.total()));
+        return clusterPrefix(event) + text(count.of(votes.present(), votes.total()));
+    }
+
+    /// Empty if there is only one cluster.
+    private String clusterPrefix(StoryEvent event) {
+        if (verdict.clusters().size() < 2) {
+            return "";
+        }
+        return verdict.clusters().stream()
+                .filter(cluster -> cluster.nodes().stream()
+                        .anyMatch(node -> event.machines().contains(node.machine())))
+                .map(cluster -> cluster.cluster() + ": ")
+                .findFirst()
+                .orElse("");
     }
 
     private Table nodes() {
