@@ -37,11 +37,10 @@ record HeldMonth(Simulation simulation, World world) {
         List<Machine> peers =
                 world.ring(held.ring).stream().filter(one -> !one.equals(held)).toList();
         boolean isPassed = world.holdsLetRingsContinue && held.ring > 0 && !peers.isEmpty();
-        boolean isRoleTried = ChosenRings.roles(held.name).isEmpty()
-                || world.machines.stream()
-                        .anyMatch(one -> !one.equals(held) && one.ring <= held.ring && one.sharesRoleWith(held));
-        Predicate<Machine> isFree = one -> !one.equals(held)
-                && (one.ring <= held.ring || (isPassed && (isRoleTried || !one.sharesRoleWith(held))));
+        Predicate<Machine> waitsForRole =
+                waitsFor(held, held::sharesRoleWith).or(waitsFor(held, world.roles::isController));
+        Predicate<Machine> isFree =
+                one -> !one.equals(held) && (one.ring <= held.ring || (isPassed && !waitsForRole.test(one)));
         Predicate<Machine> isOwed = isFree.and(one -> one.lacks(month));
         simulation.hurry();
         for (int step = 0, quiet = 0; step < STEPS_MAX && quiet < 4; step++) {
@@ -67,5 +66,13 @@ record HeldMonth(Simulation simulation, World world) {
                 world.log(machine, "has passed the hold");
             }
         }
+    }
+
+    /// The machines with a role that only the held one would have tried by the end of its ring.
+    private Predicate<Machine> waitsFor(Machine held, Predicate<Machine> hasRole) {
+        boolean isUntried = hasRole.test(held)
+                && world.machines.stream()
+                        .noneMatch(one -> !one.equals(held) && one.ring <= held.ring && hasRole.test(one));
+        return one -> isUntried && hasRole.test(one);
     }
 }

@@ -47,6 +47,10 @@ final class RoleOracle {
                         controllers.contains(machine) ? List.of("dc") : List.of(), machine.claim, null));
     }
 
+    boolean isController(Machine machine) {
+        return controllers.contains(machine);
+    }
+
     /// The controllers from which only the role keeps this one apart.
     List<Machine> fellows(Machine machine) {
         return world.machines.stream()

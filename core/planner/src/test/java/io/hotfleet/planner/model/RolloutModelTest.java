@@ -55,6 +55,11 @@ class RolloutModelTest {
     }
 
     @Test
+    void aReportedControllerWaitsForTheHeldOneThatWouldHaveTriedTheUpdate() {
+        assertThat(History.of(21991).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
     void claimantsThatUseTwoNamesOfOneClusterNeedEachOther() {
         assertThat(History.of(10958).run(MemoryFleetUnderTest::new).failure()).isNull();
     }
