@@ -25,7 +25,7 @@ record MachinePlacements(LiveFleets fleets) {
 
     /// Most lists repeat the stored one, and need no lock.
     void store(FleetId fleet, String host, List<ReportedVm> vms) {
-        if (!fleets.read(fleet, in -> registered(in, host).hardware().vms()).equals(vms)) {
+        if (!fleets.read(fleet, in -> new ReportedGuests(in).isRepeated(registered(in, host), vms))) {
             fleets.run(fleet, in -> new ReportedGuests(in).report(registered(in, host), vms));
         }
     }

@@ -9,8 +9,12 @@ import org.jspecify.annotations.NullMarked;
 /// @param returnedMs the real time of the host's return, while a later heartbeat of the guest is awaited; otherwise 0
 /// @param wasUp false if the guest was off anyway, and so is neither excused nor expected back
 /// @param declared false if only the host's report says that the guest runs on it
+/// @param host the number of the machine that takes it down; [#ANY_HOST] if several may, or if that is unknown
 @NullMarked
-public record HostOutage(Phase phase, long until, long returnedMs, boolean wasUp, boolean declared) implements Mark {
+public record HostOutage(Phase phase, long until, long returnedMs, boolean wasUp, boolean declared, int host)
+        implements Mark {
+    public static final int ANY_HOST = 0;
+
     /// How long after its host a guest without heartbeats counts as up.
     public static final long RETURN_MINUTES = 15;
 
@@ -51,7 +55,7 @@ public record HostOutage(Phase phase, long until, long returnedMs, boolean wasUp
     }
 
     public HostOutage entering(Phase next, long nextUntil, long nextReturnedMs) {
-        return new HostOutage(next, nextUntil, nextReturnedMs, wasUp, declared);
+        return new HostOutage(next, nextUntil, nextReturnedMs, wasUp, declared, host);
     }
 
     @Override

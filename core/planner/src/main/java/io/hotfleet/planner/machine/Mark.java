@@ -51,6 +51,8 @@ public sealed interface Mark
         PAUSED,
         /// The machine has reported progress, but no result yet.
         STARTED,
+        /// A guest has taken the slot for its open command at this time, which was later than the command's.
+        SLOT_TAKEN,
         /// The machine gave its last command back.
         DEFERRED,
         /// The update source offers a [#SUCCESSOR] in place of the update.

@@ -50,6 +50,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
 
     /// The events that say nothing about a machine's health.
     private static final long HARMLESS = bit(Kind.DEFERRED)
+            | bit(Kind.SLOT_TAKEN)
             | bit(Kind.SUPERSEDED)
             | bit(Kind.SUCCESSOR)
             | bit(Kind.MISSED_WINDOW)
@@ -402,6 +403,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
                             SILENT,
                             OUTSIDE_CLUSTER,
                             STARTED,
+                            SLOT_TAKEN,
                             DEFERRED,
                             ABANDONED,
                             OVERDUE,
@@ -466,6 +468,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
     /// Forgets how far the machine's last command has come.
     public Marks withoutCommand() {
         return without(Kind.STARTED)
+                .without(Kind.SLOT_TAKEN)
                 .without(Kind.OVERDUE)
                 .without(Kind.DEFERRED)
                 .without(mark -> mark instanceof Mark.LostCommand);

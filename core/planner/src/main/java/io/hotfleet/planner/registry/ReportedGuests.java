@@ -32,17 +32,27 @@ import java.util.stream.Collectors;
 /// Stores the virtual machines that a host reports, and an operator's decisions about them.
 public record ReportedGuests(FleetTransaction in) {
 
+    /// Whether [#report] would change nothing. Stores nothing.
+    public boolean isRepeated(RegisteredMachine host, List<ReportedVm> listed) {
+        return host.hardware().vms().stream().map(vm -> vm.listedAt(0)).toList().equals(listed)
+                && !isContradicted(host);
+    }
+
     /// Replaces the host's list. Moves within its cluster decide nothing, so they wake no unit.
     public void report(RegisteredMachine host, List<ReportedVm> listed) {
         List<ReportedVm> before = host.hardware().vms();
         Map<String, List<ReportedVm>> known = before.stream().collect(Collectors.groupingBy(ReportedVm::name));
         List<ReportedVm> now = new ArrayList<>();
-        for (ReportedVm vm : listed) {
-            now.add(known.getOrDefault(vm.name(), List.of()).stream()
+        long listedMs = in.context().real().toEpochMilli();
+        boolean isContradicted = isContradicted(host);
+        for (ReportedVm entry : listed) {
+            ReportedVm vm = entry.listedAt(listedMs);
+            ReportedVm merged = known.getOrDefault(vm.name(), List.of()).stream()
                     .filter(vm::isSameAs)
                     .findFirst()
                     .map(vm::after)
-                    .orElse(vm));
+                    .orElse(vm);
+            now.add(isContradicted && merged.running() ? merged.listedAt(listedMs) : merged);
         }
         for (ReportedVm vm : notBack(host)) {
             if (listed.stream().noneMatch(vm::isSameAs) && now.size() < 2 * ReportedVm.PER_HOST_MAX) {
@@ -60,11 +70,22 @@ public record ReportedGuests(FleetTransaction in) {
                         .hosts()
                         .hostsOf(host.number())
                         .isEmpty();
-        if (drains && stayingOrStopped(now).equals(stayingOrStopped(before))) {
+        if (drains && !isContradicted && stayingOrStopped(now).equals(stayingOrStopped(before))) {
             in.members().noteHardware(with(host, now));
         } else {
             save(List.of(with(host, now)));
         }
+    }
+
+    /// Whether a guest that this host or its cluster has listed as running has since been listed as stopped elsewhere.
+    private boolean isContradicted(RegisteredMachine host) {
+        Placements known = placements();
+        return known.guests().stream()
+                .filter(guest -> guest.report() != null && !guest.report().running())
+                .flatMap(stopped -> known.hostsOf(stopped.place().machine()).stream())
+                .anyMatch(other -> other.report() != null
+                        && other.report().running()
+                        && other.host().unit() == host.unit());
     }
 
     /// Declares the hosts that report the machines.
@@ -198,12 +219,18 @@ public record ReportedGuests(FleetTransaction in) {
             HostOutage outage = Objects.requireNonNull(nodes.get(guest.place().machine()))
                     .marks()
                     .hostOutage();
-            boolean isAway = outage != null && outage.phase() != HostOutage.Phase.BACK;
+            boolean isAway = outage != null && outage.phase() != HostOutage.Phase.BACK && takesDown(outage, host);
             if (guest.report() != null && guest.stays() && isAway && !isAboutToAsk) {
                 kept.add(guest.report());
             }
         }
         return kept;
+    }
+
+    private boolean takesDown(HostOutage outage, RegisteredMachine host) {
+        return outage.host() == HostOutage.ANY_HOST
+                || outage.host() == host.number()
+                || in.model().topology().dependencies().hosts().carries(outage.host(), host.number());
     }
 
     /// A stopped guest can hold the hosts of its partners, also if it migrates.

@@ -312,7 +312,9 @@ public record HostRules(RestartRules rules) {
         }
         Command open = unit.state().open();
         if (open != null && open.machine() == guest.machine()) {
-            long expected = open.expectedEnd(rules.fleet().assumptions());
+            Mark.Event slotTaken = marks.first(Mark.Kind.SLOT_TAKEN);
+            long delay = slotTaken == null ? 0 : Math.max(0, slotTaken.at() - open.at());
+            long expected = open.expectedEnd(rules.fleet().assumptions()) + delay;
             long overdue = expected + rules.graceMinutes();
             return minute < overdue ? new Busy(HostText.GUEST_IS_UPDATED.of(name), overdue, expected) : null;
         }

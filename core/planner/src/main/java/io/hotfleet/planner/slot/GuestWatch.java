@@ -61,7 +61,7 @@ public final class GuestWatch {
         this.hosts = in.topology().dependencies().hosts();
     }
 
-    static HostOutage restarting(Marks marks, long until, boolean declared) {
+    static HostOutage restarting(Marks marks, long until, Carried carried) {
         HostOutage before = marks.hostOutage();
         boolean continues = before != null && before.phase() == Phase.RESTARTING;
         boolean wasUp = marks.isExcusedByHost() || marks.downSince() == Minutes.NEVER;
@@ -70,7 +70,13 @@ public final class GuestWatch {
                 before != null && continues ? Math.max(until, before.until()) : until,
                 0,
                 wasUp,
-                declared);
+                carried.declared(),
+                hostAfter(before, carried));
+    }
+
+    private static int hostAfter(@Nullable HostOutage before, Carried carried) {
+        int host = carried.host().machine();
+        return before == null || before.phase() == Phase.BACK || before.host() == host ? host : HostOutage.ANY_HOST;
     }
 
     /// Reviews the guests among some units, and the guests of the hosts among them.
@@ -147,7 +153,8 @@ public final class GuestWatch {
         }
         if (lostSince < Minutes.NEVER) {
             boolean wasUp = guest.marks().isExcusedByHost() || guest.marks().downSince() >= lostSince;
-            return returning(guest, new HostOutage(Phase.HOST_DOWN, Minutes.NEVER, 0, wasUp, true));
+            return returning(
+                    guest, new HostOutage(Phase.HOST_DOWN, Minutes.NEVER, 0, wasUp, true, HostOutage.ANY_HOST));
         }
         if (before == null) {
             return null;
@@ -170,7 +177,7 @@ public final class GuestWatch {
                 permission.exists() && !(carried.declared() && host.online() && permission.needsRenewal());
         if (isPermitted || (before != null && (permission.slot().isPresent() || !host.online()))) {
             long until = before == null && isPermitted ? permission.overdueAfterGrant() : permission.overdue();
-            HostOutage restarting = restarting(guest.marks(), until, carried.declared());
+            HostOutage restarting = restarting(guest.marks(), until, carried);
             boolean isBackButForItsHost = !isPermitted && host.marks().isExcusedByHost();
             if (restarting.until() > in.minute() && !isBackButForItsHost) {
                 return restarting;
@@ -189,7 +196,7 @@ public final class GuestWatch {
         boolean wentTogether =
                 lag >= -ONSET_MINUTES && lag <= ONSET_MINUTES + in.patience().grace();
         boolean wasUp = guest.marks().isExcusedByHost() || guest.online() || wentTogether;
-        return new HostOutage(Phase.HOST_DOWN, Minutes.NEVER, 0, wasUp, true);
+        return new HostOutage(Phase.HOST_DOWN, Minutes.NEVER, 0, wasUp, true, hostAfter(before, carried));
     }
 
     private @Nullable HostOutage returning(Node guest, HostOutage before) {

@@ -43,7 +43,7 @@ public record RestartMarks(LiveContext in, NearbyUnits units) {
             boolean claims =
                     !dependencies.claimedNodes(carried.guest().machine()).isEmpty();
             changes.put(carried.guest().machine(), marks -> {
-                Marks away = marks.with(GuestWatch.restarting(marks, until, carried.declared()));
+                Marks away = marks.with(GuestWatch.restarting(marks, until, carried));
                 return claims ? withTurn(away, "HOST_", permission, until) : away;
             });
         }
@@ -51,6 +51,20 @@ public record RestartMarks(LiveContext in, NearbyUnits units) {
             changes.put(machine, marks -> withTurn(marks, "", permission, until));
         }
         units.changeMarks(changes);
+    }
+
+    /// The machine has just got a slot that it did not have. A guest may have fetched its command late, so its host
+    /// counts the time for its work from now.
+    void began(int machine) {
+        if (in.topology().dependencies().hosts().hostsOf(machine).isEmpty()) {
+            return;
+        }
+        Command open = units.unit(in.topology().unitNumberOf(machine)).state().open();
+        if (open != null && open.machine() == machine && open.at() < in.minute()) {
+            SortedMap<Integer, UnaryOperator<Marks>> changes = new TreeMap<>();
+            changes.put(machine, marks -> marks.with(new Mark.Event(Mark.Kind.SLOT_TAKEN, null, in.minute(), false)));
+            units.changeMarks(changes);
+        }
     }
 
     /// A claimant has one turn for each of its own and its host's updates. The turn begins anew with the first slot,

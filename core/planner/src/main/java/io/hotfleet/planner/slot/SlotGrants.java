@@ -59,20 +59,24 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
 
     /// Stores the slots if they are granted.
     public Result grant(List<SlotCandidate> candidates) {
-        Result result = judge(candidates);
+        SlotRules rules = rules(candidates);
+        Result result = judge(rules, candidates);
         if (result instanceof Granted granted) {
             granted.byUnit().forEach(in.state().slots()::put);
             wakeOrdered(granted.byUnit().keySet());
-            markRestarts(candidates);
+            markRestarts(candidates, rules.restraints());
         }
         return result;
     }
 
-    private void markRestarts(List<SlotCandidate> granted) {
+    private void markRestarts(List<SlotCandidate> granted, Restraints before) {
         WorkingSet units = new WorkingSet(in.state(), in.topology());
         RestartMarks marks = new RestartMarks(in, new NearbyUnits(in, units));
         for (SlotCandidate who : granted) {
             Member member = who.member();
+            if (member != null && before.slot(who.unit()).isEmpty()) {
+                marks.began(member.number());
+            }
             if (member != null && marks.concern(member.number())) {
                 marks.permitted(
                         member.number(),

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -43,7 +42,8 @@ final class VmMatcher {
         return vmsOfHost.isEmpty();
     }
 
-    /// A saved or stopped guest keeps its host unless it runs elsewhere.
+    /// A saved or stopped guest keeps its host unless it runs elsewhere. An older list does not show that, because the
+    /// guest may have moved and then stopped.
     List<Match> match(MachineIndex machines) {
         Map<String, List<Place>> byId = new HashMap<>();
         idOfMachine.forEach((machine, id) ->
@@ -57,11 +57,12 @@ final class VmMatcher {
                 }
             }
         });
-        Set<Place> running = matches.stream()
+        Map<Place, Long> seenRunning = matches.stream()
                 .filter(match -> match.vm().running())
-                .map(Match::guest)
-                .collect(Collectors.toSet());
-        matches.removeIf(match -> !match.vm().running() && running.contains(match.guest()));
+                .collect(Collectors.toMap(Match::guest, match -> match.vm().sinceMs(), Math::max));
+        matches.removeIf(match -> !match.vm().running()
+                && seenRunning.getOrDefault(match.guest(), Long.MIN_VALUE)
+                        >= match.vm().sinceMs());
         return matches;
     }
 

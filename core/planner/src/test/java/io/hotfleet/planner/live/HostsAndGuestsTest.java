@@ -451,6 +451,25 @@ class HostsAndGuestsTest extends FleetStory {
     }
 
     @Test
+    void aGuestThatHasStoppedOnANewHostCountsThereUntilItsOldHostListsItAgain() {
+        createReported();
+        settle(Duration.ofMinutes(1));
+        List<ReportedVm> both = List.of(
+                new ReportedVm("dc-1", null, null, false, false, false),
+                new ReportedVm("dc-2", null, null, true, false, false));
+        fleet.reportGuests(number("hv-2"), both);
+        assertThat(guestsOf("hv-2")).containsExactly("dc-1", "dc-2");
+
+        lists("hv-1", "dc-1");
+        assertThat(guestsOf("hv-2")).containsExactly("dc-2");
+        int revision = fleet.model().topology().revision();
+        settle(Duration.ofMinutes(1));
+        fleet.reportGuests(number("hv-2"), both);
+        lists("hv-1", "dc-1");
+        assertThat(fleet.model().topology().revision()).isEqualTo(revision);
+    }
+
+    @Test
     void aReportThatClosesACycleIsIgnored() {
         createHosts();
         place("hv-2", "hv-1");

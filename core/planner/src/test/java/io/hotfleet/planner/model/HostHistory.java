@@ -45,9 +45,6 @@ public final class HostHistory {
     private static final int EVENTFUL_STEPS = 30;
     private static final int STEPS_MAX = 1_500;
 
-    /// By the manual, a guest without heartbeats counts as back this long after its host.
-    private static final int RETURN_MINUTES = 15;
-
     private final long seed;
     private final Dice dice;
     private final VirtualEstate estate;
@@ -90,10 +87,6 @@ public final class HostHistory {
             create(store);
             int step = 0;
             while (step < STEPS_MAX && (step <= EVENTFUL_STEPS || !isSettled())) {
-                step(step++);
-            }
-            // Until a guest counts as back, a host that it has left cannot withdraw it.
-            for (long back = now + RETURN_MINUTES; now < back; ) {
                 step(step++);
             }
             estate.hosts.forEach(this::listGuests);

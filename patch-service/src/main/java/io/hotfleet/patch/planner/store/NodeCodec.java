@@ -120,13 +120,14 @@ public final class NodeCodec {
             case "UNORDERED" -> new Mark.Unordered(URLDecoder.decode(subject, StandardCharsets.UTF_8), at);
             case "CLAIM_TURN" -> new Mark.ClaimTurn(subject, at);
             case "WITH_HOST" -> {
-                String[] parts = subject.split(" ", 3);
+                String[] parts = subject.split(" ", 4);
                 yield new HostOutage(
                         HostOutage.Phase.valueOf(parts[0]),
                         at,
                         Long.parseLong(parts[1]),
                         soon,
-                        Boolean.parseBoolean(parts[2]));
+                        Boolean.parseBoolean(parts[2]),
+                        parts.length > 3 ? Integer.parseInt(parts[3]) : HostOutage.ANY_HOST);
             }
             case "REPORT_ONLY" -> new Mark.ReportOnly(at);
             case "DEFERRALS" -> {
@@ -171,7 +172,7 @@ public final class NodeCodec {
             case Mark.LostCommand one -> words("DEFERRED", one.at(), one.soon(), one.action());
             case Mark.ClaimTurn one -> words("CLAIM_TURN", one.until(), false, one.subject());
             case HostOutage one ->
-                words("WITH_HOST", one.until(), one.wasUp(), one.phase(), one.returnedMs(), one.declared());
+                words("WITH_HOST", one.until(), one.wasUp(), one.phase(), one.returnedMs(), one.declared(), one.host());
             case Mark.ReportOnly one -> words("REPORT_ONLY", one.at(), false, NONE);
             // The agent's words are encoded, so that no search in SQL can take them for a mark.
             case Mark.Deferrals one ->
