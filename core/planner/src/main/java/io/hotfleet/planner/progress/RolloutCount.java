@@ -139,9 +139,8 @@ public final class RolloutCount {
                 state.unit(),
                 now.failed() > 0 || now.unhealthy() > now.accepted() ? UnitTally.suspects(unit) : List.of());
         if (!same) {
-            suspected.set(
-                    state.unit(),
-                    now.heldUnits() > 0 && unit.held().orElseThrow().code() == WaitCode.SUSPECTED_UPDATE);
+            boolean isHeld = now.heldUnits() > 0 && unit.held().orElseThrow().code() == WaitCode.SUSPECTED_UPDATE;
+            suspected.set(state.unit(), isHeld || unit.hidesSuspicion());
             owing.set(state.unit(), unit.owesOthers());
             batches.put(unit, before, now);
         }

@@ -16,6 +16,7 @@ import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.OtherLedger;
 import io.hotfleet.planner.policy.Blocks;
 import io.hotfleet.planner.policy.Offer;
+import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.ring.Expedite;
 import io.hotfleet.planner.rollout.Incident;
 import io.hotfleet.planner.rollout.Rollout;
@@ -76,6 +77,25 @@ public record UnitProgress(
         return (open == null ? blocked() : Optional.<Obstacle>empty()).or(() -> Optional.ofNullable(facts.held())
                 .filter(held ->
                         held.code() != WaitCode.ROLLOUT_HELD || reader.gates().isAnyHeldForHarm()));
+    }
+
+    /// Whether the unit shows only that one node defers its commands, while a suspicion keeps the update from another.
+    boolean hidesSuspicion() {
+        Clearance clearance = rollout.clearance();
+        if (clearance.suspicion() == null
+                || members().stream().noneMatch(member -> marks(member).deferrals() != null)) {
+            return false;
+        }
+        return members().stream().anyMatch(member -> {
+            Offer.Dated has = reader.plan()
+                    .row(
+                            member.product(),
+                            facts.snapshot().node(member.number()).kb());
+            int batch = reader.in().topology().batchOf(member.number());
+            return rollout.rings().isOpen(unit().ring(), batch)
+                    && stage(member) == Stage.PENDING
+                    && clearance.suspects(unit().ring(), member, has == null ? 0 : has.appears());
+        });
     }
 
     /// The block that keeps the first of its machines from the rollout's update. Such a machine stays pending, so that

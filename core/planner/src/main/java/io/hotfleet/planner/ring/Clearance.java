@@ -106,6 +106,16 @@ public record Clearance(
                 pilotRing, soaked, awaited, ahead, null, review, ringWait, unproven, heldTrials, triedRoles);
     }
 
+    /// Whether the suspicion keeps the update from the machine.
+    ///
+    /// @param has when its installed release appeared
+    public boolean suspects(int ring, Member member, long has) {
+        return suspicion != null
+                && ring > pilotRing
+                && has < suspicion.affectedFrom
+                && !(ahead.contains(member.number()) && suspicion.affectedFrom < Minutes.NEVER);
+    }
+
     /// Null if the machine may install this update.
     ///
     /// @param has when its installed release appeared
@@ -115,7 +125,7 @@ public record Clearance(
             return null;
         }
         boolean early = ahead.contains(member.number());
-        if (suspicion != null && has < suspicion.affectedFrom && !(early && suspicion.affectedFrom < Minutes.NEVER)) {
+        if (suspicion != null && suspects(ring, member, has)) {
             return new Obstacle(WaitCode.SUSPECTED_UPDATE, suspicion.why);
         }
         return Stream.concat(member.roles().stream().sorted(), Stream.of(kb))

@@ -151,11 +151,13 @@ public record RingState(
     }
 
     /// Begins or cancels the soak as the counts demand. If machines join a ring that had none to try the update on, the
-    /// rings after it close again.
+    /// rings after it close again. So do those after a test ring that [#lacksTest].
     public RingState following(RolloutProgress progress, Policy policy, long minute) {
         int last = 0;
         RolloutProgress.Ring ring = progress.ring(last);
-        while (last < open() - 1 && (ring.done() + ring.failed() > 0 || ring.pending() <= 0)) {
+        while (last < open() - 1
+                && (ring.done() + ring.failed() > 0 || ring.pending() <= 0)
+                && !lacksTest(progress, last, policy)) {
             ring = progress.ring(++last);
         }
         long from;

@@ -50,13 +50,42 @@ class RolloutModelTest {
 
     @ParameterizedTest
     @CsvSource({"24398, 1184", "51720, 1180"})
-    void aHostIsNoLongerHeldOnceTheGuestThatLeftItIsBackWithItsNewHost(long seed, int minute) {
+    void aHostIsNotHeldForAGuestThatHasLeftItAndIsAwayWithItsNewHost(long seed, int minute) {
         assertThat(new HostHistory(seed).trace(MemoryFleetUnderTest::new)).contains(minute + " sql-1 moves to hv-3");
+    }
+
+    @Test
+    void aHostWaitsForAGuestThatBeginsAnOldCommand() {
+        assertThat(new HostHistory(86224).trace(MemoryFleetUnderTest::new))
+                .containsSubsequence("1204 sql-1 is up", "1204 sql-1 installs")
+                .doesNotContain("1212 hv-2 restarts");
+    }
+
+    @Test
+    void aHostIsHeldForAControllerThatHasMovedToItAndFailedThere() {
+        assertThat(new HostHistory(94050).trace(MemoryFleetUnderTest::new))
+                .containsSubsequence("1356 dc-1 moves to hv-2", "1372 dc-1 fails")
+                .doesNotContain("1376 hv-2 restarts");
     }
 
     @Test
     void aReportedControllerWaitsForTheHeldOneThatWouldHaveTriedTheUpdate() {
         assertThat(History.of(21991).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
+    void aResumeExcusesATesterThatWaitsForANodeOutsideItsCluster() {
+        assertThat(History.of(28129).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
+    void aHarmedNodeThatKeepsDeferringDoesNotHideTheSuspicionThatHoldsItsPeers() {
+        assertThat(History.of(22611).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
+    void anAbsentPilotThatBecomesTheOnlyTesterClosesTheLaterRings() {
+        assertThat(History.of(29854).run(MemoryFleetUnderTest::new).failure()).isNull();
     }
 
     @Test

@@ -43,7 +43,7 @@ final class Simulation {
         }
         for (Machine machine : world.machines) {
             machine.lastDeferral = Math.min(machine.lastDeferral, world.now);
-            machine.missingInLastRound = world.isMissing(machine);
+            machine.missingInLastRound = world.isMissing(machine) || machine.outsideCluster;
             machine.seqInLastRound = machine.seq;
         }
         List<Command> feed = world.fleet.feed();
