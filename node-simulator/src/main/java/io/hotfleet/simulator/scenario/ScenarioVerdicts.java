@@ -112,6 +112,7 @@ class ScenarioVerdicts {
                             node -> MachineLog.of(
                                     node,
                                     NodeRequests.of(node, entries),
+                                    NodeRequests.refusals(entries),
                                     run.terms().end())));
         }
         EndedScenario ended = new EndedScenario(

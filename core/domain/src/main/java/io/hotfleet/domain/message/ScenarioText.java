@@ -69,6 +69,9 @@ public enum ScenarioText implements MessageCode {
     SCENARIO_PARTITION(
             "The partition cut {0} off from Hotfleet, but not from its cluster. The verdict counts no outage, but patch-service does. Use `offline` for a node that its cluster loses.",
             "Die Partition trennte {0} von Hotfleet, aber nicht vom Cluster. Das Ergebnis zählt keinen Ausfall, patch-service dagegen schon. Verwenden Sie `offline` für einen Knoten, den sein Cluster verliert."),
+    SCENARIO_HOTPATCH_MISSED(
+            "At the end, {0} lacked the out-of-band hotpatch {1}, which other machines had. `notUpdated` counts only the regular updates.",
+            "Am Ende fehlte auf {0} der außerplanmäßige Hotpatch {1}, den andere Computer hatten. `notUpdated` zählt nur die regulären Updates."),
     SCENARIO_COUNTS_DOWN("machines that are down at the end", "am Ende ausgefallene Computer"),
     SCENARIO_DOWN_AT_END("{0} had not returned at {1}", "Am {1} noch ausgefallen: {0}"),
     SCENARIO_OUTAGE_UNJUDGED(
@@ -141,6 +144,14 @@ public enum ScenarioText implements MessageCode {
     STORY_RESTARTED_FOR("{0} restarted for {1}", "{0} startete für {1} neu"),
     STORY_REMOVED("{0} restarted to remove {1}", "{0} startete neu, um {1} zu entfernen"),
     STORY_NOT_INSTALLED("{0} did not finish installing {1}", "{0} brach die Installation von {1} ab"),
+    STORY_POSTPONED_FOR_OTHERS(
+            "{0} postponed {1}, because its restart was no longer safe",
+            "{0} verschob {1}, weil der Neustart nicht mehr sicher war"),
+    STORY_POSTPONED_FOR_HALT(
+            "{0} postponed {1} because of a block, hold or freeze",
+            "{0} verschob {1} wegen einer Blockierung, Sperre oder Sperrzeit"),
+    STORY_POSTPONED_FOR_DISK(
+            "{0} postponed {1}, because its disk was full", "{0} verschob {1}, weil der Datenträger voll war"),
     STORY_CRASHED("{0} crashed with a stop error", "{0} stürzte mit einem Stoppfehler ab"),
     STORY_LOST_POWER("{0} lost power", "{0} verlor die Stromversorgung"),
     STORY_OFFLINE("{0} went offline", "{0} fiel aus"),

@@ -21,7 +21,7 @@ public interface Conditions {
     default void began(SimulatedMachine machine, AgentJob job) {}
 
     /// The job was given up, and has changed nothing.
-    default void abandoned(SimulatedMachine machine, AgentJob job) {}
+    default void abandoned(SimulatedMachine machine, AgentJob job, AgentAnswer why) {}
 
     /// The job's change is on the disk. Its restart, if it has one, begins now.
     default void changed(SimulatedMachine machine, AgentJob job) {}

@@ -176,7 +176,7 @@ public final class SimulatedAgent {
         AgentJob abandoned = Objects.requireNonNull(job);
         Command command = abandoned.command();
         machine().endDrain();
-        site.conditions.abandoned(machine(), abandoned);
+        site.conditions.abandoned(machine(), abandoned, why);
         job = null;
         if (command != null) {
             AgentLink link = machine().link();

@@ -57,6 +57,7 @@ public record EndedScenario(
         warnings.forEach(warning -> notes.add(Finding.of(null, null, List.of(), Message.english(warning))));
         notes.addAll(partitionNote());
         notes.addAll(figures.notes());
+        notes.addAll(new MissedHotpatches(terms, logs).notes());
         return new Judgement(figures.figures(), failures, notes, figures.clusters());
     }
 

@@ -189,8 +189,8 @@ public final class InMemoryScenario implements Conditions, VirtualTime.Observer 
     }
 
     @Override
-    public void abandoned(SimulatedMachine machine, AgentJob job) {
-        machine(machine.name()).endRequest();
+    public void abandoned(SimulatedMachine machine, AgentJob job, AgentAnswer why) {
+        machine(machine.name()).abandoned(why);
     }
 
     @Override

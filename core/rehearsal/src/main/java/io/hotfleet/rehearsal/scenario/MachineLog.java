@@ -7,6 +7,7 @@ import io.hotfleet.node.signal.FaultPeriod;
 import io.hotfleet.node.workflow.Journal;
 import io.hotfleet.node.workflow.Node;
 import io.hotfleet.node.workflow.NodeState;
+import io.hotfleet.planner.simulation.AgentAnswer;
 import io.hotfleet.planner.simulation.FleetDowntimes;
 import io.hotfleet.report.scenario.ClusterTimeline.Activity;
 import io.hotfleet.report.scenario.ClusterTimeline.Period;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// @param running the updates that are in effect at the end: that of its files, and its hotpatch
 /// @param harmedSince when a faulty update first had an effect on it
 /// @param updates the releases of Windows that it installed or removed, oldest first
+/// @param refusals by their minutes, why the agent's last check called restarts off
 public record MachineLog(
         List<Downtime> downtimes,
         List<Downtime> ordered,
@@ -32,7 +35,8 @@ public record MachineLog(
         List<Period> periods,
         List<String> running,
         Optional<Instant> harmedSince,
-        List<Journal.Update> updates) {
+        List<Journal.Update> updates,
+        Map<Instant, AgentAnswer> refusals) {
     /// Work that can make a machine install, remove or restart.
     ///
     /// @param endSeconds when the update was installed or given up, or the machine went down
@@ -80,7 +84,7 @@ public record MachineLog(
     }
 
     /// @param node at the scenario's end
-    public static MachineLog of(Node node, List<Request> requests, Instant end) {
+    public static MachineLog of(Node node, List<Request> requests, Map<Instant, AgentAnswer> refusals, Instant end) {
         Installation has = node.state() instanceof NodeState.Restarting ? node.installation() : node.running();
         List<Journal.Update> updates = node.journal().updates().stream()
                 .filter(update -> update.how() != Journal.How.OTHER)
@@ -91,6 +95,7 @@ public record MachineLog(
                 List.of(has.release(), has.newest()),
                 FaultPeriod.of(node),
                 updates,
+                refusals,
                 end);
     }
 
@@ -101,6 +106,7 @@ public record MachineLog(
             List<String> running,
             List<FaultPeriod> faults,
             List<Journal.Update> updates,
+            Map<Instant, AgentAnswer> refusals,
             Instant end) {
         long endSeconds = end.getEpochSecond();
         List<Downtime> downtimes = all.stream()
@@ -137,7 +143,8 @@ public record MachineLog(
                 periods,
                 isUnfinished(downtimes) ? List.of() : running,
                 firstHarm(faults, downtimes, endSeconds),
-                updates);
+                updates,
+                refusals);
     }
 
     /// The downtime that the count of outages sees in a minute.

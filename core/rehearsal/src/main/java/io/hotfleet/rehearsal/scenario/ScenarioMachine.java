@@ -14,6 +14,7 @@ import io.hotfleet.node.workflow.NodeInput;
 import io.hotfleet.node.workflow.Step;
 import io.hotfleet.node.workflow.Vbs;
 import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.memory.VirtualTime;
 import io.hotfleet.planner.memory.VirtualTime.Turn;
 import io.hotfleet.planner.simulation.AgentAnswer;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,6 +52,7 @@ final class ScenarioMachine {
     private final Consumer<FactChanges> licensing;
     private final Map<Fault, Integer> faults = new EnumMap<>(Fault.class);
     private final List<MachineLog.Request> requests = new ArrayList<>();
+    private final Map<Instant, AgentAnswer> refusals = new HashMap<>();
     private final List<Integer> hoursWithExit = new ArrayList<>();
     private Vbs vbs;
     private String reportedVbs;
@@ -88,7 +91,13 @@ final class ScenarioMachine {
 
     MachineLog log(List<FaultPeriod> harm, List<Journal.Update> updates, Instant end) {
         return MachineLog.of(
-                machine.downtimes(), requests, releases.running(vbs.running() || machine.isDown()), harm, updates, end);
+                machine.downtimes(),
+                requests,
+                releases.running(vbs.running() || machine.isDown()),
+                harm,
+                updates,
+                refusals,
+                end);
     }
 
     void begin(ScenarioScript.Event event) {
@@ -154,6 +163,13 @@ final class ScenarioMachine {
                     losePowerIn(step);
                 }
             });
+        }
+    }
+
+    void abandoned(AgentAnswer why) {
+        endRequest();
+        if (why.outcome() == Outcome.DEFERRED && !why.equals(AgentAnswer.INTERRUPTED)) {
+            refusals.put(Minutes.instant(time.minute()), why);
         }
     }
 

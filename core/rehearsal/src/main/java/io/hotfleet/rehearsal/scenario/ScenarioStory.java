@@ -9,6 +9,7 @@ import io.hotfleet.node.view.NodeView;
 import io.hotfleet.node.workflow.Fault;
 import io.hotfleet.node.workflow.Journal;
 import io.hotfleet.planner.cluster.Quorum;
+import io.hotfleet.planner.simulation.AgentAnswer;
 import io.hotfleet.rehearsal.scenario.ScenarioOutages.ServiceOutage;
 import io.hotfleet.rehearsal.scenario.ScenarioScript.Occurrence;
 import io.hotfleet.report.scenario.ClusterTimeline.Activity;
@@ -21,9 +22,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +39,9 @@ public final class ScenarioStory {
     private final ScenarioTerms terms;
     private final ScenarioOutages outages;
     private final List<StoryEvent> events = new ArrayList<>();
+
+    /// The events of guests, which follow those of their hosts.
+    private final Set<StoryEvent> withHosts = new HashSet<>();
 
     private ScenarioStory(ScenarioTerms terms, ScenarioOutages outages) {
         this.terms = terms;
@@ -63,7 +69,9 @@ public final class ScenarioStory {
         }
         ended.terms().clusters().forEach(story::addWitness);
         story.outages.all().forEach(story::addOutage);
-        story.events.sort(Comparator.comparing(StoryEvent::from).thenComparing(StoryEvent::kind));
+        story.events.sort(Comparator.comparing(StoryEvent::from)
+                .thenComparing(StoryEvent::kind)
+                .thenComparing(story.withHosts::contains));
         return withHotpatchesJoined(story.events.stream().distinct().toList());
     }
 
@@ -122,6 +130,9 @@ public final class ScenarioStory {
                     List.of(machine),
                     what,
                     votes);
+            if (what.is(ScenarioText.STORY_WITH_HOST)) {
+                withHosts.add(events.getLast());
+            }
             unlistedHarm = unlistedHarm.filter(since -> !since.equals(from));
         }
         unlistedHarm.ifPresent(
@@ -176,9 +187,22 @@ public final class ScenarioStory {
                         Kind.DISTURBANCE,
                         period.to(),
                         List.of(machine),
-                        ScenarioText.STORY_NOT_INSTALLED.of(machine, Objects.requireNonNull(period.kb())));
+                        unfinished(log.refusals().get(period.to())).of(machine, Objects.requireNonNull(period.kb())));
             }
         }
+    }
+
+    /// A failure or an outage has a line of its own.
+    private static ScenarioText unfinished(@Nullable AgentAnswer refusal) {
+        if (refusal == null) {
+            return ScenarioText.STORY_NOT_INSTALLED;
+        }
+        if (refusal.equals(AgentAnswer.DISK_FULL)) {
+            return ScenarioText.STORY_POSTPONED_FOR_DISK;
+        }
+        return refusal.equals(AgentAnswer.HALTED)
+                ? ScenarioText.STORY_POSTPONED_FOR_HALT
+                : ScenarioText.STORY_POSTPONED_FOR_OTHERS;
     }
 
     private Optional<Journal.Update> updateAt(MachineLog log, Instant at) {

@@ -188,7 +188,7 @@ class StrategyRun implements Conditions, VirtualTime.Observer {
 
     /// An installation by hand is repeated after the outage that has interrupted it.
     @Override
-    public void abandoned(SimulatedMachine machine, AgentJob job) {
+    public void abandoned(SimulatedMachine machine, AgentJob job, AgentAnswer why) {
         if (job.command() == null) {
             install(machine, byHand.get(machine.name()));
         }

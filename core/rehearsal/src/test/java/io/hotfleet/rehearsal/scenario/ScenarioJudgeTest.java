@@ -114,11 +114,25 @@ class ScenarioJudgeTest {
         logs.put(
                 "dc-1",
                 new MachineLog(
-                        List.of(), List.of(), List.of(), List.of(), List.of("KB5122871"), Optional.empty(), List.of()));
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of("KB5122871"),
+                        Optional.empty(),
+                        List.of(),
+                        Map.of()));
         logs.put(
                 "dc-2",
                 new MachineLog(
-                        List.of(), List.of(), List.of(), List.of(), List.of("KB5134137"), Optional.empty(), List.of()));
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of("KB5134137"),
+                        Optional.empty(),
+                        List.of(),
+                        Map.of()));
 
         assertThat(judge().figures()).containsEntry("notUpdated", 1L);
         assertThat(failure("notUpdated").machines()).containsExactly("dc-1");
@@ -135,7 +149,8 @@ class ScenarioJudgeTest {
                         List.of(),
                         List.of(BASELINE),
                         Optional.of(time("18T01:00")),
-                        List.of()));
+                        List.of(),
+                        Map.of()));
 
         assertFails("harmed", 1, "18T01:00", "dc-2");
         assertThat(judge().notes()).isEmpty();
@@ -205,7 +220,8 @@ class ScenarioJudgeTest {
                         List.of(),
                         List.of(BASELINE),
                         Optional.empty(),
-                        List.of()));
+                        List.of(),
+                        Map.of()));
     }
 
     private Judgement judge() {

@@ -12,6 +12,8 @@ import io.hotfleet.report.scenario.StoryEvent.Votes;
 import io.hotfleet.report.wording.Language;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ScenarioStoryTest {
     private static final String DEFAULTS = """
@@ -65,6 +67,49 @@ class ScenarioStoryTest {
         assertThat(verdict.story())
                 .extracting(StoryEvent::text)
                 .containsExactly("app went offline (until the end)", "app did not finish installing KB5131077");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "machine: db-2, offline: true|its restart was no longer safe",
+                "machine: db-1, fault: disk-full|its disk was full"
+            })
+    void aPostponedRestartHasItsCause(String event, String cause) {
+        ScenarioVerdict verdict = run("""
+                clusters: [{name: db, nodes: 3, witness: cloud}]
+                events: [{whenInstalling: db-1, %s}]
+                scenario: {from: 2026-10}
+                """.formatted(event));
+
+        assertThat(verdict.story()).extracting(StoryEvent::text).contains("db-1 postponed KB5126646, because " + cause);
+    }
+
+    @Test
+    void aHostsFailurePrecedesThatOfItsGuest() {
+        ScenarioVerdict verdict = run("""
+                servers: [{name: app, runsOn: hv}, hv]
+                events: [{at: 2026-11-11, machine: hv, fault: power-loss}]
+                scenario: {from: 2026-11}
+                """);
+
+        assertThat(text(verdict)).containsSubsequence("hv lost power", "app went down with hv");
+    }
+
+    @Test
+    void aMissedOutOfBandHotpatchIsNoted() {
+        String file = """
+                servers: [web-1, web-2]
+                %s
+                scenario: {from: 2026-11}
+                """;
+
+        ScenarioVerdict missed = run(file.formatted("events: [{from: 2026-11-24, for: 30d, machine: web-2, offline: true}]"));
+
+        assertThat(missed.figures()).containsEntry("notUpdated", 0L);
+        assertThat(text(missed)).contains("web-2 lacked the out-of-band hotpatch KB5138318");
+        assertThat(text(run(file.formatted("")))).contains("KB5138318").doesNotContain("lacked");
     }
 
     @Test

@@ -1,13 +1,18 @@
 package io.hotfleet.simulator.fleet.node;
 
 import io.hotfleet.domain.simulation.Downtime;
+import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.node.workflow.Node;
+import io.hotfleet.planner.simulation.AgentAnswer;
 import io.hotfleet.rehearsal.scenario.MachineLog;
 import io.hotfleet.simulator.fleet.FleetService.Present;
 import io.hotfleet.simulator.fleet.SimulatedFleet.Place;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -51,6 +56,18 @@ public class NodeRequests {
             }
         }
         return requests;
+    }
+
+    /// See [MachineLog#refusals].
+    public static Map<Instant, AgentAnswer> refusals(List<InputLog.Entry> entries) {
+        Map<Instant, AgentAnswer> refusals = new HashMap<>();
+        for (InputLog.Entry entry : entries) {
+            InputForm input = entry.logged().input();
+            if (input.type() == InputForm.Type.RESTART_REFUSED && input.answer() != null) {
+                refusals.put(Minutes.instant(Minutes.notBefore(entry.logged().atSeconds())), input.answer());
+            }
+        }
+        return refusals;
     }
 
     /// A machine that was registered by hand has no simulated node, and is never drained.
