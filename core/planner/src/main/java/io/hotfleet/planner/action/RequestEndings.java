@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
@@ -47,11 +48,20 @@ public record RequestEndings(LiveContext in, WorkingSet units) {
             ended.values().removeIf(RequestState::isOpen);
             ended.forEach((id, state) -> endings.add(new RequestStore.Ending(
                     id, in.topology().machine(node.machine()).name(), state)));
-            return node.marks()
+            return withoutDeferredRestart(node.marks(), ended.keySet())
                     .without(mark -> mark instanceof Mark.RequestResult
                             || (mark instanceof OpenRequest request && ended.containsKey(request.id())));
         });
         in.state().requests().end(endings);
+    }
+
+    /// A requested restart is not tried again once its request has ended, so no later attempt would end its deferrals.
+    private static Marks withoutDeferredRestart(Marks marks, Set<String> ended) {
+        OpenRequest restart = marks.request(RequestAction.RESTART);
+        Mark.Event deferred = marks.first(Mark.Kind.DEFERRED);
+        return restart != null && ended.contains(restart.id()) && deferred != null && deferred.kb() == null
+                ? marks.without(Mark.Kind.DEFERRED).withoutDeferrals()
+                : marks;
     }
 
     /// Changes the marks of machines under the lock of their nodes, in the store and in the units in hand.

@@ -240,7 +240,10 @@ public final class TraitCount {
     private static boolean getsSuccessor(UnitProgress unit, Member member, Node node) {
         UnitReader reader = unit.reader();
         return node.failure() == null
-                && unit.held().filter(held -> held.code() != WaitCode.DEFERRED).isEmpty()
+                // Its peers may be waiting for this very trial.
+                && unit.held()
+                        .filter(held -> held.code() != WaitCode.DEFERRED && held.code() != WaitCode.PILOT_AWAITED)
+                        .isEmpty()
                 && new LiveSelector(reader.in().selector(reader.gates()))
                         .select(node, member, unit.facts().snapshot().unit().ring(), reader.minute())
                         .filter(next ->

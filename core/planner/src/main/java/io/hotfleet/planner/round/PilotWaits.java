@@ -11,6 +11,7 @@ import io.hotfleet.planner.progress.UnitReader;
 import io.hotfleet.planner.ring.Clearance;
 import io.hotfleet.planner.rollout.RingState;
 import io.hotfleet.planner.rollout.Rollout;
+import io.hotfleet.planner.rollout.RolloutProgress;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.unit.Unit;
 import java.util.BitSet;
@@ -79,7 +80,7 @@ record PilotWaits(
             known = ahead.size();
             for (String trait : traits) {
                 if (!soaked.containsKey(trait)) {
-                    awaited(rollout, trait, ahead).ifPresent(what -> awaited.put(trait, what));
+                    awaited(rollout, trait, ahead, soaked).ifPresent(what -> awaited.put(trait, what));
                 }
             }
         }
@@ -129,7 +130,8 @@ record PilotWaits(
                         && reader.hasSeenAll(rollout));
     }
 
-    private Optional<Clearance.Awaited> awaited(Rollout rollout, String trait, Set<Integer> ahead) {
+    private Optional<Clearance.Awaited> awaited(
+            Rollout rollout, String trait, Set<Integer> ahead, Map<String, Long> soaked) {
         List<Rollout> sources = unfrozenSources(rollout, trait, approved);
         if (has(sources, trait, Part.PILOT)) {
             int standIns = has(sources, trait, Part.STAND_IN) ? count(sources, trait, Part.STAND_IN) : 0;
@@ -158,7 +160,7 @@ record PilotWaits(
                     ? Optional.of(Clearance.Awaited.REPAIR)
                     : Optional.empty();
         }
-        if (lender.key().equals(rollout.key()) && mayAppoint(rollout)) {
+        if (lender.key().equals(rollout.key()) && mayAppoint(rollout) && !awaitsTest(rollout, soaked)) {
             appoint(rollout, trait, ahead);
         }
         return Optional.of(Clearance.Awaited.STAND_IN);
@@ -193,6 +195,17 @@ record PilotWaits(
                 && rollout.rings().open() > ring
                 && !RingState.lacksTest(
                         counts.of(rollout).progress(), ring, reader.in().policy());
+    }
+
+    /// Whether only a test ring has the update, and has yet to soak it.
+    private boolean awaitsTest(Rollout rollout, Map<String, Long> soaked) {
+        int ring = reader.in().policy().lastPilotRing();
+        RolloutProgress progress = counts.of(rollout).progress();
+        return reader.in().policy().isTestRing(ring)
+                && progress.ring(ring).done() > 0
+                && progress.first(ring).done() == 0
+                && soaked.keySet().stream().noneMatch(trait -> reader.isUpdate(rollout, trait))
+                && counts.of(rollout).lastInstalled(ring) + reader.pilotSoak(rollout) > reader.minute();
     }
 
     private void appoint(Rollout rollout, String trait, Set<Integer> ahead) {

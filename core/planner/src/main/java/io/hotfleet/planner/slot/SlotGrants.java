@@ -10,6 +10,7 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.cluster.HostedMachines;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Member;
+import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.progress.HealthGate;
 import io.hotfleet.planner.progress.RolloutCounts;
@@ -232,19 +233,21 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
                 .map(held -> slot(held.obstacle()));
     }
 
-    /// A command stays open until a round learns that its agent has deferred it, but it justifies no slot any more.
+    /// A command stays open until a round learns that its agent has deferred it or failed, but it justifies no slot
+    /// any more.
     private Optional<Obstacle> handedBack(@Nullable UnitSnapshot unit) {
         Command open = unit == null ? null : unit.state().open();
-        boolean deferred = unit != null
-                && open != null
-                && unit.node(open.machine()).marks().deferredAt() != Minutes.NEVER
+        if (unit == null || open == null) {
+            return Optional.empty();
+        }
+        Node node = unit.node(open.machine());
+        boolean isAnswered = (node.marks().deferredAt() != Minutes.NEVER || node.failure() != null)
                 && in.state().pendingReports().stream()
-                        .anyMatch(report ->
-                                report.command() == open.id() && report.outcome() == NodeReport.Outcome.DEFERRED);
-        return deferred
-                ? Optional.of(new Obstacle(
-                        WaitCode.NODE_REPORT, Objects.requireNonNull(unit).awaited()))
-                : Optional.empty();
+                        .filter(report -> report.command() == open.id())
+                        .map(NodeReport::outcome)
+                        .anyMatch(outcome ->
+                                outcome == NodeReport.Outcome.DEFERRED || outcome == NodeReport.Outcome.FAILED);
+        return isAnswered ? Optional.of(new Obstacle(WaitCode.NODE_REPORT, unit.awaited())) : Optional.empty();
     }
 
     /// The machines after one in the order wait for its slot, so their commands have to be withdrawn.

@@ -85,8 +85,11 @@ final class CumulativeChoices {
             return;
         }
         for (Machine pilot : world.ring(0)) {
-            boolean isExcused =
-                    pilot.waived || !pilot.failed.isEmpty() || pilot.lastDeferral > 0 || pilot.placedAt >= own.at();
+            boolean isExcused = pilot.waived
+                    || !pilot.failed.isEmpty()
+                    || pilot.lastDeferral > 0
+                    || pilot.placedAt >= own.at()
+                    || (world.holdsLetRingsContinue && !world.isPilot(pilot) && pilot.troubled);
             Violation.check(
                     isExcused || !own.equals(chosen.get(pilot)),
                     "a chosen cumulative update goes to its pilots first",

@@ -120,7 +120,10 @@ final class Machine {
 
     boolean off;
     boolean signedOff;
-    boolean missingInLastRound;
+
+    /// Whether it, or a machine that it needs, was missing.
+    boolean waitedInLastRound;
+
     boolean commandedInLastRound;
     boolean defers;
     boolean reportOnly;

@@ -88,12 +88,16 @@ final class Malfunctions {
         revertedAgain.remove(machine);
     }
 
+    boolean beginsToCount(Machine machine) {
+        return !machine.off && failingSince.getOrDefault(machine, Minutes.NEVER) + 60 <= world.now;
+    }
+
     void afterRound() {
         for (Machine machine : world.machines) {
             if (machine.awaitsRole && world.backups.hasWithdrawn(machine.work.command())) {
                 checksPassed(machine);
             }
-            if (!machine.off && failingSince.getOrDefault(machine, Minutes.NEVER) + 60 <= world.now) {
+            if (beginsToCount(machine)) {
                 failingSince.put(machine, Minutes.NEVER);
                 add(machine, machine.work.update(), Machine.Sign.FAILED_CHECK, !machine.waived);
             }

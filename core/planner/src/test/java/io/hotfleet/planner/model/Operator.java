@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// An operator's actions, each applied to the fleet and noted in the [World].
 record Operator(World world) {
@@ -230,10 +229,7 @@ record Operator(World world) {
                 world.halted.remove(rollout);
                 // A unit that is shown as waiting for a missing machine is excused with it.
                 world.machines.stream()
-                        .filter(machine -> machine.missingInLastRound)
-                        .flatMap(missing -> Stream.concat(
-                                Stream.of(missing), world.machines.stream().filter(other -> world.needs(other)
-                                        .anyMatch(missing::equals))))
+                        .filter(machine -> machine.waitedInLastRound)
                         .flatMap(partner -> world.unit(partner).stream())
                         .forEach(machine -> {
                             machine.irregular = true;

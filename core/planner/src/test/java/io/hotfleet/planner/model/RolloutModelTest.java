@@ -89,6 +89,46 @@ class RolloutModelTest {
     }
 
     @Test
+    void theDeferralOfACancelledRestartDoesNotMakeAPilotAbsent() {
+        assertThat(History.of(32225).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
+    void aCheckThatFailsThroughoutAnOutageOfTheServiceHoldsTheRollout() {
+        assertThat(History.of(34904).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
+    void aStandInWaitsForTheSoakOfTheTestRing() {
+        assertThat(History.of(36552).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
+    void aChosenCumulativeUpdatePassesAHoldThatLetsRingsContinue() {
+        assertThat(History.of(37005).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
+    void aCommandThatHasFailedJustifiesNoSlot() {
+        assertThat(History.of(37183).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
+    void aResumeExcusesATesterThatIsShownAsWaitingForItsClaimedCluster() {
+        assertThat(History.of(43690).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
+    void aSupersededStandInStaysOneWhileItsPeerWaitsForIt() {
+        assertThat(History.of(47804).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
+    void noPilotReplacesARetiredOneThatDidNotBoot() {
+        assertThat(History.of(49130).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
     void claimantsThatUseTwoNamesOfOneClusterNeedEachOther() {
         assertThat(History.of(10958).run(MemoryFleetUnderTest::new).failure()).isNull();
     }

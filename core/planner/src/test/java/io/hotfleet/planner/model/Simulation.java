@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Moves a [World] through time: it runs the rounds, lets agents work, and has the [Oracle] check each result.
 final class Simulation {
@@ -41,9 +42,15 @@ final class Simulation {
             // A round that moves machines to other rings decides nothing, and the leader runs the next one at once.
             missed += world.fleet.round();
         }
+        if (world.machines.stream().anyMatch(world.malfunctions::beginsToCount)) {
+            // So does one in which time alone turns a failed check into evidence.
+            missed += world.fleet.round();
+        }
+        Predicate<Machine> isMissing = machine -> world.isMissing(machine) || machine.outsideCluster;
         for (Machine machine : world.machines) {
             machine.lastDeferral = Math.min(machine.lastDeferral, world.now);
-            machine.missingInLastRound = world.isMissing(machine) || machine.outsideCluster;
+            machine.waitedInLastRound =
+                    isMissing.test(machine) || world.needs(machine).anyMatch(isMissing);
             machine.seqInLastRound = machine.seq;
         }
         List<Command> feed = world.fleet.feed();

@@ -43,8 +43,8 @@ final class SuspicionOracle {
         return !world.blocked.isEmpty()
                 || any(update -> world.monitoring.mayHold(update.rollout))
                 || Stream.concat(world.machines.stream(), world.retired.stream())
-                        .anyMatch(machine ->
-                                machine.evidence.stream().anyMatch(one -> one.sign() != Machine.Sign.LONE_RESTART));
+                        .anyMatch(machine -> machine.overdue
+                                || machine.evidence.stream().anyMatch(one -> one.sign() != Machine.Sign.LONE_RESTART));
     }
 
     /// For a machine that the engine has moved into a pilot ring.
