@@ -72,6 +72,9 @@ public enum ScenarioText implements MessageCode {
     SCENARIO_HOTPATCH_MISSED(
             "At the end, {0} lacked the out-of-band hotpatch {1}, which other machines had. `notUpdated` counts only the regular updates.",
             "Am Ende fehlte auf {0} der außerplanmäßige Hotpatch {1}, den andere Computer hatten. `notUpdated` zählt nur die regulären Updates."),
+    SCENARIO_NO_FAILOVER(
+            "{0} stayed down with a failed cluster node, because the spare capacity of the other nodes is unknown. A cluster that has enough would start its guests there within minutes, so the figures may be too high.",
+            "Für {0} dauerte der Ausfall so lange wie der des Clusterknotens, weil die freie Kapazität der anderen Knoten unbekannt ist. Reicht sie aus, startet ein Cluster seine Gäste dort binnen Minuten. Die Kennzahlen können also zu hoch sein."),
     SCENARIO_COUNTS_DOWN("machines that are down at the end", "am Ende ausgefallene Computer"),
     SCENARIO_DOWN_AT_END("{0} had not returned at {1}", "Am {1} noch ausgefallen: {0}"),
     SCENARIO_OUTAGE_UNJUDGED(
@@ -135,6 +138,7 @@ public enum ScenarioText implements MessageCode {
             "The JSON lists {0} more {0|event|events}.",
             "Das JSON enthält {0} {0|weiteres Ereignis|weitere Ereignisse}."),
     STORY_LASTED("{0} ({1})", "{0} ({1})"),
+    STORY_CUT_SHORT("{0} (interrupted)", "{0} (unterbrochen)"),
     STORY_UNTIL_END("{0} (until the end)", "{0} (bis zum Ende)"),
     STORY_HOTPATCHED("{1} hotpatched {0} without a restart", "Hotpatch {1} ohne Neustart auf {0}"),
     STORY_HOTPATCHED_AND_RESTARTED(

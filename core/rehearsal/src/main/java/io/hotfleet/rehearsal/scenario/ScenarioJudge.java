@@ -120,7 +120,7 @@ public final class ScenarioJudge {
         return new Judgement(
                 figures,
                 failures,
-                Stream.of(unlimitedHarm().stream(), otherOutages(named), poolNotes().stream())
+                Stream.of(unlimitedHarm().stream(), otherOutages(named), poolNotes().stream(), failoverNote())
                         .flatMap(notes -> notes)
                         .toList(),
                 terms.clusters().stream().map(outages::timeline).toList());
@@ -186,6 +186,13 @@ public final class ScenarioJudge {
                     return Finding.of(null, null, cluster.nodes(), text);
                 })
                 .toList();
+    }
+
+    private Stream<Finding> failoverNote() {
+        List<String> guests = outages.withoutFailover();
+        return guests.isEmpty()
+                ? Stream.empty()
+                : Stream.of(Finding.of(null, null, guests, ScenarioText.SCENARIO_NO_FAILOVER.of(names(guests))));
     }
 
     private Stream<Incident> incidents(ScenarioFigure figure) {

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The times in which the clusters and groups of a scenario did not serve, each with its cause.
 public final class ScenarioOutages {
+    private static final Duration FAILOVER_MAX = Duration.ofMinutes(30);
+
     private final ScenarioTerms terms;
     private final Map<String, MachineLog> logs;
     private final FleetDowntimes downtimes;
@@ -112,12 +114,35 @@ public final class ScenarioOutages {
     /// Empty if the machine was up. One that is in no cluster does not need the Cluster service.
     Optional<Message> whyDown(String machine, Instant at) {
         return hostStop(machine, at)
+                .filter(stop -> !wentDownAlone(machine, at))
                 .map(stop -> stop.hosting().clusters().isEmpty()
                         ? ScenarioText.SCENARIO_DOWN_WITH_HOST.of(
                                 machine, text(stop.time().reason()).of(causeOf(stop)))
                         : ScenarioText.SCENARIO_DOWN_WITH_CLUSTER.of(
                                 machine, stop.hosting().host()))
                 .or(() -> ownDowntime(machine, at));
+    }
+
+    /// Such a guest may have caused its host's stop, as its witness, and does not return with that host.
+    private boolean wentDownAlone(String guest, Instant at) {
+        return log(guest)
+                .downtimeAt(at)
+                .filter(down -> down.reason() != Downtime.Reason.CLUSTER_SERVICE)
+                .filter(down -> down.reason() != Downtime.Reason.OFFLINE
+                        || hostStop(guest, Minutes.instant(Minutes.notBefore(down.fromSeconds())))
+                                .isEmpty())
+                .isPresent();
+    }
+
+    /// The guests that could migrate, but have stayed down with a failed node for longer than a failover takes.
+    List<String> withoutFailover() {
+        return terms.hosts().stream()
+                .filter(hosting -> !hosting.refuges().isEmpty())
+                .filter(hosting -> downtimes.stops(hosting).stream()
+                        .anyMatch(stop -> stop.toSeconds() - stop.fromSeconds() > FAILOVER_MAX.toSeconds()))
+                .flatMap(hosting -> hosting.guests().stream())
+                .distinct()
+                .toList();
     }
 
     /// The host or cluster of hosts that keeps a guest down.

@@ -22,11 +22,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,15 +36,14 @@ public final class ScenarioStory {
     private static final Duration HOTPATCH_RUN_MAX = Duration.ofHours(2);
 
     private final ScenarioTerms terms;
+    private final Map<String, MachineLog> logs;
     private final ScenarioOutages outages;
     private final List<StoryEvent> events = new ArrayList<>();
 
-    /// The events of guests, which follow those of their hosts.
-    private final Set<StoryEvent> withHosts = new HashSet<>();
-
-    private ScenarioStory(ScenarioTerms terms, ScenarioOutages outages) {
-        this.terms = terms;
-        this.outages = outages;
+    private ScenarioStory(EndedScenario ended) {
+        this.terms = ended.terms();
+        this.logs = ended.logs();
+        this.outages = ended.outages();
     }
 
     /// Whether the scenario is small enough for its verdict to show each machine.
@@ -58,20 +56,20 @@ public final class ScenarioStory {
         if (!fits(ended.terms())) {
             return List.of();
         }
-        ScenarioStory story = new ScenarioStory(ended.terms(), ended.outages());
+        ScenarioStory story = new ScenarioStory(ended);
         ended.occurrences().stream()
                 .sorted(Comparator.comparingInt(Occurrence::number))
                 .forEach(story::addScripted);
-        for (ScenarioTerms.Member machine : ended.terms().machines()) {
-            MachineLog log = Objects.requireNonNull(ended.logs().get(machine.name()));
-            story.addDowntimes(machine.name(), log);
-            story.addInstallations(machine.name(), log);
-        }
+        // The sort is stable, so events of one kind and minute keep this order, in which causes come first.
+        List<String> machines = ended.terms().machines().stream()
+                .map(ScenarioTerms.Member::name)
+                .toList();
+        machines.forEach(story::addDowntimes);
+        story.events.sort(Comparator.comparing(StoryEvent::isOfGuest));
         ended.terms().clusters().forEach(story::addWitness);
+        machines.forEach(story::addInstallations);
         story.outages.all().forEach(story::addOutage);
-        story.events.sort(Comparator.comparing(StoryEvent::from)
-                .thenComparing(StoryEvent::kind)
-                .thenComparing(story.withHosts::contains));
+        story.events.sort(Comparator.comparing(StoryEvent::from).thenComparing(StoryEvent::kind));
         return withHotpatchesJoined(story.events.stream().distinct().toList());
     }
 
@@ -110,7 +108,8 @@ public final class ScenarioStory {
         }
     }
 
-    private void addDowntimes(String machine, MachineLog log) {
+    private void addDowntimes(String machine) {
+        MachineLog log = Objects.requireNonNull(logs.get(machine));
         Optional<Cluster> cluster = terms.clusters().stream()
                 .filter(one -> one.nodes().contains(machine))
                 .findFirst();
@@ -120,23 +119,47 @@ public final class ScenarioStory {
                 continue;
             }
             Instant from = minute(down.fromSeconds());
+            Instant to = minute(down.toSeconds());
             Message what = describe(machine, log, down);
-            boolean isRoutine = log.ordered().contains(down) && !what.is(ScenarioText.STORY_REMOVED);
+            Kind kind = isRoutine(machine, down) ? Kind.RESTART : Kind.DISTURBANCE;
             Votes votes = cluster.map(own -> votes(own, from)).orElse(null);
-            add(
-                    isRoutine ? Kind.RESTART : Kind.DISTURBANCE,
-                    from,
-                    minute(down.toSeconds()),
-                    List.of(machine),
-                    what,
-                    votes);
-            if (what.is(ScenarioText.STORY_WITH_HOST)) {
-                withHosts.add(events.getLast());
-            }
+            Message text = isCutShort(log, down) ? ScenarioText.STORY_CUT_SHORT.of(what) : timed(what, from, to);
+            events.add(new StoryEvent(kind, from, to, List.of(machine), text.toString(), text, votes));
             unlistedHarm = unlistedHarm.filter(since -> !since.equals(from));
         }
         unlistedHarm.ifPresent(
                 since -> addMoment(Kind.DISTURBANCE, since, List.of(machine), ScenarioText.STORY_HARMED.of(machine)));
+    }
+
+    /// Whether it is a restart that Hotfleet has ordered for an installation, or that of its host.
+    private boolean isRoutine(String machine, Downtime down) {
+        MachineLog log = Objects.requireNonNull(logs.get(machine));
+        if (down.reason() != Downtime.Reason.OFFLINE) {
+            return log.ordered().contains(down) && !describe(machine, log, down).is(ScenarioText.STORY_REMOVED);
+        }
+        Instant from = minute(down.fromSeconds());
+        return outages.downWith(machine, from)
+                .filter(host -> isRoutine(host, from, minute(down.toSeconds())))
+                .isPresent();
+    }
+
+    /// Whether such a restart of a machine explains the whole time. False for the name of a cluster.
+    private boolean isRoutine(@Nullable String host, Instant from, Instant to) {
+        MachineLog log = host == null ? null : logs.get(host);
+        return host != null
+                && log != null
+                && log.downtimeAt(from)
+                        .filter(down -> !minute(down.toSeconds()).isBefore(to) && isRoutine(host, down))
+                        .isPresent();
+    }
+
+    /// Whether the machine went down for another reason before it was back from a restart.
+    private static boolean isCutShort(MachineLog log, Downtime down) {
+        return down.reason() == Downtime.Reason.UPDATE
+                && log.downtimes().stream()
+                        .anyMatch(next -> next.fromSeconds() == down.toSeconds()
+                                && next.reason() != Downtime.Reason.UPDATE
+                                && next.reason() != Downtime.Reason.CLUSTER_SERVICE);
     }
 
     private Message describe(String machine, MachineLog log, Downtime down) {
@@ -169,7 +192,8 @@ public final class ScenarioStory {
                 .orElseGet(() -> ScenarioText.STORY_RESTARTED.of(machine));
     }
 
-    private void addInstallations(String machine, MachineLog log) {
+    private void addInstallations(String machine) {
+        MachineLog log = Objects.requireNonNull(logs.get(machine));
         for (Journal.Update update : log.updates()) {
             if (update.how() == Journal.How.HOTPATCH && !update.restarted()) {
                 addMoment(
@@ -214,7 +238,8 @@ public final class ScenarioStory {
     private void addWitness(Cluster cluster) {
         Message what = ScenarioText.STORY_WITNESS_DOWN.of(cluster.name());
         for (Period down : outages.timeline(cluster).witnessDown()) {
-            add(Kind.DISTURBANCE, down.from(), down.to(), cluster.nodes(), what, votes(cluster, down.from()));
+            Kind kind = isRoutine(cluster.witnessHost(), down.from(), down.to()) ? Kind.RESTART : Kind.DISTURBANCE;
+            add(kind, down.from(), down.to(), cluster.nodes(), what, votes(cluster, down.from()));
         }
     }
 
@@ -235,13 +260,15 @@ public final class ScenarioStory {
     }
 
     private void add(Kind kind, Instant from, Instant to, List<String> machines, Message what, @Nullable Votes votes) {
-        Message text = what;
-        if (!to.isBefore(terms.end())) {
-            text = ScenarioText.STORY_UNTIL_END.of(what);
-        } else if (to.isAfter(from)) {
-            text = ScenarioText.STORY_LASTED.of(what, Duration.between(from, to));
-        }
+        Message text = timed(what, from, to);
         events.add(new StoryEvent(kind, from, to, machines, text.toString(), text, votes));
+    }
+
+    private Message timed(Message what, Instant from, Instant to) {
+        if (!to.isBefore(terms.end())) {
+            return ScenarioText.STORY_UNTIL_END.of(what);
+        }
+        return to.isAfter(from) ? ScenarioText.STORY_LASTED.of(what, Duration.between(from, to)) : what;
     }
 
     /// Rounds up, as the count of outages does.
@@ -252,7 +279,7 @@ public final class ScenarioStory {
     private static List<StoryEvent> withHotpatchesJoined(List<StoryEvent> events) {
         List<StoryEvent> joined = new ArrayList<>();
         for (StoryEvent event : events) {
-            if (joined.isEmpty() || !continuesRun(joined.getLast(), event) || wasDown(event, joined)) {
+            if (joined.isEmpty() || !continuesRun(joined.getLast(), event) || followsOtherEvent(event, joined)) {
                 joined.add(event);
                 continue;
             }
@@ -272,12 +299,13 @@ public final class ScenarioStory {
                 && next.from().isBefore(run.from().plus(HOTPATCH_RUN_MAX));
     }
 
-    /// A joined line shows only its beginning, so it must not name a machine that was down then.
-    private static boolean wasDown(StoryEvent hotpatch, List<StoryEvent> earlier) {
+    /// A joined line shows only its beginning, so it must not name a machine that may have waited for another event.
+    private static boolean followsOtherEvent(StoryEvent hotpatch, List<StoryEvent> earlier) {
         Instant begin = earlier.getLast().from();
         return earlier.stream()
-                .filter(event -> event.kind() != Kind.HOTPATCH && event.to().isAfter(begin))
-                .anyMatch(event -> event.machines().equals(hotpatch.machines()));
+                .anyMatch(event -> event.kind() != Kind.HOTPATCH
+                        && event.to().isAfter(begin)
+                        && !event.to().isAfter(hotpatch.from()));
     }
 
     private static Object kb(StoryEvent hotpatch) {

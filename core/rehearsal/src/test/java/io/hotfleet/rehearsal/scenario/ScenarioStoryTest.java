@@ -105,11 +105,68 @@ class ScenarioStoryTest {
                 scenario: {from: 2026-11}
                 """;
 
-        ScenarioVerdict missed = run(file.formatted("events: [{from: 2026-11-24, for: 30d, machine: web-2, offline: true}]"));
+        ScenarioVerdict missed =
+                run(file.formatted("events: [{from: 2026-11-24, for: 30d, machine: web-2, offline: true}]"));
 
         assertThat(missed.figures()).containsEntry("notUpdated", 0L);
         assertThat(text(missed)).contains("web-2 lacked the out-of-band hotpatch KB5138318");
         assertThat(text(run(file.formatted("")))).contains("KB5138318").doesNotContain("lacked");
+    }
+
+    @Test
+    void anInterruptedRestartHasNoDuration() {
+        ScenarioVerdict verdict = run("""
+                servers: [app]
+                events: [{whenRestarting: app, machine: app, fault: power-loss}]
+                scenario: {from: 2026-10}
+                """);
+
+        assertThat(text(verdict)).containsSubsequence("app restarted for KB5126646 (interrupted)", "app lost power");
+    }
+
+    @Test
+    void aGuestThatFailedBeforeItsHostIsNotExplainedByIt() {
+        ScenarioVerdict verdict = run("""
+                servers: [{name: app, runsOn: hv}, hv]
+                events:
+                  - {from: 2026-11-20, for: 60d, machine: app, shutdown: true}
+                  - {from: 2026-11-21, for: 60d, machine: hv, offline: true}
+                scenario: {from: 2026-11, expect: {downAtEnd: 0}}
+                """);
+
+        assertThat(verdict.failures().getFirst().text())
+                .contains("app was shut down")
+                .doesNotContain("its host");
+    }
+
+    @Test
+    void aLateFailureIsNotDisplacedByWhatWentDownWithRoutineRestarts() {
+        ScenarioVerdict verdict = run("""
+                servers: [hv, {name: "app-[1-7]", runsOn: hv}, web]
+                clusters: [{name: db, nodes: 2, witness: file-share, witnessHost: app-1}]
+                events: [{at: 2026-11-05, machine: web, fault: power-loss}]
+                scenario: {from: 2026-10}
+                """);
+
+        assertThat(verdict.story())
+                .filteredOn(event -> event.kind() == StoryEvent.Kind.DISTURBANCE)
+                .extracting(StoryEvent::text)
+                .containsExactly("web lost power (8 minutes)");
+        assertThat(text(verdict)).contains("web lost power", "more events");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20m, false", "2d, true"})
+    void aLongOutageOfAClusteredGuestSaysThatItDidNotFailOver(String length, boolean isNoted) {
+        ScenarioVerdict verdict = run("""
+                clusters: [{name: hv, nodes: 3, witness: cloud}]
+                servers: [{name: app, runsOn: hv-1}]
+                events: [{from: 2026-11-20, for: %s, machine: hv-1, offline: true}]
+                scenario: {from: 2026-11}
+                """.formatted(length));
+
+        assertThat(text(verdict).contains("app stayed down with a failed cluster node"))
+                .isEqualTo(isNoted);
     }
 
     @Test

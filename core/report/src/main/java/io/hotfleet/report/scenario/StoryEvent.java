@@ -2,6 +2,7 @@ package io.hotfleet.report.scenario;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotfleet.domain.message.Message;
+import io.hotfleet.domain.message.ScenarioText;
 import java.time.Instant;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -33,7 +34,7 @@ public record StoryEvent(
     @Schema(name = "StoryEventKind")
     public enum Kind {
         HOTPATCH,
-        /// A restart for an update.
+        /// A restart for an update, or a guest or witness that goes down with it.
         RESTART,
         /// A failure or a change that is no part of a normal patch night.
         DISTURBANCE,
@@ -51,6 +52,15 @@ public record StoryEvent(
 
             @Schema(description = "Whether the witness had one of the present votes.")
             boolean witness) {}
+
+    /// Whether a guest goes down with its host.
+    public static boolean isOfGuest(StoryEvent event) {
+        List<Object> parts = event.message().arguments();
+        return event.message().is(ScenarioText.STORY_WITH_HOST)
+                || (!parts.isEmpty()
+                        && parts.getFirst() instanceof Message what
+                        && what.is(ScenarioText.STORY_WITH_HOST));
+    }
 
     boolean isUnderWayAt(Instant time) {
         return !time.isBefore(from) && !time.isAfter(to);

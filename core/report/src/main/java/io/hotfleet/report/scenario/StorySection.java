@@ -53,7 +53,8 @@ record StorySection(ScenarioVerdict verdict) {
                 new Section.Paragraph(text(ScenarioText.STORY_MORE.of(ranked.size() - shown))));
     }
 
-    /// The first outage and hotpatch, outages, disturbances, and then the rest from the beginning.
+    /// The first outage and hotpatch, the other outages, the failures, their circumstances, and then the rest from the
+    /// beginning. A guest's line repeats its host's failure.
     private List<StoryEvent> mostImportantFirst() {
         Set<StoryEvent> ranked = new LinkedHashSet<>();
         for (Kind kind : List.of(Kind.OUTAGE, Kind.HOTPATCH)) {
@@ -62,6 +63,10 @@ record StorySection(ScenarioVerdict verdict) {
                     .findFirst()
                     .ifPresent(ranked::add);
         }
+        verdict.story().stream().filter(event -> event.kind() == Kind.OUTAGE).forEach(ranked::add);
+        verdict.story().stream()
+                .filter(event -> event.kind() == Kind.DISTURBANCE && !StoryEvent.isOfGuest(event))
+                .forEach(ranked::add);
         ranked.addAll(withCircumstances(Kind.OUTAGE));
         ranked.addAll(withCircumstances(Kind.DISTURBANCE));
         ranked.addAll(verdict.story());
