@@ -162,10 +162,20 @@ final class RolloutLifecycle {
         return (rollout.changed() + Marks.WATCH_MINUTES >= minute
                         || rollout.isCurrent(in.plan(), minute)
                         || isCaughtUp(rollout)
+                        || hasOpenCounterpart(rollout)
                         || (rollout.state() instanceof RolloutState.InstallAborted
                                 && !Suspicions.isOvertaken(rollouts.all(), rollout, Minutes.NEVER))
                         || rollout.gate(in.policy()).harm() != null)
                 && rollout.offer(in.plan()).isPresent();
+    }
+
+    /// Harm that is reported late still has to hold the month's other products.
+    private boolean hasOpenCounterpart(Rollout rollout) {
+        return in.policy().hasAutoGate()
+                && rollouts.all().stream()
+                        .anyMatch(other -> !other.state().ended()
+                                && other.key().month().equals(rollout.key().month())
+                                && !other.key().product().equals(rollout.key().product()));
     }
 
     /// Whether it brought a baseline that machines catch up with a later month: the newest, or one that is still open.

@@ -56,7 +56,8 @@ record HeldMonth(Simulation simulation, World world) {
                     "a hold delays no machine that can go without it",
                     held,
                     machine);
-            if (machine.ring > held.ring && !machine.lacks(month)) {
+            // A machine that an earlier update has harmed tries the next one before its ring.
+            if (machine.ring > held.ring && !machine.lacks(month) && machine.evidence.isEmpty()) {
                 check(
                         isFree.test(machine)
                                 && peers.stream().anyMatch(one -> one.hadBy(month, machine.installedAt - SOAK_MINUTES)),

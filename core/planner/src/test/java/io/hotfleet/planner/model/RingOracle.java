@@ -76,7 +76,7 @@ final class RingOracle {
         return machine.irregular
                 || machine.lastDeferral > 0
                 || ChosenRings.firsts(world, machine).stream().anyMatch(first -> first.troubled)
-                || machine.ignoredCommand
+                || (machine.ignoredCommand && wasAuto)
                 || (machine.awaitsRole && world.policy.hasAutoGate())
                 || world.retirements.holds(machine)
                 || world.isHeld(machine)

@@ -129,6 +129,26 @@ class RolloutModelTest {
     }
 
     @Test
+    void aPilotThatIgnoredItsCommandUnderAnEarlierPolicyGetsAStandIn() {
+        assertThat(History.of(56809).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
+    void aHarmedMachineGoesAheadOfAHold() {
+        assertThat(History.of(63263).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
+    void harmThatIsLearnedLateHoldsTheMonthsOtherProduct() {
+        assertThat(History.of(64428).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
+    void aHarmedMachineOfALaterRingNeedsNoOptionToPassAHold() {
+        assertThat(History.of(71103).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
     void claimantsThatUseTwoNamesOfOneClusterNeedEachOther() {
         assertThat(History.of(10958).run(MemoryFleetUnderTest::new).failure()).isNull();
     }

@@ -158,7 +158,7 @@ final class Simulation {
             world.fleet
                     .feed()
                     .forEach(command -> world.machine(command.machine()).ignoredCommand |=
-                            world.policy.hasAutoGate() && world.machine(command.machine()).work == null);
+                            world.machine(command.machine()).work == null);
         }
         world.now += minutes;
         world.fleet.move(Duration.ofMinutes(minutes));
