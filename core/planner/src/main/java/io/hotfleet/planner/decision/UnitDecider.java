@@ -339,7 +339,7 @@ public final class UnitDecider {
             return work;
         }
         Work shared = others.addedTo(work, unit, minute);
-        if (timing.passesFreeze(unit, work, minute) && !timing.passesFreeze(unit, shared, minute)) {
+        if (timing.isFrozenByOthers(unit, work, shared, minute)) {
             return work;
         }
         // Another machine's short trial must not hide that this one cannot restart at all.

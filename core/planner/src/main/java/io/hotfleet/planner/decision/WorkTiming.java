@@ -138,6 +138,16 @@ final class WorkTiming {
                 .isPresent();
     }
 
+    /// Whether other updates would cost a restart its exception from a freeze that it could run into.
+    ///
+    /// @param shared the restart with those updates
+    boolean isFrozenByOthers(UnitSnapshot unit, Work restart, Work shared, long minute) {
+        return !freezes.periods().isEmpty()
+                && exceptions.before(unit, restart, minute) > exceptions.before(unit, shared, minute)
+                && (freeze(unit, shared, minute).isPresent()
+                        || freezeOnGuest(unit, shared, minute).isPresent());
+    }
+
     Optional<FreezeCalendar.Period> freezeAhead(UnitSnapshot unit, long minute) {
         return freezes.during(unit.unit().ring(), minute, minute + MINUTES_A_DAY);
     }

@@ -316,6 +316,23 @@ class OtherUpdatesTest extends FleetStory {
     }
 
     @Test
+    void anExpeditedRestartThatEndsHoursBeforeAFreezeInstallsTheOtherUpdate() {
+        inJanuary();
+        window = SUNDAY;
+        create(WITH_RESTART);
+        LocalDate tomorrow = LocalDate.parse("2025-01-16");
+        Freeze audit = new Freeze("audit", tomorrow, tomorrow, null, null);
+        fleet.setPolicy(policy(WITH_RESTART).with(PolicySetting.FREEZES, List.of(audit)));
+        servers("s", 1);
+        offer("s-1");
+        settle();
+
+        steer(JANUARY).expedite(new Urgency(0, 120, true));
+
+        assertThat(work()).containsExactly("s-1 " + BASELINE + "+" + NET + " restart");
+    }
+
+    @Test
     void aRequestInstallsTheConfirmedUpdatesOutsideWindowAndRing() {
         window = SUNDAY;
         start(2, INSTALL, RINGS);

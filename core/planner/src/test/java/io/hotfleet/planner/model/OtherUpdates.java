@@ -2,6 +2,7 @@ package io.hotfleet.planner.model;
 
 import static io.hotfleet.planner.model.Violation.check;
 
+import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.planner.action.OtherOffers;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Other updates in a history, and the rules about them. The [Oracle] applies its rules about windows, holds, quorum
@@ -229,9 +231,10 @@ final class OtherUpdates {
         if (command.action() != Command.Action.INSTALL || !command.restart() || command.isForOthers()) {
             return;
         }
-        if (world.schedules.runsIntoFreeze(command, freeze -> world.requests.passesFreeze(command, freeze))) {
+        Predicate<Freeze> passed = freeze -> world.requests.passesFreeze(command, freeze);
+        if (world.schedules.runsIntoFreeze(command, passed)) {
             check(command.others().isEmpty(), "a freeze that an expedite passes still holds other updates", machine);
-        } else {
+        } else if (!world.schedules.mayRunIntoFreezeWithOthers(command, passed)) {
             lackedBy(machine)
                     .filter(other -> isWanted(other) && !other.failed.contains(machine) && runsWell(other))
                     .forEach(other -> check(

@@ -149,6 +149,11 @@ class RolloutModelTest {
     }
 
     @Test
+    void anExpeditedRestartLeavesOutOtherUpdatesThatCouldRunIntoAFreeze() {
+        assertThat(History.of(70286).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
     void claimantsThatUseTwoNamesOfOneClusterNeedEachOther() {
         assertThat(History.of(10958).run(MemoryFleetUnderTest::new).failure()).isNull();
     }

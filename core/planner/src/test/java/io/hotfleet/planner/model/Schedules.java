@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 /// The schedules and freezes of every fourth fleet. They have their own dice, so that other choices stay the same.
 final class Schedules {
     private static final ZoneId ZONE = ZoneId.of("America/Chicago");
+    private static final int SHARED_RESTART_MINUTES = 87;
     private static final List<String> TEXTS = List.of(
             "wed, sun 01:00-05:00",
             "daily 22:30 3h55m",
@@ -218,6 +219,11 @@ final class Schedules {
     boolean runsIntoFreeze(Command command, Predicate<Freeze> passed) {
         Machine machine = world.machine(command.machine());
         return isFrozen(machine, command.at(), passed) || isFrozen(machine, command.at() + minutes(command), passed);
+    }
+
+    /// Whether it could, if it also installed other updates. The manual allows that 87 minutes.
+    boolean mayRunIntoFreezeWithOthers(Command command, Predicate<Freeze> passed) {
+        return isFrozen(world.machine(command.machine()), command.at() + SHARED_RESTART_MINUTES, passed);
     }
 
     /// By default a hotpatch takes 2 minutes, another update 25, and a restart 8.
