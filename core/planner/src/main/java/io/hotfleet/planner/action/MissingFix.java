@@ -208,7 +208,7 @@ public final class MissingFix {
         Node node = CumulativeChoice.ifUrgent(in.plan(), stored, member.product(), in.minute());
         Offer.Dated has = in.plan().row(member.product(), node.certainUpdate(in.plan(), member.product()));
         long hasFrom = has == null ? 0 : has.appears();
-        if (CumulativeChoice.awaits(in.plan(), node, member.product(), hasFrom)) {
+        if (CumulativeChoice.awaits(in.plan(), node, member.product(), hasFrom, in.minute())) {
             // Its undone hotpatch counts only for the months before.
             hasFrom--;
         }

@@ -106,7 +106,7 @@ public record RequestEndings(LiveContext in, WorkingSet units) {
     }
 
     private boolean isDone(RequestStep step, UnitSnapshot unit, Node node, String product) {
-        Offer.Regular chosen = CumulativeChoice.of(in.plan(), node, product);
+        Offer.Regular chosen = CumulativeChoice.of(in.plan(), node, product, in.minute());
         if (chosen != null && CumulativeChoice.kb(chosen).equals(step.kb())) {
             return false;
         }

@@ -82,7 +82,8 @@ record GroupSoak(
             UnitSnapshot unit = rules.related().units().unit(place.unit());
             Member peer = unit.unit().member(place.machine());
             Node node = unit.node(peer.number());
-            if (contains(peer, node.kb()) && !CumulativeChoice.awaits(plan, node, peer.product(), wanted.appears())) {
+            if (contains(peer, node.kb())
+                    && !CumulativeChoice.awaits(plan, node, peer.product(), wanted.appears(), minute)) {
                 first = Math.min(first, node.marks().installedAt());
             } else if (peer.number() != member.number()) {
                 installing = Math.max(installing, installingUntil(unit, peer, minute));

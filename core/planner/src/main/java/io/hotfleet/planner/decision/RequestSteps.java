@@ -109,7 +109,7 @@ public final class RequestSteps {
         Node urgent = CumulativeChoice.ifUrgent(plan, node, member.product(), minute);
         Optional<SelectedUpdate> next = new LiveSelector(
                         new UpdateSelector(plan, selector.entitlements(), RingGate.ALL, Blocks.NONE))
-                .select(CumulativeChoice.alone(plan, urgent, member.product()), member, 0, minute)
+                .select(CumulativeChoice.alone(plan, urgent, member.product(), minute), member, 0, minute)
                 .map(Selection::update);
         return next.map(update -> withheld(node, update))
                 .or(() -> plan.offers(member.product()).reversed().stream()

@@ -53,7 +53,8 @@ public record CumulativeOffer(Offer.Regular month, ExposureCause cause) {
         if (hotpatch != null && !isUndone && !isDoubtful) {
             return null;
         }
-        Selection next = reader.towards(month, CumulativeChoice.alone(plan, node, member.product()), member)
+        Selection next = reader.towards(
+                        month, CumulativeChoice.alone(plan, node, member.product(), reader.minute()), member)
                 .orElse(null);
         if (isUndone
                 && Objects.equals(

@@ -196,7 +196,7 @@ public final class TraitCount {
                         && reader.plan().blocks().isEmpty()
                         && unit.covers(member)
                 ? Situation.of(
-                        CumulativeChoice.alone(reader.plan(), node, member.product()),
+                        CumulativeChoice.alone(reader.plan(), node, member.product(), reader.minute()),
                         member,
                         reader.in().model().entitlements(),
                         reader.minute())
@@ -281,7 +281,11 @@ public final class TraitCount {
                         : unit.reader()
                                 .towards(
                                         offer,
-                                        CumulativeChoice.alone(unit.reader().plan(), node, member.product()),
+                                        CumulativeChoice.alone(
+                                                unit.reader().plan(),
+                                                node,
+                                                member.product(),
+                                                unit.reader().minute()),
                                         member)
                                 .map(step -> step.update().kb())
                                 .orElse(null);

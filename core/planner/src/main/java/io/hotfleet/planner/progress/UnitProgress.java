@@ -382,7 +382,7 @@ public record UnitProgress(
     /// Whoever has a release that appeared then or later has what the rollout brings. Out-of-band releases of one day
     /// follow each other by KB.
     public boolean isDone(Member member, Node node) {
-        Offer chosen = CumulativeChoice.of(reader.plan(), node, member.product());
+        Offer chosen = CumulativeChoice.of(reader.plan(), node, member.product(), reader.minute());
         if (chosen != null && offer != null && chosen.index() == offer.index()) {
             return false;
         }

@@ -24,7 +24,7 @@ public final class CumulativeChoice {
     private CumulativeChoice() {}
 
     /// The month whose cumulative update the machine has yet to get; null if there is no such decision.
-    public static @Nullable Regular of(FleetPlan plan, Node node, String product) {
+    public static @Nullable Regular of(FleetPlan plan, Node node, String product, long minute) {
         Marks marks = node.marks();
         Regular chosen =
                 marks.has(Kind.CUMULATIVE_CHOSEN) ? marked(plan, marks, Kind.CUMULATIVE_CHOSEN, product) : null;
@@ -34,18 +34,19 @@ public final class CumulativeChoice {
         if (marks.isEmpty() || !node.memory().deniesVbs()) {
             return null;
         }
-        Stream<Regular> requested = marks.request(RequestAction.UPDATE) instanceof OpenRequest.Granted request
-                ? request.steps().stream().flatMap(step -> Stream.ofNullable(monthOf(plan, product, step.kb())))
-                : Stream.empty();
+        Stream<Regular> requested =
+                marks.request(RequestAction.UPDATE) instanceof OpenRequest.Granted request && minute < request.until()
+                        ? request.steps().stream().flatMap(step -> Stream.ofNullable(monthOf(plan, product, step.kb())))
+                        : Stream.empty();
         return Stream.concat(requested, Stream.ofNullable(marked(plan, marks, Kind.CUMULATIVE_EXPEDITED, product)))
                 .filter(month -> isDoubtful(plan, node, month))
                 .findFirst()
                 .orElse(null);
     }
 
-    /// Whether the machine has yet to get the fixes of that minute from the chosen update, whatever it has now.
-    public static boolean awaits(FleetPlan plan, Node node, String product, long appears) {
-        Regular month = of(plan, node, product);
+    /// Whether the machine has yet to get the fixes of `appears` from the chosen update, whatever it has now.
+    public static boolean awaits(FleetPlan plan, Node node, String product, long appears, long minute) {
+        Regular month = of(plan, node, product, minute);
         return month != null && month.appears() <= appears;
     }
 
@@ -66,8 +67,8 @@ public final class CumulativeChoice {
     }
 
     /// The node without any mark but its decision.
-    public static Node alone(FleetPlan plan, Node node, String product) {
-        Regular month = of(plan, node, product);
+    public static Node alone(FleetPlan plan, Node node, String product, long minute) {
+        Regular month = of(plan, node, product, minute);
         return month == null ? node.with(Marks.NONE) : made(node.with(Marks.NONE), Kind.CUMULATIVE_CHOSEN, month, 0);
     }
 

@@ -109,7 +109,7 @@ public record LiveSelector(UpdateSelector selector) {
         return cumulative.has(towards(cumulative, node, member, minute, rollouts)
                 .or(() -> towards(
                         cumulative,
-                        CumulativeChoice.alone(selector.plan(), node, member.product()),
+                        CumulativeChoice.alone(selector.plan(), node, member.product(), minute),
                         member,
                         minute,
                         rollouts))

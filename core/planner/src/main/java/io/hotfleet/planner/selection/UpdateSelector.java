@@ -89,7 +89,7 @@ public record UpdateSelector(
     /// The same for a machine that fails these gates.
     Optional<SelectedUpdate> choose(Node node, Member member, int ring, long minute, List<Gate> gates) {
         Dated installed = plan.row(member.product(), node.kb());
-        Regular chosen = CumulativeChoice.of(plan, node, member.product());
+        Regular chosen = CumulativeChoice.of(plan, node, member.product(), minute);
         if (chosen == null
                 && installed != null
                 && installed.release().kind() != Kind.OUT_OF_BAND

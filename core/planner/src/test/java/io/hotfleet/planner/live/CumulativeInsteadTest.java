@@ -203,6 +203,19 @@ class CumulativeInsteadTest extends FleetStory {
     }
 
     @Test
+    void aRequestThatHasExpiredRestartsNothing() {
+        stopVbs();
+        submit("now", RequestAction.UPDATE, "s-1");
+        settle();
+        assertThat(open()).containsExactly("s-1" + RESTART);
+
+        settle(Duration.ofDays(7));
+
+        assertThat(states("now")).containsExactly("EXPIRED");
+        assertThat(workNextWindow()).isEmpty();
+    }
+
+    @Test
     void aDoubtfulFixThatNoCumulativeUpdateContainsNeedsVbs() {
         inJanuary();
         create();

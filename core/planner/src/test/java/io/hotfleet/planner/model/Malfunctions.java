@@ -64,6 +64,9 @@ final class Malfunctions {
 
     void checksPassed(Machine machine) {
         failingSince.remove(machine);
+        machine.evidence.stream()
+                .filter(one -> one.sign() == Machine.Sign.FAILED_CHECK && one.certain())
+                .forEach(one -> world.suspicions.recovered(machine, one.update()));
         machine.evidence.replaceAll(one -> one.sign() == Machine.Sign.FAILED_CHECK ? one.doubted() : one);
     }
 
@@ -114,7 +117,7 @@ final class Malfunctions {
         boolean counts = !world.isMissing(node) && !world.site.mayHaveFailed() && !world.backups.isMissing(node);
         simulation.agents.setOutsideCluster(node, true);
         simulation.agents.setOutsideCluster(node, false);
-        Boolean first = clusterLosses.put(List.of(node, node.installedAt), counts);
+        Boolean first = clusterLosses.put(List.of(node, node.has, node.installedAt), counts);
         if (first != null) {
             add(node, node.has, Machine.Sign.REPEATED_MALFUNCTION, first && counts);
         }

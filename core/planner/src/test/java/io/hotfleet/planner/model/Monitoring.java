@@ -24,6 +24,7 @@ final class Monitoring {
     // Ids of rollouts, each of which has at most one finding.
     private final Set<String> found = new HashSet<>();
     private final Set<String> dismissed = new HashSet<>();
+    private final Set<String> stopped = new HashSet<>();
 
     private long verdictDue = Minutes.NEVER;
 
@@ -65,6 +66,15 @@ final class Monitoring {
         return world.policy.holdsOnFindings() && found.contains(rollout) && !dismissed.contains(rollout);
     }
 
+    /// A stop outlasts its finding, until the rollout is resumed.
+    boolean mayHaveStopped(String rollout) {
+        return stopped.contains(rollout);
+    }
+
+    void resumed(String rollout) {
+        stopped.remove(rollout);
+    }
+
     boolean holds(String rollout) {
         return mayHold(rollout) && !world.resumed.contains(rollout);
     }
@@ -96,6 +106,9 @@ final class Monitoring {
             found.remove(rollout);
         } else {
             found.add(rollout);
+        }
+        if (items.stream().anyMatch(Findings.Item::stops)) {
+            stopped.add(rollout);
         }
         world.fleet.with(in -> {
             new HealthVerdicts(in).judged(in.state().backlog().arrivals());

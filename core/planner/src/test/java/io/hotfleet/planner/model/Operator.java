@@ -227,6 +227,7 @@ record Operator(World world) {
                 tolerate(world.machines, rollout);
                 world.aborted.remove(rollout);
                 world.halted.remove(rollout);
+                world.monitoring.resumed(rollout);
                 // A unit that is shown as waiting for a missing machine is excused with it.
                 world.machines.stream()
                         .filter(machine -> machine.waitedInLastRound)

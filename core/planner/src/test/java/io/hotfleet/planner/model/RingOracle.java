@@ -217,6 +217,7 @@ final class RingOracle {
                 && world.blocked.isEmpty()
                 && !world.halted.contains(update.rollout)
                 && !world.monitoring.mayHold(update.rollout)
+                && !world.monitoring.mayHaveStopped(update.rollout)
                 && (!world.policy.needsApproval() || world.approved.contains(update.rollout))
                 && world.machines.stream()
                         .allMatch(any -> any.evidence.isEmpty() && any.failed.isEmpty() && !any.failedOther);

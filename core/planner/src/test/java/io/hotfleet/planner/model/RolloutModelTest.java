@@ -154,6 +154,26 @@ class RolloutModelTest {
     }
 
     @Test
+    void aRolloutThatADismissedFindingHasStoppedDelaysNoOtherProduct() {
+        assertThat(History.of(77016).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
+    void aCheckThatPassesAfterAnUndoReleasesTheCumulativeUpdate() {
+        assertThat(History.of(75293).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
+    void lossesOfTheClusterServiceWithTwoUpdatesAreNoRepetition() {
+        assertThat(History.of(92858).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
+    void theCumulativeUpdateOfAnExpiredRequestIsWithdrawn() {
+        assertThat(History.of(91273).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
     void claimantsThatUseTwoNamesOfOneClusterNeedEachOther() {
         assertThat(History.of(10958).run(MemoryFleetUnderTest::new).failure()).isNull();
     }

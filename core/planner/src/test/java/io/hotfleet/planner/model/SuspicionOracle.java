@@ -38,6 +38,11 @@ final class SuspicionOracle {
         harmed.keySet().removeIf(source -> source.rollout.equals(rollout) || source.skippedAs.equals(rollout));
     }
 
+    /// A failed check counts only until it passes, also after an undo.
+    void recovered(Machine machine, Update source) {
+        harmed.computeIfPresent(source, (update, machines) -> machines.contains(machine) ? null : machines);
+    }
+
     /// Whether there has been a block, a finding or harm that may keep the engine from appointing a pilot.
     boolean mayExist() {
         return !world.blocked.isEmpty()
