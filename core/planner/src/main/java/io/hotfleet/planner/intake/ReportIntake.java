@@ -51,8 +51,9 @@ public record ReportIntake(Supplier<FleetPlan> plan, long lostUntil, long receiv
         Node before = sender.node();
         Node node = before.withAgent(sender.uninstalls());
         if (open == null && told.command() != 0 && told.command() <= lostUntil) {
-            report = new RestoredNode(plan.get(), sender.member()).withoutCommand(told);
-            node = RestoredNode.answering(node, told);
+            RestoredNode restored = new RestoredNode(plan.get(), sender.member());
+            report = restored.withoutCommand(told);
+            node = restored.answering(node, told);
         }
         ReportApplier applier = ReportApplier.fetching(plan);
         Command answered = applier.answered(open, sender.member(), report);

@@ -9,9 +9,14 @@ import io.hotfleet.planner.machine.Node.Failure;
 import io.hotfleet.planner.machine.Node.Fix;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
+import io.hotfleet.planner.machine.OtherLedger;
+import io.hotfleet.planner.machine.OtherResult;
 import io.hotfleet.planner.machine.ReportRefused;
 import io.hotfleet.planner.policy.FleetPlan;
+import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.policy.Offer.Dated;
+import io.hotfleet.planner.ring.RingGate;
+import io.hotfleet.planner.selection.OtherRules;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -62,9 +67,29 @@ public record RestoredNode(FleetPlan plan, Member member) {
         return report.restated(0, outcome, report.state(), report.meaning());
     }
 
-    /// The node before [#withoutCommand] of this answer is applied to it: a FIX that was carried out is not repeated.
-    public static Node answering(Node node, NodeReport answer) {
-        return answer.outcome().installs() && answer.kb() == null ? fixed(node) : node;
+    /// The node before [#withoutCommand] of this answer is applied to it: neither a FIX that was carried out nor an
+    /// other update that was installed is repeated.
+    public Node answering(Node node, NodeReport answer) {
+        if (!answer.outcome().installs()) {
+            return node;
+        }
+        return answer.kb() == null ? fixed(node) : withOthers(node, answer);
+    }
+
+    private Node withOthers(Node node, NodeReport answer) {
+        String windows = plan.row(member.product(), answer.kb()) == null ? node.kb() : answer.kb();
+        String rollout = new OtherRules(plan, RingGate.ALL)
+                .carrier(node.installed(windows, node.track()), member)
+                .map(Offer::rollout)
+                .orElse("");
+        OtherLedger ledger = node.marks().others();
+        for (OtherLedger.Entry update : node.marks().others().missing()) {
+            if (OtherResult.isInstalled(answer, update.kb())) {
+                OtherResult result = new OtherResult(update.kb(), OtherResult.OtherOutcome.INSTALLED, null);
+                ledger = ledger.after(result, answer.at(), rollout, windows);
+            }
+        }
+        return node.with(node.marks().with(ledger));
     }
 
     private Node stated(Node stored, NodeReport report, StatedUpdate.Statement statement) {

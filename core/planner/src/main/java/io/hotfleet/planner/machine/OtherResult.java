@@ -37,6 +37,12 @@ public record OtherResult(
         return List.of(results);
     }
 
+    /// Whether the report of a successful command names this update as installed.
+    public static boolean isInstalled(NodeReport report, String kb) {
+        return kb.equals(report.kb())
+                || report.others().stream().anyMatch(one -> one.kb.equals(kb) && one.outcome == OtherOutcome.INSTALLED);
+    }
+
     /// The results for all other updates of a command that has ended. Those that were not tried have none.
     public static List<OtherResult> of(Command answered, NodeReport report) {
         List<OtherResult> results = new ArrayList<>();

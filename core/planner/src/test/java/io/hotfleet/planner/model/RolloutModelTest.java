@@ -171,6 +171,12 @@ class RolloutModelTest {
     @Test
     void theCumulativeUpdateOfAnExpiredRequestIsWithdrawn() {
         assertThat(History.of(91273).run(MemoryFleetUnderTest::new).failure()).isNull();
+        assertThat(History.of(96741).run(MemoryFleetUnderTest::new).failure()).isNull();
+    }
+
+    @Test
+    void anOtherUpdateThatIsReportedAfterARestoreIsNotInstalledAgain() {
+        assertThat(History.of(98641).run(MemoryFleetUnderTest::new).failure()).isNull();
     }
 
     @Test
