@@ -44,7 +44,8 @@ class NodeCodecTest extends LiveTest {
         OVERDUE 8 false KB2
         OUTSIDE_CLUSTER 8 false KB2
         PAUSED 8 false -
-        WITH_HOST 23 true RETURNING 1736881200000 false
+        WITH_HOST 23 true RETURNING 1736881200000 false 7
+        SLOT_TAKEN 21 false -
         CLAIM_TURN 90 false KB2
         RETURNED_WITHOUT 8 false KB2
         OUTAGE 8 false KB2
@@ -187,6 +188,14 @@ class NodeCodecTest extends LiveTest {
         assertThat(column("others")).containsExactly(LEDGER_TEXT, "", null, null);
         assertThat(column("failed_kb")).containsExactly("FIX", "REMOVAL", "KB1", null);
         assertThat(Kind.values()).allMatch(MARKS::has);
+    }
+
+    @Test
+    void anOutageWithAHostThatIsNotNamedIsReadAsOneWithAnyHost() {
+        assertThat(NodeCodec.marks("WITH_HOST 23 true RETURNING 1736881200000 false")
+                        .entries())
+                .containsExactly(new HostOutage(
+                        HostOutage.Phase.RETURNING, 23, 1_736_881_200_000L, true, false, HostOutage.ANY_HOST));
     }
 
     @Test
