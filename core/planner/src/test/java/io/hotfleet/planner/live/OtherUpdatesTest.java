@@ -9,12 +9,16 @@ import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.AgentModes;
+import io.hotfleet.planner.action.Restore;
 import io.hotfleet.planner.action.Urgency;
 import io.hotfleet.planner.ahead.PlanScope;
 import io.hotfleet.planner.ahead.RunAhead;
 import io.hotfleet.planner.entitlement.Entitlement;
+import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
 import io.hotfleet.planner.machine.OtherOffer;
+import io.hotfleet.planner.machine.OtherResult;
+import io.hotfleet.planner.machine.OtherResult.OtherOutcome;
 import io.hotfleet.planner.machine.RequestAction;
 import io.hotfleet.planner.memory.StateCopy;
 import io.hotfleet.planner.policy.Blocks;
@@ -54,6 +58,39 @@ class OtherUpdatesTest extends FleetStory {
         assertThat(status(FEBRUARY)).isEqualTo("FINISHED");
         settle(Duration.ofDays(56));
         assertThat(work()).containsExactly("s-1 KB9000400+" + NET + " restart");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theResultOfASharedRestartCountsAfterARestore(boolean installed) {
+        inJanuary();
+        start(1, WITH_RESTART);
+        long lost = command("s-1").id();
+        new Restore(fleet.holds(), fleet.minute()).begin(now);
+        OtherOutcome outcome = installed ? OtherOutcome.INSTALLED : OtherOutcome.FAILED;
+        int seq = node("s-1").seq() + 1;
+        long at = Minutes.of(now) + 1;
+
+        fleet.report(
+                new NodeReport(
+                                number("s-1"),
+                                seq,
+                                at,
+                                lost,
+                                BASELINE,
+                                Outcome.RESTARTED,
+                                null,
+                                0,
+                                0,
+                                0,
+                                null,
+                                null,
+                                null)
+                        .with(List.of(new OtherResult(NET, outcome, null))),
+                true);
+
+        assertThat(node("s-1").kb()).isEqualTo(BASELINE);
+        assertThat(node("s-1").marks().others().hasInstalled(NET)).isEqualTo(installed);
     }
 
     @Test
