@@ -4,7 +4,7 @@
 
   <groupId>io.hotfleet</groupId>
   <artifactId>hotfleet</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <name>Hotfleet</name>
   <description>Rehearses, rolls out and proves restart-free patching of server fleets with failover clusters.</description>
