@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -177,19 +178,28 @@ public record DeclaredFleet(
         return names(machine -> simulatedFrom == null && assumed.contains(machine.name()));
     }
 
-    /// The machines that tables add to a fleet, and that would get no update in hotpatch months.
-    List<String> unanswered(List<Change> changes) {
-        List<Change> added = changes.stream()
-                .filter(change -> change.subject() == Change.Subject.MACHINE
-                        && change.action() == Change.Action.ADD
-                        && change.field() == null)
-                .toList();
-        return names(machine -> isPartial()
-                && simulatedFrom == null
-                && added.stream()
-                        .anyMatch(change -> change.count() > change.names().size()
-                                || change.names().contains(machine.name()))
-                && HotpatchAnswer.isMissing(machine.facts()));
+    boolean addsFromTables() {
+        return isPartial() && simulatedFrom == null;
+    }
+
+    /// The machines that tables add to a fleet or upgrade, and that would get no update in hotpatch months.
+    ///
+    /// @param registered the fleet's machines before the changes, which name only the first of those that they add
+    List<String> unanswered(List<String> registered, List<Change> changes) {
+        if (!addsFromTables()) {
+            return List.of();
+        }
+        Set<String> newcomers = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        for (Change change : changes) {
+            if (change.addsMachines() && change.count() > change.names().size()) {
+                Set<String> known = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+                known.addAll(registered);
+                newcomers.addAll(names(machine -> !known.contains(machine.name())));
+            } else if (change.addsMachines() || change.upgradesMachines()) {
+                newcomers.addAll(change.names());
+            }
+        }
+        return names(machine -> newcomers.contains(machine.name()) && HotpatchAnswer.isMissing(machine.facts()));
     }
 
     List<String> withoutUpdate() {

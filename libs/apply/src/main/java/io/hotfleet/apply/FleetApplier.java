@@ -153,6 +153,7 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
             declaration = declaration.forPractice();
         }
         Optional<Runnable> attach = nodes.plan(declared, seed, live == null);
+        List<String> registered = live != null && declared.addsFromTables() ? registry.machines(id) : List.of();
         DeclarationResult result;
         if (request.dryRun()) {
             result = registry.preview(id, declaration, request.prune());
@@ -172,6 +173,8 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
                         declared.installerWarnings(result.policy()))
                 .flatMap(List::stream)
                 .toList());
+        List<String> unanswered = result.created() ? List.of() : declared.unanswered(registered, result.changes());
+        List<String> faulty = simulation == null ? List.of() : simulation.faulty();
         return new ApplyResult(
                 id.value(),
                 request.dryRun(),
@@ -190,10 +193,11 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
                 result.next(),
                 nextPatchTuesday(result.at()),
                 diagnostics,
-                warnings(declared, result, simulation == null ? List.of() : simulation.faulty(), diagnostics),
+                warnings(declared, result, faulty, unanswered, diagnostics),
                 result.untestedClusters().size(),
                 result.rings(),
-                result.review());
+                result.review(),
+                unanswered.stream().limit(ApplyResult.UNANSWERED_MAX).toList());
     }
 
     /// Leaving out a row does not retire its machine, so it would go on being updated.
@@ -290,10 +294,13 @@ public record FleetApplier(FleetId id, Fleet files, Catalogue catalogue, ApplyRe
     }
 
     private static List<String> warnings(
-            DeclaredFleet declared, DeclarationResult result, List<String> faulty, List<Diagnostic> diagnostics) {
+            DeclaredFleet declared,
+            DeclarationResult result,
+            List<String> faulty,
+            List<String> unanswered,
+            List<Diagnostic> diagnostics) {
         List<String> warnings = new ArrayList<>(Diagnostic.messages(
                 diagnostics.stream().filter(Diagnostic::comesFirst).toList()));
-        List<String> unanswered = result.created() ? List.of() : declared.unanswered(result.changes());
         if (!unanswered.isEmpty()) {
             warnings.add(
                     "It is unknown whether hotpatching is enabled in Azure for %s, so hotpatch months would bring no update. Apply the table with --hotpatching yes or no, or answer under Settings, Set-up."

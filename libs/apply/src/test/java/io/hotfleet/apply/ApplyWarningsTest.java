@@ -310,6 +310,7 @@ class ApplyWarningsTest {
                         warnings,
                         0,
                         List.of(),
-                        Review.NONE));
+                        Review.NONE,
+                        List.of()));
     }
 }

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// @param warnings the diagnostics in English, and the facts that were assumed
 /// @param untestedClusters how many get an update which no earlier ring has soaked, with no time between their
 ///     nodes
+/// @param unanswered the first [#UNANSWERED_MAX] machines that tables add or upgrade, and for which it is unknown
+///     whether hotpatching is enabled
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ApplyResult(
         String fleet,
@@ -43,8 +45,12 @@ public record ApplyResult(
         List<String> warnings,
         int untestedClusters,
         List<RingMembers> rings,
-        Review review) {
+        Review review,
+        List<String> unanswered) {
+    public static final int UNANSWERED_MAX = 5_000;
+
     public ApplyResult {
+        unanswered = Objects.requireNonNullElse(unanswered, List.of());
         review = Objects.requireNonNullElse(review, Review.NONE);
     }
 

@@ -21,6 +21,14 @@ public record Change(
 
     public static final int NAMES_MAX = 20;
 
+    public boolean addsMachines() {
+        return subject == Subject.MACHINE && action == Action.ADD && field == null;
+    }
+
+    public boolean upgradesMachines() {
+        return subject == Subject.MACHINE && action == Action.CHANGE && "product".equals(field);
+    }
+
     public enum Subject {
         FLEET,
         POLICY,

@@ -34,6 +34,11 @@ public enum HotpatchAnswer {
         return "hotpatching=" + word();
     }
 
+    /// The same for one machine, which leaves the answers of a fleet's other machines as they are.
+    public String choiceFor(String machine) {
+        return choice() + ":" + machine;
+    }
+
     /// Whether the machine would be held in hotpatch months for lack of this answer.
     public static boolean isMissing(Facts facts) {
         Verdict verdict = Eligibility.decide(facts);

@@ -22,19 +22,28 @@ final class Defaults {
 
     private final List<InventoryFile> fleetFiles;
     private final HotpatchAnswer answer;
+    private final Map<String, HotpatchAnswer> byMachine = new HashMap<>();
     private final Map<List<InventoryFile>, Block> blocks = new HashMap<>();
 
-    /// @param answer that of the command, for where the files have none; may be null
-    Defaults(List<InventoryFile> files, HotpatchAnswer answer) {
-        this.answer = answer;
+    /// @param selection has the request's answers about hotpatching; that for all machines yields to the files'
+    Defaults(List<InventoryFile> files, TableSelection selection) {
+        this.answer = selection.hotpatching().orElse(null);
+        for (HotpatchAnswer each : HotpatchAnswer.values()) {
+            String prefix = each.choiceFor("");
+            selection.given().stream()
+                    .filter(choice -> choice.startsWith(prefix))
+                    .forEach(choice -> byMachine.put(choice.substring(prefix.length()), each));
+        }
         fleetFiles = files.stream()
                 .filter(file -> file.kind == InventoryFile.Kind.FLEET_FILE)
                 .toList();
     }
 
-    Block of(Mentions mentions) {
+    Block of(String machine, Mentions mentions) {
         List<InventoryFile> naming = mentions.fleetFiles();
-        return blocks.computeIfAbsent(naming.isEmpty() ? fleetFiles : naming, this::together);
+        Block block = blocks.computeIfAbsent(naming.isEmpty() ? fleetFiles : naming, this::together);
+        HotpatchAnswer own = byMachine.get(machine);
+        return own == null ? block : new Block(block.facts(), block.window(), own);
     }
 
     private Block together(List<InventoryFile> files) {

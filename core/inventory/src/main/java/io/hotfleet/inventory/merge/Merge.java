@@ -321,7 +321,7 @@ public final class Merge {
     private List<Machine> describe(ClusterMerge clusterMerge, WindowMerge windows) {
         FactMerge factMerge = new FactMerge(
                 conflicts, hearsay, files.getFirst().catalogue(), selection.keeps(TableChoices.PLAIN_2022));
-        Defaults defaults = new Defaults(files, selection.hotpatching().orElse(null));
+        Defaults defaults = new Defaults(files, selection);
         List<Machine> result = new ArrayList<>(machines.size());
         List<String> productAssumed = new ArrayList<>();
         Map<String, Message> otherWindows = new LinkedHashMap<>();
@@ -330,7 +330,7 @@ public final class Merge {
         for (Mentions mentions : machines.values()) {
             String name = mentions.displayName(names);
             hearsay.dispute(name, mentions.resources());
-            Defaults.Block block = defaults.of(mentions);
+            Defaults.Block block = defaults.of(name, mentions);
             if (selection.isOfSetup() && !mentions.fleetFiles().isEmpty()) {
                 inFleetFiles.add(name);
             }

@@ -440,6 +440,7 @@ class ExportAndReviewTest {
     static final class Live implements Registry {
         final Map<String, Facts> facts = new HashMap<>();
         List<String> keepEdits = List.of();
+        List<String> choices = List.of();
         InMemoryLiveFleet fleet;
         private AppliedValues applied;
 
@@ -456,7 +457,7 @@ class ExportAndReviewTest {
                     .map(text -> new Source(
                             text.startsWith("name") ? "a.csv" : "a.yaml",
                             () -> new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
-                            text.contains(",ring\n") ? List.of("ring=ring") : List.of()))
+                            text.contains(",ring\n") ? List.of("ring=ring") : choices))
                     .toList();
             return FleetApplier.of(
                             new ApplyRequest(files, "f", false, prune, true, null, null, keepEdits),
