@@ -209,10 +209,11 @@ class CumulativeInsteadTest extends FleetStory {
         settle();
         assertThat(open()).containsExactly("s-1" + RESTART);
 
-        settle(Duration.ofDays(7));
+        // In its next window, only the end of the request can withdraw the command.
+        settle(Duration.ofDays(6));
 
+        assertThat(open()).isEmpty();
         assertThat(states("now")).containsExactly("EXPIRED");
-        assertThat(workNextWindow()).isEmpty();
     }
 
     @Test

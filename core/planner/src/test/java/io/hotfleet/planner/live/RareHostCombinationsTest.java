@@ -1,0 +1,77 @@
+package io.hotfleet.planner.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hotfleet.planner.cluster.ReportedVm;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Combinations of hosts and guests that only one in thousands of random histories has.
+class RareHostCombinationsTest extends FleetStory {
+    private static final String RESTART = " " + BASELINE + " restart";
+
+    @Test
+    void aClusterOfHostsGoesOnWithAnotherNodeWhenANeighbouringHostBeginsItsRestart() {
+        inJanuary();
+        create(AUTO);
+        cluster("node", 3);
+        servers("hv", 1);
+        servers("app", 2);
+        installed = BASELINE;
+        cluster("sql", 3);
+        lists("hv-1", "sql-1", "app-1");
+        lists("node-1", "sql-2", "app-2");
+        settle();
+        assertThat(open()).containsExactlyInAnyOrder("app-1" + RESTART, "app-2" + RESTART);
+
+        finish("app-1");
+        settle();
+
+        assertThat(open()).containsExactlyInAnyOrder("app-2" + RESTART, "hv-1" + RESTART, "node-2" + RESTART);
+    }
+
+    @Test
+    void aHostWithdrawsAGuestThatHasLeftItAndIsAwayWithItsNewHost() {
+        inJanuary();
+        create(AUTO);
+        servers("hv", 1);
+        installed = BASELINE;
+        register(null, List.of("former", "app-1"));
+        lists("former", "app-1");
+        lists("hv-1", "app-1");
+        settle();
+        assertThat(slot("hv-1", "agent")).isEqualTo("GRANTED");
+
+        lists("former");
+
+        assertThat(fleet.model().topology().guestsOf(number("former"))).isEmpty();
+    }
+
+    @Test
+    void aHostWaitsForAGuestThatBeginsAnOldCommand() {
+        inJanuary();
+        create(AUTO);
+        servers("hv", 1);
+        servers("app", 1);
+        lists("hv-1", "app-1");
+        hold("hv-1");
+        settle();
+        settle(Duration.ofHours(2));
+        assertThat(slot("app-1", "agent")).isEqualTo("GRANTED");
+
+        fleet.lift("freeze");
+        settle();
+
+        assertThat(open()).containsExactly("app-1" + RESTART);
+    }
+
+    private void lists(String host, String... guests) {
+        fleet.reportGuests(
+                number(host),
+                Stream.of(guests)
+                        .map(name -> new ReportedVm(name, null, null, true, false, false))
+                        .toList());
+    }
+}
