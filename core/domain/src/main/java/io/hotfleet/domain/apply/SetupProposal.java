@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 /// @param withoutWitness the clusters whose witness is unknown
 /// @param problemMessage the code of `problem`, unless that lists doubtful rows
 /// @param spellings by the name in `groups`, how the tables write a patch group, if that differs
+/// @param mapping how the tables were understood
+/// @param serversWithoutWindow the first of those that `withoutWindow` counts
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SetupProposal(
         List<TableColumn> columns,
@@ -55,8 +57,12 @@ public record SetupProposal(
         long hotpatchingUnknown,
         List<String> withoutWitness,
         @Nullable Message problemMessage,
-        Map<String, String> spellings) {
+        Map<String, String> spellings,
+        TableMapping mapping,
+        List<String> serversWithoutWindow) {
     public SetupProposal {
+        mapping = Objects.requireNonNullElse(mapping, TableMapping.NONE);
+        serversWithoutWindow = Objects.requireNonNullElse(serversWithoutWindow, List.of());
         withoutWitness = Objects.requireNonNullElse(withoutWitness, List.of());
         spellings = Objects.requireNonNullElse(spellings, Map.of());
         nights = Objects.requireNonNullElse(nights, List.of());

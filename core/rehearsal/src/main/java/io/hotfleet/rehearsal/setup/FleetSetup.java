@@ -11,6 +11,7 @@ import io.hotfleet.domain.apply.ChangeWords;
 import io.hotfleet.domain.apply.PaceOption;
 import io.hotfleet.domain.apply.SetupProposal;
 import io.hotfleet.domain.apply.SetupProposal.PatchGroup;
+import io.hotfleet.domain.apply.TableMapping;
 import io.hotfleet.domain.catalog.Catalogue;
 import io.hotfleet.domain.cluster.MachineGroup;
 import io.hotfleet.domain.diagnostic.Diagnostic;
@@ -93,6 +94,7 @@ public record FleetSetup(
     private static final int PLANNED_MACHINES_MAX = 10_000;
     private static final int EXAMPLES = 3;
     private static final int WINDOWS_MAX = 20;
+    private static final int NAMES_MAX = 10;
 
     public FleetSetup(
             String fleet,
@@ -241,7 +243,11 @@ public record FleetSetup(
                 tables == null ? 0 : hotpatchingUnknown(tables),
                 result == null ? List.of() : ServiceAnswers.withoutWitness(result),
                 problemMessage,
-                scheduled == null ? Map.of() : reading.spellings(scheduled.order()));
+                scheduled == null ? Map.of() : reading.spellings(scheduled.order()),
+                TableMapping.NONE,
+                scheduled == null
+                        ? List.of()
+                        : scheduled.withoutWindow().stream().limit(NAMES_MAX).toList());
     }
 
     private static long hotpatchingUnknown(Fleet tables) {

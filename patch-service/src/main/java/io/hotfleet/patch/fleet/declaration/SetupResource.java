@@ -98,6 +98,9 @@ class SetupResource {
 
         @RestForm
         public List<String> keepApart = List.of();
+
+        @RestForm
+        public @Nullable String acceptProposals;
     }
 
     @POST
@@ -132,7 +135,8 @@ class SetupResource {
                 data,
                 clock.instant(),
                 named -> setup.zone() == null ? livePolicy(form, named, files) : Optional.empty());
-        return FleetFiles.reading(() -> setup.propose(files, context));
+        boolean accepts = ApplyRequest.flag("acceptProposals", form.acceptProposals);
+        return FleetFiles.reading(() -> setup.propose(files, context, question -> accepts));
     }
 
     /// Only a fleet file or the request names a fleet; the default name must not find one.
