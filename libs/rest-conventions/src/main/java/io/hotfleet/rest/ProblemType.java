@@ -175,6 +175,9 @@ public enum ProblemType {
     /// No [slot](integrations/slots.md) can be granted, for the reason in `detail`.
     /// Fix: Retry after the time in `Retry-After`.
     SLOT_REFUSED(409, "The machine may not restart now"),
+    /// An agent has requested its slot for a command that was [withdrawn](rules.md#withdrawn-commands).
+    /// Fix: Undo the preparations, and report `DEFERRED` with the code `WITHDRAWN`.
+    COMMAND_WITHDRAWN(409, "The command was withdrawn"),
     /// The fleet already has the maximum number of holds, webhooks or attachments.
     /// Fix: Delete one that is no longer needed.
     LIMIT_REACHED(409, "A limit of the fleet has been reached"),

@@ -6,12 +6,15 @@ import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveTransaction;
 import io.hotfleet.patch.rollout.PostgresLiveState;
+import io.hotfleet.planner.machine.AgentStep;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.restart.RestartSlot;
 import io.hotfleet.planner.slot.SlotCandidate;
 import io.hotfleet.planner.slot.SlotGrants;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.wait.Obstacle;
+import io.hotfleet.rest.ProblemException;
+import io.hotfleet.rest.ProblemType;
 import io.vertx.sqlclient.Row;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,6 +45,12 @@ public record SlotRequest(LiveTransaction in, String holder, MaintenanceWindow.S
                 machines.stream()
                         .map(member -> SlotCandidate.of(known.topology(), member))
                         .toList());
+    }
+
+    /// @param step null if the holder states none
+    RestartSlot forMachine(KnownFleet known, Member machine, AgentStep step) {
+        return grant(known, List.of(SlotCandidate.of(known.topology(), machine).at(step)))
+                .getFirst();
     }
 
     /// For a machine that is not of the fleet, and takes turns with the nodes of a cluster.
@@ -82,6 +91,9 @@ public record SlotRequest(LiveTransaction in, String holder, MaintenanceWindow.S
         return switch (grants(known).grant(candidates)) {
             case SlotGrants.Granted granted -> List.copyOf(granted.byUnit().values());
             case SlotGrants.Refused(String machine, Obstacle why) -> throw new SlotRefused(machine, why);
+            case SlotGrants.Withdrawn(String machine, Obstacle why) ->
+                throw new ProblemException(
+                        ProblemType.COMMAND_WITHDRAWN, why.message().toString());
         };
     }
 

@@ -4,6 +4,7 @@ import io.hotfleet.api.SlotOutlook;
 import io.hotfleet.patch.fleet.KnownFleet;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.planner.store.SlotTables;
+import io.hotfleet.planner.machine.AgentStep;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.restart.RestartSlot;
 import io.hotfleet.postgres.audit.Audited;
@@ -88,20 +89,23 @@ class SlotResource {
     @Operation(
             summary = "Request a slot for a machine",
             description = "200 grants and stores the slot; 409 gives the reason for a refusal. Repeating the request"
-                    + " renews the slot.")
+                    + " renews the slot. The holder `agent` may state the `step` of its command that it is about to take."
+                    + " Before `FINISH`, a pause or a halted rollout then withdraws the command.")
     public RestartSlot take(
             @PathParam("fleet") FleetId fleet,
             @PathParam("machine") String machine,
+            @RestQuery("step") AgentStep step,
             @NotNull SlotBody body,
             @Context RoutingContext http) {
         new FleetCall(fleet, http).requireMachines(List.of(machine), name -> name);
+        if (step != null && !body.holder().equals(RestartSlot.AGENT)) {
+            throw ProblemException.invalid("/holder", "must be agent if the request states a step");
+        }
         Duration lease = Duration.ofSeconds(Objects.requireNonNullElse(body.seconds(), LEASE_SECONDS));
         return fleets.change(fleet, in -> {
             KnownFleet known = in.known();
 
-            return SlotRequest.now(in, body.holder(), lease)
-                    .forMachines(known, List.of(member(known, machine)))
-                    .getFirst();
+            return SlotRequest.now(in, body.holder(), lease).forMachine(known, member(known, machine), step);
         });
     }
 

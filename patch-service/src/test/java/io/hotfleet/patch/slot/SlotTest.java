@@ -91,6 +91,29 @@ class SlotTest extends LiveTest {
     }
 
     @Test
+    void aPauseWithdrawsTheCommandOfAnAgentWhoseInstallerHasNotBegun() {
+        inJanuary("{}").cluster("sql", 3, "null");
+        settle(Duration.ofMinutes(1));
+        Map<String, Object> agent = Map.of("holder", "agent");
+        String slot = fleet.path("/slots/sql-1");
+        assertThat(Api.put(slot + "?step=DOWNLOAD", agent).ok().get("step").asText())
+                .isEqualTo("DOWNLOAD");
+        assertThat(Api.put(slot + "?step=DOWNLOAD", Map.of("holder", "cau")).status())
+                .isEqualTo(400);
+        assertThat(Api.put(slot + "?step=LATER", agent).status()).isEqualTo(400);
+
+        String rollout = fleet.rollouts().at("/0/id").asText();
+        Api.call("POST", fleet.path("/rollouts/" + rollout + "/pause"), null).ok();
+
+        Api.Answer withdrawn = Api.put(slot + "?step=APPLY", agent);
+        assertThat(withdrawn.status()).isEqualTo(409);
+        assertThat(withdrawn.body().get("type").asText()).endsWith(":command-withdrawn");
+        assertThat(withdrawn.body().get("detail").asText()).isEqualTo(rollout + " is paused or stopped");
+        Api.put(slot + "?step=FINISH", agent).ok();
+        Api.put(slot, agent).ok();
+    }
+
+    @Test
     void aBlockHaltsAStartedCommand() {
         inJanuary("{}").cluster("sql", 3, "null");
         settle(Duration.ofMinutes(1));

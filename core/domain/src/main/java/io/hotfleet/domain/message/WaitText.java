@@ -186,6 +186,9 @@ public enum WaitText implements MessageCode {
     CONFIRMED_NOT_OFFERED(
             "the confirmed update is no longer offered to the machine",
             "das bestätigte Update wird dem Computer nicht mehr angeboten"),
+    COMMAND_CLOSED("its command is no longer open", "der Befehl ist nicht mehr offen"),
+    NO_LONGER_FITS(
+            "the work no longer fits the maintenance window", "die Arbeit passt nicht mehr in das Wartungsfenster"),
     NO_LONGER_REQUESTED("the request was cancelled", "die Anforderung wurde zurückgezogen"),
     NOT_CONFIRMED(
             "{0} is due now, and was not confirmed; make a new request",

@@ -211,7 +211,7 @@ public record Health(FleetPlan plan, RingGate gates, Restraints restraints) {
         return rollout.harm() == null ? unhealthyPeer(unit, member, carrier, kb, related) : held(rollout);
     }
 
-    private static Obstacle held(RolloutGates.Entry rollout) {
+    static Obstacle held(RolloutGates.Entry rollout) {
         return new Obstacle(WaitCode.ROLLOUT_HELD, RolloutReason.IS_HELD.of(rollout.id(), rollout.harm()));
     }
 

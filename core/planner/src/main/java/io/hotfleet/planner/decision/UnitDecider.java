@@ -175,12 +175,22 @@ public final class UnitDecider {
 
     /// The freezes that apply to the unit's open command, if it begins in this minute.
     public FreezeCalendar freezes(UnitSnapshot unit, long minute) {
+        Work work = commandedWork(unit, minute);
+        return work == null ? FreezeCalendar.of(policy) : timing.freezesFor(unit, work, minute);
+    }
+
+    /// Why the unit's open command, if it began only now, could outlast its window or run into a freeze.
+    public Optional<Obstacle> overrun(UnitSnapshot unit, long minute) {
+        return timing.overrunOfCommand(unit, commandedWork(unit, minute), minute);
+    }
+
+    /// The work of the unit's open command, as it is derived now; null if the machine has other work or none.
+    @Nullable
+    Work commandedWork(UnitSnapshot unit, long minute) {
         Command open = unit.state().open();
         Work own = works.work(unit, unit.indexOf(open.machine()), minute, open.action());
         Work work = own == null && open.isForOthers() ? others.commanded(unit, minute) : own;
-        return work != null && work.step().equals(RequestStep.of(open))
-                ? timing.freezesFor(unit, work, minute)
-                : FreezeCalendar.of(policy);
+        return work != null && work.step().equals(RequestStep.of(open)) ? work : null;
     }
 
     private Optional<Member> readyToRestart(UnitSnapshot unit, long minute) {

@@ -168,6 +168,23 @@ final class WorkTiming {
                 : freezesFor(unit, work, minute).during(unit.unit().ring(), minute, minute + longestMinutes(unit));
     }
 
+    /// Why the unit's open command, if it began now, might not end in time; empty if it would.
+    ///
+    /// @param work null if the command is no longer the machine's work, and so has no exemption
+    Optional<Obstacle> overrunOfCommand(UnitSnapshot unit, @Nullable Work work, long minute) {
+        long end = minute + longestMinutes(unit);
+        MaintenanceWindow window = work == null ? unit.unit().window() : exemptions.window(unit.unit(), work);
+        if (window != null && (work == null || !isFree(unit, work, minute))) {
+            MaintenanceWindow.Span span = windows.at(window, minute);
+            if (span.start() > minute || span.end() < end) {
+                return Optional.of(new Obstacle(WaitCode.WINDOW, WaitText.NO_LONGER_FITS.of()));
+            }
+        }
+        return (work == null ? freezes : freezesFor(unit, work, minute))
+                .during(unit.unit().ring(), minute, end)
+                .map(WaitReasons::frozen);
+    }
+
     private Decision ignoringFreezes(UnitSnapshot unit, Work work, long minute) {
         long soaked = soaked(unit, work, minute);
         if (soaked > minute) {

@@ -95,8 +95,7 @@ public final class ReportApplier {
                 switch (report.outcome()) {
                     case PROGRESS -> before.state();
                     case OFFLINE, ONLINE -> before.state().moved(report.at());
-                    case DEFERRED ->
-                        answered == null ? before.state() : before.state().deferred(report.at(), pause);
+                    case DEFERRED -> answered == null ? before.state() : returned(before.state(), report);
                     case FAILED, INSTALLED, RESTARTED -> ended(before.state(), answered, report);
                 };
         ClusterState cluster = before.cluster();
@@ -250,6 +249,12 @@ public final class ReportApplier {
         return plan.definition().policy().installer() == Policy.Installer.EXTERNAL
                 && tried != null
                 && (has == null || has.appears() < tried.appears());
+    }
+
+    private UnitState returned(UnitState before, NodeReport report) {
+        return report.confirmsWithdrawal()
+                ? before.withdrawn(report.at()).moved(report.at())
+                : before.deferred(report.at(), pause);
     }
 
     private static UnitState ended(UnitState before, Command answered, NodeReport report) {

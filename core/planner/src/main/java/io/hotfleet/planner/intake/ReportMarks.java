@@ -50,6 +50,9 @@ public record ReportMarks(Supplier<FleetPlan> plan, ReportIntake.Sender sender, 
             marks = withOthers(applied, applied.answered(), marks.withoutCommand());
             marks = report.outcome().installs() ? marks.withoutDeferrals() : marks;
         }
+        if (report.confirmsWithdrawal()) {
+            return marks;
+        }
         return switch (report.outcome()) {
             case OFFLINE ->
                 applied.before().online()

@@ -87,6 +87,11 @@ public record NodeReport(
         return meaning.code() == code;
     }
 
+    /// Whether it returns a command at Hotfleet's own request. Unlike other deferrals, that leaves no trace.
+    public boolean confirmsWithdrawal() {
+        return outcome == Outcome.DEFERRED && is(ReportCode.WITHDRAWN);
+    }
+
     /// Whether the machine restarted without a command and without a change of its updates. The `kb` is then the
     /// update that was running, even if it has been removed since.
     public boolean isBareRestart() {

@@ -92,7 +92,9 @@ public record ReportMeaning(
         /// The same for an ONLINE report.
         OVERTAKEN_ONLINE,
         /// Another node or the witness is down, or the storage pool resynchronises.
-        CLUSTER_NOT_READY
+        CLUSTER_NOT_READY,
+        /// The agent returns its command because Hotfleet has withdrawn it. That is no trouble of the machine.
+        WITHDRAWN
     }
 
     public ReportMeaning(@Nullable ReportCode code, @Nullable String build) {

@@ -21,6 +21,7 @@ import io.hotfleet.planner.entitlement.Entitlements;
 import io.hotfleet.planner.intake.AppliedReport;
 import io.hotfleet.planner.intake.OvertakenReports;
 import io.hotfleet.planner.intake.ReportIntake;
+import io.hotfleet.planner.machine.AgentStep;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
@@ -318,9 +319,14 @@ public final class InMemoryLiveFleet implements FleetTransaction {
     }
 
     public SlotGrants.Result requestSlot(int machine, String holder, Duration lease) {
+        return requestSlot(machine, holder, lease, null);
+    }
+
+    /// @param step null if the holder states none
+    public SlotGrants.Result requestSlot(int machine, String holder, Duration lease, @Nullable AgentStep step) {
         LiveContext in = context();
         return new SlotGrants(in, holder, new MaintenanceWindow.Span(in.minute(), in.minute()), now.plus(lease))
-                .grant(List.of(SlotCandidate.of(in.topology(), member(machine))));
+                .grant(List.of(SlotCandidate.of(in.topology(), member(machine)).at(step)));
     }
 
     public void releaseSlot(int machine) {

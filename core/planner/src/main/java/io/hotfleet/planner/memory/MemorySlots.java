@@ -71,7 +71,7 @@ final class MemorySlots implements SlotStore {
             byUnit.computeIfPresent(
                     unitByMachine.getOrDefault(machine, 0),
                     (unused, slot) -> slot.until().isBefore(until)
-                            ? new RestartSlot(machine, slot.holder(), slot.granted(), until)
+                            ? new RestartSlot(machine, slot.holder(), slot.granted(), until, slot.step())
                             : slot);
         }
     }
@@ -84,7 +84,7 @@ final class MemorySlots implements SlotStore {
             if (slot != null && (holder == null || holder.equals(slot.holder()))) {
                 byUnit.remove(unit);
                 unitByMachine.remove(slot.machine());
-                units.wake(unit, minute, minute);
+                units.wake(unit, minute, slot.onlyPrepares() ? 0 : minute);
             }
         }
     }

@@ -188,7 +188,8 @@ public final class StateCopy {
                                 slot.machine(),
                                 slot.holder(),
                                 inFleetTime.apply(slot.granted()),
-                                inFleetTime.apply(slot.until()))));
+                                inFleetTime.apply(slot.until()),
+                                slot.step())));
         restraints.fences().forEach((unit, fences) -> fences.stream()
                 .filter(fence -> stays(fence.machine()))
                 .forEach(fence -> state.withdrawals().adopt(unit, fence)));

@@ -123,7 +123,8 @@ final class LiveDecisions {
     void reported(UnitSnapshot before, List<NodeReport> reports) {
         Command open = before.state().open();
         for (NodeReport report : reports) {
-            if (report.outcome() == Outcome.DEFERRED && open != null && open.id() == report.command()) {
+            boolean isDeferral = report.outcome() == Outcome.DEFERRED && !report.confirmsWithdrawal();
+            if (isDeferral && open != null && open.id() == report.command()) {
                 Message reason = report.deferral(before.unit().member(report.machine()));
                 holds.put(before.unit().number(), new Obstacle(WaitCode.DEFERRED, reason));
                 deferred.add(before.unit().number());

@@ -8,6 +8,7 @@ import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.cluster.HostedMachines;
+import io.hotfleet.planner.machine.AgentStep;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
@@ -55,6 +56,9 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
     public record Granted(Map<Integer, RestartSlot> byUnit) implements Result {}
 
     public record Refused(String machine, Obstacle obstacle) implements Result {}
+
+    /// Only for a request that states its step. The agent is to undo its preparations, and return the command.
+    public record Withdrawn(String machine, Obstacle obstacle) implements Result {}
 
     public record Outlook(Result result, @Nullable RestartSlot held) {}
 
@@ -179,6 +183,12 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
         Map<Integer, RestartSlot> granted = new LinkedHashMap<>();
         List<SlotCandidate> related = new ArrayList<>();
         for (SlotCandidate who : candidates) {
+            AgentStep step = who.step();
+            Optional<Obstacle> stop =
+                    step != null && step.canBeWithdrawn() ? rules.withdrawal(who, span.start()) : Optional.empty();
+            if (stop.isPresent()) {
+                return new Withdrawn(who.name(), stop.get());
+            }
             Optional<RestartSlot> before = rules.restraints().slot(who.unit());
             boolean isRelated = who.member() != null
                     && in.topology().dependencies().hasMachine(who.member().number());
@@ -202,7 +212,7 @@ public record SlotGrants(LiveContext in, String holder, MaintenanceWindow.Span s
             Instant since = before.filter(slot -> slot.holder().equals(holder))
                     .map(RestartSlot::granted)
                     .orElse(in.real());
-            granted.put(who.unit().number(), new RestartSlot(who.name(), holder, since, until));
+            granted.put(who.unit().number(), new RestartSlot(who.name(), holder, since, until, step));
         }
         Optional<SlotCandidate> installing =
                 candidates.stream().filter(rules::mayBeginInstalling).findFirst();

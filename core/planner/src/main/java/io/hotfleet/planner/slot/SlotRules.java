@@ -10,8 +10,10 @@ import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.decision.CommandStops;
 import io.hotfleet.planner.decision.UnitDecider;
 import io.hotfleet.planner.decision.WaitReasons;
+import io.hotfleet.planner.machine.AgentStep;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Member;
@@ -68,7 +70,9 @@ record SlotRules(
                 && restraints.slot(who.unit()).isPresent();
         Optional<Obstacle> refusal = holdOrFreeze(who, holder, span, started)
                 .or(() -> unit.flatMap(snapshot -> others(snapshot, who, holder, span.start())))
-                .or(() -> unit.flatMap(this::block));
+                .or(() -> unit.flatMap(this::block))
+                .or(() -> unit.filter(unused -> who.step() == AgentStep.CHECK_WINDOW)
+                        .flatMap(snapshot -> planner().overrun(snapshot, span.start())));
         if (refusal.isPresent()) {
             return refusal;
         }
@@ -89,6 +93,15 @@ record SlotRules(
                         .flatMap(snapshot -> month(snapshot, who.member(), span.start())));
     }
 
+    /// Why an agent that has not yet changed its machine is to return its command; empty if it may go on.
+    Optional<Obstacle> withdrawal(SlotCandidate who, long minute) {
+        UnitSnapshot unit = units.get(who.unit().number());
+        Command open = unit.state().open();
+        return open == null || open.machine() != who.member().number()
+                ? Optional.of(new Obstacle(WaitCode.WITHDRAWN_COMMAND, WaitText.COMMAND_CLOSED.of()))
+                : new CommandStops(planner()).of(unit, minute);
+    }
+
     Optional<Obstacle> restartRefusal(SlotCandidate who, long minute) {
         return Optional.ofNullable(restartRules().refusal(units.get(who.unit().number()), who.member(), minute));
     }
@@ -100,7 +113,7 @@ record SlotRules(
                 .isPresent();
     }
 
-    /// The fleet's pause lets a command finish that has been started.
+    /// The fleet's pause lets a command finish that has been started, unless its agent's step allows a [#withdrawal].
     private Optional<Obstacle> holdOrFreeze(
             SlotCandidate who, String holder, MaintenanceWindow.Span span, boolean started) {
         Restraints holds = started ? restraints.withoutPause() : restraints;
@@ -119,12 +132,7 @@ record SlotRules(
     }
 
     private Optional<Obstacle> block(UnitSnapshot unit) {
-        return Optional.ofNullable(unit.state().open())
-                .filter(open -> open.action() == Command.Action.INSTALL)
-                .flatMap(open -> open.kbs().stream()
-                        .flatMap(kb -> known.plan().blocks().reason(kb).stream())
-                        .findFirst())
-                .map(as(WaitCode.BLOCKED));
+        return Optional.ofNullable(unit.state().open()).flatMap(open -> CommandStops.block(known.plan(), open));
     }
 
     /// Whether the slot would let another tool begin an installation.

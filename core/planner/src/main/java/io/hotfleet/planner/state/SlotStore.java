@@ -26,7 +26,7 @@ public interface SlotStore {
     /// Makes the slots of these machines last at least until a time.
     void extend(List<String> machines, Instant until);
 
-    /// Returns slots. Their units begin to soak, and are woken.
+    /// Returns slots. Their units are woken, and begin to soak unless the holder has only prepared its work.
     ///
     /// @param machine null for any, as `holder`
     void remove(@Nullable String machine, @Nullable String holder, long minute);

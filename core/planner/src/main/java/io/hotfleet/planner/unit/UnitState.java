@@ -55,7 +55,7 @@ public record UnitState(int unit, long at, long due, long restedFrom, int settle
         return new UnitState(unit, now, again, restedFrom, settled, deferrals + 1, null);
     }
 
-    UnitState withdrawn(long minute) {
+    public UnitState withdrawn(long minute) {
         return new UnitState(unit, at, minute, restedFrom, settled, deferrals, null);
     }
 

@@ -9,6 +9,7 @@ import io.hotfleet.domain.message.WaitText;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.ahead.PlanScope;
 import io.hotfleet.planner.ahead.RunAhead;
+import io.hotfleet.planner.machine.AgentStep;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.NodeReport.Outcome;
@@ -218,6 +219,26 @@ public abstract class LiveStateContract {
         assertThat(afterExpiry().slots()).containsOnlyKeys(2);
         beat(List.of(3), 0);
         assertThat(afterExpiry().slots()).isEmpty();
+    }
+
+    @Test
+    public void aSlotKeepsItsLatestStepAndStartsNoSoakIfItsHolderHasOnlyPrepared() {
+        start();
+        run(in -> {
+            SlotStore slots = in.state().slots();
+            Instant until = in.real().plusSeconds(60);
+            slots.put(1, new RestartSlot("c-1", "agent", in.real(), until, AgentStep.DOWNLOAD));
+            slots.put(1, new RestartSlot("c-1", "agent", in.real(), until, AgentStep.PREPARE));
+            slots.put(2, new RestartSlot("s-3", "agent", in.real(), until, AgentStep.APPLY));
+            slots.extend(List.of("c-1"), until.plusSeconds(30));
+            assertThat(slots.find("c-1").map(RestartSlot::step)).contains(AgentStep.PREPARE);
+
+            slots.remove(null, "agent", now);
+
+            assertThat(in.state().load(new int[] {1, 2}))
+                    .extracting(unit -> unit.state().restedFrom() == now)
+                    .containsExactly(false, true);
+        });
     }
 
     @Test

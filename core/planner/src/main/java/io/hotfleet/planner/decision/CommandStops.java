@@ -1,0 +1,99 @@
+package io.hotfleet.planner.decision;
+
+import io.hotfleet.domain.message.RolloutReason;
+import io.hotfleet.planner.machine.Command;
+import io.hotfleet.planner.machine.Member;
+import io.hotfleet.planner.policy.FleetPlan;
+import io.hotfleet.planner.policy.Offer;
+import io.hotfleet.planner.restart.Restraints;
+import io.hotfleet.planner.ring.RingGate;
+import io.hotfleet.planner.ring.RolloutGates;
+import io.hotfleet.planner.selection.OtherRules;
+import io.hotfleet.planner.unit.UnitSnapshot;
+import io.hotfleet.planner.unit.Work;
+import io.hotfleet.planner.wait.Obstacle;
+import io.hotfleet.planner.wait.WaitCode;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/// Finds what stops a command that has been started, but has not yet changed its machine.
+///
+/// - The fleet's pause and a hold stop every command.
+/// - A block stops the installation of its update.
+/// - A rollout that is paused, stopped, aborted, undone or held stops the installation of its updates.
+///
+/// Each of these also keeps [UnitDecider] from issuing the command. The agent can therefore return it without a
+/// deferral's pause, and does not get it again before the stop has ended.
+@NullMarked
+public record CommandStops(UnitDecider decider) {
+    /// What holds a rollout for harm, or for a person's consent. A machine that has begun has passed all other waits.
+    private static final Set<WaitCode> HOLDS_OF_ROLLOUT = Set.of(
+            WaitCode.ROLLOUT_HELD,
+            WaitCode.OTHER_ROLLOUT,
+            WaitCode.UNHEALTHY_PEER,
+            WaitCode.SUSPECTED_UPDATE,
+            WaitCode.APPROVAL);
+
+    /// Empty if the unit's open command may go on.
+    public Optional<Obstacle> of(UnitSnapshot unit, long minute) {
+        Command open = unit.state().open();
+        Member member = unit.unit().member(open.machine());
+        Restraints restraints = decider.rules.restraints();
+        return restraints
+                .hold(unit.unit(), member, plan().definition().policy())
+                .map(reason -> new Obstacle(restraints.holdCode(), reason))
+                .or(() -> block(plan(), open))
+                .or(() -> open.action() == Command.Action.INSTALL ? ofRollout(unit, member, minute) : Optional.empty());
+    }
+
+    /// Empty unless the command installs a blocked update.
+    public static Optional<Obstacle> block(FleetPlan plan, Command command) {
+        return command.kbs().stream()
+                .flatMap(kb -> plan.blocks().reason(kb).stream())
+                .findFirst()
+                .map(reason -> new Obstacle(WaitCode.BLOCKED, reason));
+    }
+
+    private Optional<Obstacle> ofRollout(UnitSnapshot unit, Member member, long minute) {
+        Work work = decider.commandedWork(unit, minute);
+        if (work != null) {
+            Obstacle doubt = work.doubt();
+            if (doubt == null) {
+                // Also if an undo has ended its rollout, and the machine gets back an update that it had before.
+                return Optional.empty();
+            }
+            if (HOLDS_OF_ROLLOUT.contains(doubt.code())) {
+                return Optional.of(doubt);
+            }
+        }
+        return offers(unit, member)
+                .flatMap(offer -> decider.selector.ringGate().of(offer).stream())
+                .flatMap(rollout -> halt(rollout).stream())
+                .findFirst();
+    }
+
+    /// A missed baseline belongs both to its own rollout and to that of the month with which it comes.
+    private Stream<Offer> offers(UnitSnapshot unit, Member member) {
+        Command open = unit.state().open();
+        RingGate gates = decider.selector.ringGate();
+        return Stream.concat(
+                new OtherRules(plan(), gates).offerOf(open, unit.node(member.number()), member).stream(),
+                plan().offerOf(member.product(), open.kb()).map(offer -> gates.part(offer, open.kb())).stream());
+    }
+
+    private static Optional<Obstacle> halt(RolloutGates.Entry rollout) {
+        return switch (rollout.status()) {
+            case HALTED ->
+                Optional.of(new Obstacle(WaitCode.ROLLOUT_HALTED, RolloutReason.PAUSED_OR_STOPPED.of(rollout.id())));
+            case ABORTED ->
+                Optional.of(new Obstacle(WaitCode.NOT_OFFERED, RolloutReason.ABORTED_OR_UNDONE.of(rollout.id())));
+            case ACTIVE, FINISHED -> rollout.harm() == null ? Optional.empty() : Optional.of(Health.held(rollout));
+        };
+    }
+
+    private FleetPlan plan() {
+        return decider.selector.plan();
+    }
+}
