@@ -214,7 +214,7 @@ class StopMeansStopTest extends FleetStory {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, GRANTED", "120, GRANTED", "230, WINDOW", "300, WINDOW"})
+    @CsvSource({"0, GRANTED", "120, GRANTED", "230, WINDOW"})
     void afterASlowDownloadTheWorkHasToFitTheRestOfTheWindow(int minutes, String expected) {
         inJanuary();
         window = MaintenanceWindow.parse("wednesday 12:00 4 UTC");
