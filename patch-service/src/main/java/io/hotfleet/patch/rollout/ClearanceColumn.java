@@ -25,6 +25,7 @@ final class ClearanceColumn {
         clearance.soaked().forEach((trait, since) -> Collections.addAll(texts, "SOAKED", trait, since.toString()));
         clearance.awaited().forEach((trait, what) -> Collections.addAll(texts, "AWAITED", trait, what.name()));
         clearance.ahead().forEach(machine -> Collections.addAll(texts, "AHEAD", machine.toString(), ""));
+        clearance.dismissed().forEach(machine -> Collections.addAll(texts, "DISMISSED", machine.toString(), ""));
         clearance
                 .heldTrials()
                 .forEach((role, trial) ->
@@ -64,6 +65,7 @@ final class ClearanceColumn {
         Map<String, Long> soaked = new HashMap<>();
         Map<String, Clearance.Awaited> awaited = new HashMap<>();
         Set<Integer> ahead = new HashSet<>();
+        Set<Integer> dismissed = new HashSet<>();
         Set<String> causes = new HashSet<>();
         Clearance.Suspicion suspicion = null;
         boolean unproven = false;
@@ -76,6 +78,7 @@ final class ClearanceColumn {
                 case "SOAKED" -> soaked.put(subject, Long.valueOf(value));
                 case "AWAITED" -> awaited.put(subject, Clearance.Awaited.valueOf(value));
                 case "AHEAD" -> ahead.add(Integer.valueOf(subject));
+                case "DISMISSED" -> dismissed.add(Integer.valueOf(subject));
                 case "UNPROVEN" -> unproven = true;
                 case "HELD_TRIAL" -> {
                     String[] parts = value.split(" ", 2);
@@ -94,6 +97,7 @@ final class ClearanceColumn {
                 soaked,
                 awaited,
                 ahead,
+                dismissed,
                 suspicion,
                 Long.parseLong(texts[2]),
                 readWait(ringWait),

@@ -65,6 +65,7 @@ class ClockSkipTest {
                 Map.of(),
                 Map.of(),
                 Set.of(),
+                Set.of(),
                 suspected ? new Clearance.Suspicion(why, Set.of(), 0) : null,
                 minute(review),
                 new Clearance.RingWait(2, false, why),

@@ -52,6 +52,7 @@ import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.LiveFleet;
 import io.hotfleet.planner.state.MemberStore;
 import io.hotfleet.planner.state.SlotStore;
+import io.hotfleet.planner.state.WorkingSet;
 import io.hotfleet.planner.topology.ClusterSpec;
 import io.hotfleet.planner.topology.FleetModel;
 import io.hotfleet.planner.topology.MachineSpec;
@@ -81,6 +82,7 @@ public final class InMemoryLiveFleet implements FleetTransaction {
     private FleetMemory memory;
     private Instant now;
     private int entitled;
+    private int unitsPerRound = WorkingSet.UNITS_MAX;
 
     /// @param definition its clock is ignored. With a first and a last month, the machines' facts are taken as given
     /// @param catalogue the published releases; those of the definition are added to them
@@ -126,6 +128,11 @@ public final class InMemoryLiveFleet implements FleetTransaction {
 
     public void setTime(Instant time) {
         now = time;
+    }
+
+    /// See [FleetRound#unitsMax].
+    public void limitRounds(int units) {
+        unitsPerRound = units;
     }
 
     /// Register a cluster before its nodes.
@@ -336,7 +343,7 @@ public final class InMemoryLiveFleet implements FleetTransaction {
     /// Call it again while the result has more to do, and once more for the rollouts to count what was decided.
     public FleetRound.Turn round() {
         new Restore(holds(), minute()).settle();
-        return new FleetRound(context(), memory).run(TICK);
+        return new FleetRound(context(), memory, unitsPerRound).run(TICK);
     }
 
     /// Runs rounds until nothing more happens at this time. Returns the new commands, which count as started.

@@ -8,6 +8,7 @@ import io.hotfleet.planner.policy.Offer;
 import io.hotfleet.planner.rollout.HarmLimits;
 import io.hotfleet.planner.selection.CumulativeChoice;
 import io.hotfleet.planner.selection.LiveSelector;
+import io.hotfleet.planner.selection.Selection;
 import io.hotfleet.planner.selection.Situation;
 import io.hotfleet.planner.wait.Evidence;
 import io.hotfleet.planner.wait.WaitCode;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -36,6 +38,7 @@ public final class TraitCount {
     private final List<@Nullable Entry> byMachine = new ArrayList<>();
     private final Map<Entry, Entry> shared = new HashMap<>();
     private final Map<Situation, List<String>> bySituation = new HashMap<>();
+    private final Map<Situation, Boolean> lackingFacts = new HashMap<>();
 
     private final Set<String> updates = new HashSet<>();
 
@@ -138,8 +141,18 @@ public final class TraitCount {
     }
 
     public boolean hasLapsed(int machine) {
-        Entry entry = machine < byMachine.size() ? byMachine.get(machine) : null;
+        Entry entry = find(machine);
         return entry != null && entry.part == Part.LAPSED;
+    }
+
+    /// False for a machine that has left the fleet.
+    public boolean has(int machine, String trait) {
+        Entry entry = find(machine);
+        return entry != null && entry.traits.contains(trait);
+    }
+
+    private @Nullable Entry find(int machine) {
+        return machine < byMachine.size() ? byMachine.get(machine) : null;
     }
 
     /// For a [Part#LAPSED] stand-in that returns to its ring.
@@ -232,8 +245,25 @@ public final class TraitCount {
         }
         Blocks blocks = reader.plan().blocks();
         boolean blocked = !blocks.isEmpty() && own.stream().anyMatch(blocks::has);
-        return new Entry(
-                own, blocked ? Part.OTHER : lacking(stage, blame, trying, node.online()), Minutes.NEVER, false);
+        Part part = blocked ? Part.OTHER : lacking(stage, blame, trying, node.online());
+        if (part == Part.SPARE && lacksFacts(unit, member, node, situation)) {
+            part = Part.RESERVE;
+        }
+        return new Entry(own, part, Minutes.NEVER, false);
+    }
+
+    /// Whether an unknown fact would hold the machine. Its unit shows that only once the update is open to it.
+    private boolean lacksFacts(UnitProgress unit, Member member, Node node, @Nullable Situation situation) {
+        Offer offer = unit.offer();
+        BooleanSupplier isHeld = () -> offer != null
+                && unit.reader()
+                        .towards(offer, node, member)
+                        .map(Selection::doubt)
+                        .filter(doubt -> doubt.code().isOwnTrouble())
+                        .isPresent();
+        return situation == null
+                ? isHeld.getAsBoolean()
+                : lackingFacts.computeIfAbsent(situation, absent -> isHeld.getAsBoolean());
     }
 
     /// A superseded pilot still tries the update, as a part of the later release that is open to it.

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// @param soaked by trait, when the first machine that has soaked the update installed it
 /// @param awaited the traits whose machines wait
 /// @param ahead the numbers of the machines that go before their rings: stand-ins, and those that may need a fix
+/// @param dismissed the stand-ins that have dropped out and returned to their rings. None is appointed again, because
+///     its trouble may show only while it goes ahead
 /// @param review the next minute in which time alone changes it; or NEVER
 /// @param unproven whether skips have finished the rollout while it was suspected, or before it had passed the pilots
 /// @param heldTrials by role, the machine that later rings have passed on hold although nobody had tried that role
@@ -35,14 +37,15 @@ public record Clearance(
         Map<String, Long> soaked,
         Map<String, Awaited> awaited,
         Set<Integer> ahead,
+        Set<Integer> dismissed,
         @Nullable Suspicion suspicion,
         long review,
         @Nullable RingWait ringWait,
         boolean unproven,
         Map<String, HeldTrial> heldTrials,
         Map<String, Long> triedRoles) {
-    public static final Clearance NONE =
-            new Clearance(-1, Map.of(), Map.of(), Set.of(), null, Minutes.NEVER, null, false, Map.of(), Map.of());
+    public static final Clearance NONE = new Clearance(
+            -1, Map.of(), Map.of(), Set.of(), Set.of(), null, Minutes.NEVER, null, false, Map.of(), Map.of());
 
     /// The names are stored.
     public enum Awaited {
@@ -103,7 +106,7 @@ public record Clearance(
 
     public Clearance withoutSuspicion() {
         return new Clearance(
-                pilotRing, soaked, awaited, ahead, null, review, ringWait, unproven, heldTrials, triedRoles);
+                pilotRing, soaked, awaited, ahead, dismissed, null, review, ringWait, unproven, heldTrials, triedRoles);
     }
 
     /// Whether the suspicion keeps the update from the machine.

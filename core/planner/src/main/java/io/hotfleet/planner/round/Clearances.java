@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Stores each rollout's [Clearance], from [Suspicions], [PilotWaits], [HeldTrials] and [ProductWaits].
@@ -53,7 +54,6 @@ record Clearances(
                     || !now.heldTrials().equals(before.heldTrials())) {
                 new ProductUnits(in, counts, rollout).wakeAll();
             } else if (!now.awaited().equals(before.awaited())
-                    || !now.ahead().equals(before.ahead())
                     || !Objects.equals(now.suspicion(), before.suspicion())) {
                 if (beyondPilots) {
                     new ProductUnits(in, counts, rollout).wakeAll();
@@ -61,6 +61,21 @@ record Clearances(
                     in.state().restraints().wake(in.minute());
                 }
             }
+            wakeChanged(before.ahead(), now.ahead());
+        }
+    }
+
+    /// Wakes the machines that begin or cease to go ahead. Related units follow, because they are decided together.
+    private void wakeChanged(Set<Integer> before, Set<Integer> now) {
+        int[] units = Stream.concat(before.stream(), now.stream())
+                .filter(machine -> before.contains(machine) != now.contains(machine))
+                .mapToInt(in.topology()::unitNumberOf)
+                .filter(in.topology()::hasUnit)
+                .distinct()
+                .sorted()
+                .toArray();
+        if (units.length > 0) {
+            in.state().restraints().wakeUnits(units, in.minute());
         }
     }
 
@@ -107,6 +122,7 @@ record Clearances(
                 pilots.soaked(),
                 pilots.awaited(),
                 Set.copyOf(ahead),
+                pilots.dismissed(),
                 same ? before.suspicion() : suspicion,
                 Math.min(
                         Math.min(pilots.review(), Math.min(products.review(), held.review())),

@@ -4,6 +4,7 @@ import io.hotfleet.planner.rollout.RingState;
 import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutEvent;
 import io.hotfleet.planner.state.LiveContext;
+import io.hotfleet.planner.state.WorkingSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +27,12 @@ import org.jspecify.annotations.NullMarked;
 /// - A round reads the units that have changed or are due. It reads all units only for a new rollout, after a change
 ///   of the topology, policy or catalogue, and after an operator has steered a rollout.
 /// - A round is one transaction. [FleetMemory] is only a cache, so a new leader continues from the stored state.
+/// - A round that reports more work has made progress. Units that do not fit into one round therefore get their turn,
+///   and a fleet to which nothing happens comes to rest.
+///
+/// @param unitsMax how many due units it decides. A low limit gives a small fleet the rounds of a large one
 @NullMarked
-public record FleetRound(LiveContext in, FleetMemory memory) {
+public record FleetRound(LiveContext in, FleetMemory memory, int unitsMax) {
     /// A decision that came due up to this many rounds ago is taken for its own minute, and an older one for now.
     private static final int ROUNDS_LATE_MAX = 4;
 
@@ -43,6 +48,10 @@ public record FleetRound(LiveContext in, FleetMemory memory) {
         NOTHING,
         DUE_UNITS,
         DUE_AND_SWEPT_UNITS
+    }
+
+    public FleetRound(LiveContext in, FleetMemory memory) {
+        this(in, memory, WorkingSet.UNITS_MAX);
     }
 
     /// Repeats a round until nothing more happens in its minute.
@@ -85,7 +94,7 @@ public record FleetRound(LiveContext in, FleetMemory memory) {
         if (memory.promotePilots(in, stored)) {
             return new Turn(List.of(), new RoundResult(List.of(), List.of(), List.of(), true), memory, false);
         }
-        LiveRound round = new LiveRound(in, in.minute() - late, memory);
+        LiveRound round = new LiveRound(in, in.minute() - late, memory, unitsMax);
         boolean upToDate = round.learn();
         RoundRollouts rollouts = new RoundRollouts(in, memory, stored.get());
         Map<String, RingState> adopted = EarlierRollouts.adopt(in, rollouts);

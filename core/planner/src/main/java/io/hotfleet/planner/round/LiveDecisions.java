@@ -151,6 +151,8 @@ final class LiveDecisions {
         }
         List<Unit> connected = loadNeighbours();
         connected.addAll(loadConnected());
+        Set<Integer> unreviewed = dueAmong(connected);
+        more |= !unreviewed.isEmpty() && !liveness.postponesAll();
         List<Unit> sleeping = new ArrayList<>(swept);
         sleeping.removeIf(units::has);
         units.load(sleeping);
@@ -178,7 +180,9 @@ final class LiveDecisions {
         for (UnitSnapshot listed : inHand()) {
             // The command of its host may have marked it meanwhile.
             UnitSnapshot unit = units.of(listed.unit());
-            if (unit.state().due() <= minute && !liveness.postpones(unit.unit())) {
+            if (unit.state().due() <= minute
+                    && !liveness.postpones(unit.unit())
+                    && !unreviewed.contains(unit.unit().number())) {
                 UnitSnapshot now = unit.state().open() == null ? decide(planner, unit) : await(planner, unit);
                 long review = in.policy().hasAutoGate()
                         ? MachineReview.next(
@@ -197,6 +201,17 @@ final class LiveDecisions {
         write();
         forgetWithdrawn(swept);
         return new RoundResult(commands, withdrawn, missed(asleep), more);
+    }
+
+    /// These did not fit into the round, which has thus not reviewed their marks. They are read, and stay due.
+    private Set<Integer> dueAmong(List<Unit> connected) {
+        Set<Integer> due = new HashSet<>();
+        for (Unit unit : connected) {
+            if (units.of(unit).state().due() <= minute) {
+                due.add(unit.number());
+            }
+        }
+        return due;
     }
 
     /// A machine that is down with an overdue restart does not keep those before it in the order from restarting. If

@@ -47,11 +47,11 @@ final class LiveRound {
     private boolean backlog;
 
     /// @param notBefore decisions that came due earlier are taken for this minute
-    LiveRound(LiveContext in, long notBefore, FleetMemory memory) {
+    LiveRound(LiveContext in, long notBefore, FleetMemory memory, int unitsMax) {
         this.memory = memory;
         this.in = in;
         this.state = in.state();
-        this.units = new WorkingSet(state, in.topology());
+        this.units = new WorkingSet(state, in.topology(), unitsMax);
         this.nearby = new NearbyUnits(in, units);
         this.groups = new GroupOutages(in);
         this.liveness = new LivenessCheck(in);
@@ -118,7 +118,7 @@ final class LiveRound {
         boolean identified = identifyBuilds();
         new RequestEndings(in, units).settle();
         boolean more = memory.pilots().areOutdated(in, identified || woken ? units.snapshots() : due.units())
-                || due.more()
+                || (due.more() && !liveness.postponesAll())
                 || backlog
                 || woken;
         RoundResult result = decisions.decide(rollouts, more ? List.of() : swept);

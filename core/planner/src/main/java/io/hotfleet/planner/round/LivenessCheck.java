@@ -78,8 +78,13 @@ final class LivenessCheck {
         return neverSeen;
     }
 
+    /// Whether no instance is listening. Another round at once would then decide nothing either.
+    boolean postponesAll() {
+        return !found.listening();
+    }
+
     boolean postpones(Unit unit) {
-        return !found.listening()
+        return postponesAll()
                 || (!pending.isEmpty()
                         && unit.members().stream().map(Member::number).anyMatch(pending::contains));
     }

@@ -186,9 +186,10 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
         return known != null && known.at() >= offer.appears();
     }
 
-    /// A superseded machine may wait for weeks until a later update opens to it, which wakes its unit.
+    /// A machine may wait for weeks. Once it has missed a window for its update, further windows change nothing until
+    /// a later update opens to it, which wakes its unit.
     private static boolean mayMissWindow(LiveView in, RolloutGates gates, UnitSnapshot unit, Node node) {
-        if (!node.marks().has(Mark.Kind.SUPERSEDED) || !gates.expedited().isEmpty()) {
+        if (!gates.expedited().isEmpty()) {
             return true;
         }
         Offer due = openOffer(in, gates, unit, node);
@@ -225,8 +226,8 @@ record MachineReview(LiveContext in, RolloutGates gates, WorkingSet units) {
         }
         long next = Minutes.NEVER;
         for (Node node : unit.nodes()) {
-            if (isStuck(held)
-                    || (node.marks().troubledSince() < Minutes.NEVER && mayMissWindow(in, gates, unit, node))) {
+            boolean isTroubled = isStuck(held) || node.marks().troubledSince() < Minutes.NEVER;
+            if (isTroubled && mayMissWindow(in, gates, unit, node)) {
                 next = Math.min(next, turnEnds(in, unit, in.minute(), 0));
                 if (!gates.expedited().isEmpty() && !node.marks().has(Mark.Kind.MISSED_WINDOW)) {
                     // On the hour, so that deciding the unit again does not postpone its review.

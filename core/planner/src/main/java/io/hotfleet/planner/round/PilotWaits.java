@@ -14,9 +14,11 @@ import io.hotfleet.planner.rollout.Rollout;
 import io.hotfleet.planner.rollout.RolloutProgress;
 import io.hotfleet.planner.topology.Topology;
 import io.hotfleet.planner.unit.Unit;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +36,8 @@ import org.jspecify.annotations.NullMarked;
 /// 3. If all its pilots are absent, or no unit may move to become one, the spare unit with the next window stands in.
 ///    That is never the last of a role or update, nor one that a ring names or that waits in an order.
 /// 4. A stand-in waits for the pilots of its own roles, unless it takes the place of an absent one. If it drops out
-///    too, it returns to its ring, so that it does not install together with its replacement.
+///    too, it returns to its ring, so that it does not install together with its replacement. It is not appointed
+///    again in that rollout, so the search ends.
 ///
 /// @param month the rollouts of the same month's regular releases, or only that of an out-of-band release
 /// @param approved those of them whose pilots may install
@@ -50,6 +53,9 @@ record PilotWaits(
         boolean upToDate,
         boolean suspected,
         boolean lacksPilots) {
+    /// After so many stand-ins of one trait have dropped out, the trouble is the fleet's, and needs a person.
+    private static final int DISMISSED_MAX = 100;
+
     Clearance of(Rollout rollout, Set<Integer> ahead) {
         int pilotRing = reader.in().policy().lastPilotRing();
         Map<String, Long> before = rollout.clearance().soaked();
@@ -84,14 +90,16 @@ record PilotWaits(
                 }
             }
         }
+        Set<Integer> dismissed = new HashSet<>(rollout.clearance().dismissed());
         if (!suspected) {
-            dismissLapsed(rollout, awaited, ahead);
+            dismissed.addAll(dismissLapsed(rollout, awaited, ahead));
         }
         return new Clearance(
                 pilotRing,
                 soaked,
                 Map.copyOf(awaited),
                 Set.copyOf(ahead),
+                rollout.state().ended() ? Set.of() : Set.copyOf(dismissed),
                 null,
                 review,
                 null,
@@ -100,16 +108,19 @@ record PilotWaits(
                 Map.of());
     }
 
-    /// One that no machine can replace stays ahead.
-    private void dismissLapsed(Rollout rollout, Map<String, Clearance.Awaited> awaited, Set<Integer> ahead) {
+    /// Returns the stand-ins that it has removed from `ahead`. One that no machine can replace stays there.
+    private List<Integer> dismissLapsed(Rollout rollout, Map<String, Clearance.Awaited> awaited, Set<Integer> ahead) {
+        List<Integer> dismissed = new ArrayList<>();
         TraitCount traits = counts.of(rollout).traits();
         for (int machine : List.copyOf(ahead)) {
             if (traits.hasLapsed(machine)
                     && traits.of(machine).stream().noneMatch(trait -> awaited.get(trait) == Clearance.Awaited.REPAIR)) {
                 ahead.remove(machine);
                 traits.dismiss(machine);
+                dismissed.add(machine);
             }
         }
+        return dismissed;
     }
 
     private long healthySince(Rollout rollout, String name) {
@@ -239,20 +250,25 @@ record PilotWaits(
 
     /// The machines that may stand in.
     private IntStream spare(Rollout rollout, String trait) {
+        Set<Integer> dismissed = rollout.clearance().dismissed();
+        TraitCount traits = counts.of(rollout).traits();
+        if (dismissed.stream().filter(machine -> traits.has(machine, trait)).count() >= DISMISSED_MAX) {
+            return IntStream.empty();
+        }
         Topology topology = reader.in().topology();
         boolean optional = isSecondUpdate(rollout, trait);
         return machines(rollout, trait, Part.SPARE).stream().filter(machine -> {
             int unit = topology.unitNumberOf(machine);
             return topology.keptRing(unit) != RingUnit.NEW
+                    && !dismissed.contains(machine)
                     && !(optional && topology.unit(unit).hasMonthlyWindow())
                     && topology.dependencies().firsts(machine).isEmpty()
                     && !topology.dependencies().hosts().isHeld(machine)
-                    && counts.of(rollout).traits().of(machine).stream()
-                            .allMatch(
-                                    own -> sources(rollout, own, month).stream().anyMatch(source -> IntStream.concat(
-                                                    machines(source, own, Part.SPARE).stream(),
-                                                    machines(source, own, Part.RESERVE).stream())
-                                            .anyMatch(other -> topology.unitNumberOf(other) != unit)));
+                    && traits.of(machine).stream().allMatch(own -> sources(rollout, own, month).stream()
+                            .anyMatch(source -> IntStream.concat(
+                                            machines(source, own, Part.SPARE).stream(),
+                                            machines(source, own, Part.RESERVE).stream())
+                                    .anyMatch(other -> topology.unitNumberOf(other) != unit)));
         });
     }
 

@@ -34,6 +34,7 @@ public final class WorkingSet implements UnitSource {
 
     private final UnitStore state;
     private final Topology topology;
+    private final int unitsMax;
     private final Map<Integer, Slot> byNumber = new HashMap<>();
     private final List<Slot> inOrder = new ArrayList<>();
 
@@ -50,6 +51,11 @@ public final class WorkingSet implements UnitSource {
     }
 
     public WorkingSet(UnitStore state, Topology topology) {
+        this(state, topology, UNITS_MAX);
+    }
+
+    public WorkingSet(UnitStore state, Topology topology, int unitsMax) {
+        this.unitsMax = unitsMax;
         this.state = state;
         this.topology = topology;
     }
@@ -116,7 +122,7 @@ public final class WorkingSet implements UnitSource {
 
     /// How many more due units may be loaded.
     public int room() {
-        return Math.max(0, UNITS_MAX - inOrder.size());
+        return Math.max(0, unitsMax - inOrder.size());
     }
 
     /// Replaces a unit that is in hand.

@@ -249,7 +249,8 @@ abstract class FleetStory {
         settle(MINUTES);
     }
 
-    void settle(Duration time) {
+    /// Lets time pass and heartbeats arrive, without a round.
+    void advance(Duration time) {
         now = now.plus(time);
         fleet.setTime(now);
         fleet.context()
@@ -258,6 +259,10 @@ abstract class FleetStory {
                 .filter(member -> !silent.contains(member.name()))
                 .forEach(member -> fleet.heartbeat(
                         member.number(), fleet.node(member.number()).seq()));
+    }
+
+    void settle(Duration time) {
+        advance(time);
         for (int round = 0; round < 3; round++) {
             FleetRound.Turn turn = fleet.round();
             events.addAll(turn.events());

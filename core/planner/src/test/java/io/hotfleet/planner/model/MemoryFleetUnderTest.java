@@ -71,6 +71,14 @@ public final class MemoryFleetUnderTest implements FleetUnderTest {
         return fleet;
     }
 
+    /// The same with so few units in each round that it needs several, as a large fleet does.
+    public static FleetUnderTest limited(FleetDefinition definition, List<Release> releases, Instant start) {
+        MemoryFleetUnderTest fleet = new MemoryFleetUnderTest(definition, releases, start);
+        fleet.roundsMax = 100;
+        fleet.fleet.limitRounds(2);
+        return fleet;
+    }
+
     @Override
     public int round() {
         int missed = 0;
@@ -80,6 +88,7 @@ public final class MemoryFleetUnderTest implements FleetUnderTest {
             missed += result.missed().size();
             more = result.more();
         }
+        Violation.check(!more || roundsMax == 1, "a round that reports more work has made progress");
         return missed;
     }
 
