@@ -49,6 +49,7 @@ function Get-VmRow {
     $guids, $names = (Get-VmBiosGuid), (Get-VmGuestName)
     foreach ($vm in $vms) {
         $row = [ordered] @{ Name = "$($vm.Name)"; ComputerName = "$($vm.ComputerName)"; State = "$($vm.State)"; IsClustered = [bool] $vm.IsClustered }
+        if ($vm.AutomaticStartAction) { $row.AutomaticStartAction = "$($vm.AutomaticStartAction)" }
         $id = "$($vm.VMId)"
         if ($names[$id]) { $row.GuestName = $names[$id] }
         if ($guids[$id]) { $row.BIOSGUID = $guids[$id] }

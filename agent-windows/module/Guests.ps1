@@ -18,6 +18,8 @@ function Read-GuestReport {
         $vm = [ordered] @{ name = Limit-Reason $row.Name; running = Test-VmRunning $row.State; clustered = $row.IsClustered }
         if ($row.GuestName) { $vm.computerName = $row.GuestName }
         if ($row.BIOSGUID) { $vm.hardwareId = $row.BIOSGUID }
+        # A clustered role has the action Nothing too, but its cluster starts it.
+        if ($row.AutomaticStartAction -and -not $row.IsClustered) { $vm.autoStart = $row.AutomaticStartAction -ne 'Nothing' }
         $vm
     }
     ConvertTo-Json -InputObject @{ vms = @($vms) } -Depth 3 -Compress

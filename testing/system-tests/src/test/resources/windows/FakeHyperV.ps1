@@ -1,6 +1,6 @@
 # Hyper-V. A machine is a host if $Fake.vms is a list, even an empty one.
 #
-# $Fake.vms          each has a name, and optionally state, clustered, replicationMode, guest (the name from Data Exchange) and biosGuid
+# $Fake.vms          each has a name, and optionally state, clustered, replicationMode, startAction, guest (the name from Data Exchange) and biosGuid
 # $Fake.vmsLoadMs    how long after a start the host lists no VM
 # $Fake.stopped      with vmms in it, nothing can be read
 
@@ -17,6 +17,7 @@ function Get-VM {
         [pscustomobject] @{
             Name = $vm.name; VMId = [guid] $vm.id; ComputerName = $env:COMPUTERNAME; State = $vm.state ?? 'Running'
             IsClustered = [bool] $vm.clustered; ReplicationMode = $vm.replicationMode ?? 'None'
+            AutomaticStartAction = $vm.startAction ?? ($vm.clustered ? 'Nothing' : 'StartIfRunning')
         }
     }
 }

@@ -19,7 +19,8 @@ record GuestsBody(
             @Size(max = NAME_CHARACTERS_MAX) @Nullable String computerName,
             @Size(max = NAME_CHARACTERS_MAX) @Nullable String hardwareId,
             @NotNull Boolean running,
-            @NotNull Boolean clustered) {}
+            @NotNull Boolean clustered,
+            @Nullable Boolean autoStart) {}
 
     List<ReportedVm> reported() {
         return vms.stream()

@@ -94,7 +94,7 @@ class CollectorTest {
         assertThat(Json.parse(Files.readString(inventory().resolve("collected/hv-1.hyperv.json"))))
                 .isEqualTo(Json.parse("""
                         {"Name": "Controller", "ComputerName": "HV-1", "State": "Running", "IsClustered": false,
-                         "GuestName": "dc-1", "BIOSGUID": "A1"}"""));
+                         "AutomaticStartAction": "StartIfRunning", "GuestName": "dc-1", "BIOSGUID": "A1"}"""));
     }
 
     @Test

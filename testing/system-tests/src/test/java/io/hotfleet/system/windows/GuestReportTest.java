@@ -26,7 +26,7 @@ class GuestReportTest {
         String report = onHost("""
                 $Fake.vms = @(
                     @{ name = 'DC 1'; guest = 'dc-1.corp.example'; biosGuid = 'A1' }
-                    @{ name = 'failed over'; replicationMode = 'Replica'; guest = 'x' * 300; biosGuid = 'A2' }
+                    @{ name = 'failed over'; replicationMode = 'Replica'; guest = 'x' * 300; biosGuid = 'A2'; startAction = 'Nothing' }
                     @{ name = 'saved'; state = 'Saved'; clustered = $true; replicationMode = 'Primary'; guest = 'sql'; biosGuid = 'A3' }
                     @{ name = 'replica'; state = 'Off'; replicationMode = 'Replica' }
                     @{ name = 'replica - Test'; replicationMode = 'TestReplica' }
@@ -35,8 +35,8 @@ class GuestReportTest {
 
         assertThat(Json.parse(report)).isEqualTo(Json.parse("""
                 {"vms": [
-                  {"name": "DC 1", "running": true, "clustered": false, "computerName": "dc-1.corp.example", "hardwareId": "A1"},
-                  {"name": "failed over", "running": true, "clustered": false, "hardwareId": "A2"},
+                  {"name": "DC 1", "running": true, "clustered": false, "computerName": "dc-1.corp.example", "hardwareId": "A1", "autoStart": true},
+                  {"name": "failed over", "running": true, "clustered": false, "hardwareId": "A2", "autoStart": false},
                   {"name": "saved", "running": false, "clustered": true, "hardwareId": "A3"}]}"""));
     }
 
