@@ -43,7 +43,11 @@ interface Edits {
             @Nullable String witness,
             @Nullable Window window) {}
 
-    record PlacementEdit(List<String> machines, String placements) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record PlacementEdit(
+            List<String> machines,
+            String placements,
+            @Nullable String host) {}
 
     record Witness(String witness, String witnessHost) {}
 

@@ -35,7 +35,9 @@ class PlacementResource {
             @PathParam("machine") String machine,
             MultivaluedMap<String, String> submitted) {
         Edits.PlacementEdit edit = new Edits.PlacementEdit(
-                List.of(machine), Address.required("/decision", submitted.getFirst("decision")));
+                List.of(machine),
+                Address.required("/decision", submitted.getFirst("decision")),
+                submitted.getFirst("host"));
         return confirmations.orSave(fleet, submitted, PreviewRequest.editMachines(edit), () -> {
             edits.place(fleet, edit);
             return Address.seeOther("/fleets/{fleet}/machines/{machine}", fleet, machine);

@@ -25,7 +25,12 @@ record GuestsBody(
     List<ReportedVm> reported() {
         return vms.stream()
                 .map(vm -> new ReportedVm(
-                        vm.name(), vm.computerName(), vm.hardwareId(), vm.running(), vm.clustered(), false))
+                        vm.name(),
+                        vm.computerName(),
+                        vm.hardwareId(),
+                        vm.running(),
+                        vm.clustered(),
+                        Boolean.FALSE.equals(vm.autoStart())))
                 .toList();
     }
 }

@@ -15,9 +15,12 @@ import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// Takes the hosts' lists of their virtual machines, and shows where a machine runs.
 @Singleton
@@ -52,13 +55,13 @@ record MachinePlacements(LiveFleets fleets) {
                 hosts.put(host, new PlacedMachine(host, false, false, true, false));
             }
         }
-        int matched = (int) placements.guestsOf(machine.number()).stream()
-                .filter(guest -> guest.report() != null)
-                .count();
-        return new MachinePlacement(
-                List.copyOf(hosts.values()),
-                List.copyOf(guests.values()),
-                machine.hardware().vms().size() - matched);
+        List<ReportedVm> others = new ArrayList<>(machine.hardware().vms());
+        others.removeIf(vm -> !vm.listed());
+        others.removeAll(placements.guestsOf(machine.number()).stream()
+                .map(Placements.Guest::report)
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet()));
+        return new MachinePlacement(List.copyOf(hosts.values()), List.copyOf(guests.values()), others.size());
     }
 
     private static void add(Map<String, PlacedMachine> all, String name, Placements.Guest guest) {

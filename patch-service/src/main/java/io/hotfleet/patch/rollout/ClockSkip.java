@@ -1,6 +1,7 @@
 package io.hotfleet.patch.rollout;
 
 import io.hotfleet.domain.time.Minutes;
+import io.hotfleet.planner.state.LiveFleet;
 import org.jspecify.annotations.NullMarked;
 
 /// Decides how far the clock of a simulated fleet may jump ahead.
@@ -17,8 +18,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record ClockSkip(long minute, boolean paused, boolean busy, boolean waiting, long due, long soakEnds, long release) {
 
-    /// Short enough for the nodes of a cluster to fit into its window as they do in a rehearsal.
-    static final long BUSY_MINUTES = 10;
+    static final long BUSY_MINUTES = LiveFleet.BUSY_JUMP_MINUTES;
 
     /// Short enough for a person to follow.
     static final long IDLE_MINUTES = 1_440;

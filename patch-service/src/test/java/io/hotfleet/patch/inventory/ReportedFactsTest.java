@@ -71,6 +71,27 @@ class ReportedFactsTest extends LiveTest {
     }
 
     @Test
+    void oneHostsReportIsDismissedAloneAndStaysSoAfterAnEmptyList() {
+        start("{" + AUTO + "}", "dc-1", "hv-1", "hv-2");
+        String list =
+                "{\"vms\": [{\"name\": \"dc-1\", \"running\": true, \"clustered\": false, \"autoStart\": false}]}";
+        Api.put(fleet.path("/machines/hv-1/agent/guests"), list).ok();
+        Api.put(fleet.path("/machines/hv-2/agent/guests"), list).ok();
+
+        Api.post(fleet.path("/machine-edits"), """
+                {"machines": ["dc-1"], "placements": "DISMISS", "host": "HV-2"}""").ok();
+        Api.put(fleet.path("/machines/hv-2/agent/guests"), "{\"vms\": []}").ok();
+        assertThat(Api.get(fleet.path("/machines/hv-2/placement"))
+                        .get("otherVms")
+                        .asInt())
+                .isZero();
+        Api.put(fleet.path("/machines/hv-2/agent/guests"), list).ok();
+
+        assertThat(Api.get(fleet.path("/machines/dc-1/placement")).findValuesAsText("name"))
+                .containsExactly("hv-1");
+    }
+
+    @Test
     void aFleetWithoutHotpatchesGetsRolesButNoEntitlements() {
         fleet = new LiveFleetDriver(
                 ("{'strategy': 'CUMULATIVE', 'clock': {'at': '2025-01-14T19:00:00Z'}, 'policy': {" + AUTO + "}}")

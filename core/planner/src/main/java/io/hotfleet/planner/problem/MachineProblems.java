@@ -25,6 +25,7 @@ import io.hotfleet.planner.progress.UnitReader;
 import io.hotfleet.planner.restart.RestartSlot;
 import io.hotfleet.planner.rollout.Incident;
 import io.hotfleet.planner.rollout.Rollout;
+import io.hotfleet.planner.state.LiveFleet;
 import io.hotfleet.planner.unit.Unit;
 import io.hotfleet.planner.unit.UnitState;
 import io.hotfleet.planner.wait.Obstacle;
@@ -282,13 +283,20 @@ record MachineProblems(UnitReader reader, UnitReader.Facts facts, Member member,
         if (!node().online()
                 && isWorking()
                 && (node().marks().has(Mark.Kind.SILENT)
-                        || reader.minute() - downSince()
+                        || reportedUntil() - downSince()
                                 > reader.in().patience().silence())) {
             return Optional.of(notBackSince(downSince(), null));
         }
         return slot().filter(slot -> slot.until().isBefore(reader.in().real()))
                 .map(slot -> notBackSince(
                         reader.in().live().clock().minute(slot.until()), ProblemText.CAUSE_SLOT_KEPT.of()));
+    }
+
+    /// The minute up to which a machine that is at work has reported. A simulated fleet's clock jumps first, and its
+    /// machines then report what has happened in between.
+    private long reportedUntil() {
+        boolean hasOwnClock = reader.plan().definition().clock() != null;
+        return reader.minute() - (hasOwnClock ? LiveFleet.BUSY_JUMP_MINUTES : 0);
     }
 
     private Problem notBackSince(long since, @Nullable Message detail) {

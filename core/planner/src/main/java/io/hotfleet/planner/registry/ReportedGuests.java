@@ -18,6 +18,7 @@ import io.hotfleet.planner.topology.ReportedHardware;
 import io.hotfleet.planner.topology.Roster;
 import io.hotfleet.planner.topology.TopologyBuilder;
 import io.hotfleet.planner.unit.Unit;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -28,37 +29,29 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Stores the virtual machines that a host reports, and an operator's decisions about them.
 public record ReportedGuests(FleetTransaction in) {
 
+    /// How long a dismissed or stopped virtual machine is remembered after its host has ceased to list it. A host that
+    /// has just started may list none.
+    private static final Duration OMISSION_MAX = Duration.ofHours(1);
+
     /// Whether [#report] would change nothing. Stores nothing.
     public boolean isRepeated(RegisteredMachine host, List<ReportedVm> listed) {
-        return host.hardware().vms().stream().map(vm -> vm.listedAt(0)).toList().equals(listed)
-                && !isContradicted(host);
+        List<ReportedVm> stored = host.hardware().vms();
+        return stored.stream().allMatch(ReportedVm::listed)
+                && stored.stream().map(ReportedVm::asEntry).toList().equals(listed)
+                && !isContradicted(host)
+                && new StoppedCopies(in, placements()).on(host.number()).isEmpty();
     }
 
     /// Replaces the host's list. Moves within its cluster decide nothing, so they wake no unit.
     public void report(RegisteredMachine host, List<ReportedVm> listed) {
         List<ReportedVm> before = host.hardware().vms();
-        Map<String, List<ReportedVm>> known = before.stream().collect(Collectors.groupingBy(ReportedVm::name));
-        List<ReportedVm> now = new ArrayList<>();
-        long listedMs = in.context().real().toEpochMilli();
         boolean isContradicted = isContradicted(host);
-        for (ReportedVm entry : listed) {
-            ReportedVm vm = entry.listedAt(listedMs);
-            ReportedVm merged = known.getOrDefault(vm.name(), List.of()).stream()
-                    .filter(vm::isSameAs)
-                    .findFirst()
-                    .map(vm::after)
-                    .orElse(vm);
-            now.add(isContradicted && merged.running() ? merged.listedAt(listedMs) : merged);
-        }
-        for (ReportedVm vm : notBack(host)) {
-            if (listed.stream().noneMatch(vm::isSameAs) && now.size() < 2 * ReportedVm.PER_HOST_MAX) {
-                now.add(vm);
-            }
-        }
+        List<ReportedVm> now = withCopiesNoted(host, merged(host, listed, isContradicted));
         if (Set.copyOf(now).equals(Set.copyOf(before))) {
             return;
         }
@@ -77,6 +70,44 @@ public record ReportedGuests(FleetTransaction in) {
         }
     }
 
+    /// @param confirms whether the running ones count as newly listed
+    private List<ReportedVm> merged(RegisteredMachine host, List<ReportedVm> listed, boolean confirms) {
+        long listedMs = in.real().toEpochMilli();
+        List<ReportedVm> remembered = host.hardware().vms().stream()
+                .filter(vm -> vm.listed() || listedMs - vm.unlistedMs() < OMISSION_MAX.toMillis())
+                .toList();
+        Map<String, List<ReportedVm>> known = remembered.stream().collect(Collectors.groupingBy(ReportedVm::name));
+        List<ReportedVm> now = new ArrayList<>();
+        for (ReportedVm entry : listed) {
+            ReportedVm vm = entry.listedAt(listedMs);
+            ReportedVm merged = known.getOrDefault(vm.name(), List.of()).stream()
+                    .filter(vm::isSameAs)
+                    .findFirst()
+                    .map(vm::after)
+                    .orElse(vm);
+            now.add(confirms && merged.running() ? merged.listedAt(listedMs) : merged);
+        }
+        Set<ReportedVm> notBack = Set.copyOf(notBack(host));
+        for (ReportedVm vm : remembered) {
+            boolean isKept = notBack.contains(vm) || vm.dismissed() || (!vm.running() && !vm.clustered());
+            if (isKept && listed.stream().noneMatch(vm::isSameAs) && now.size() < 2 * ReportedVm.PER_HOST_MAX) {
+                now.add(notBack.contains(vm) ? vm : vm.omittedAt(listedMs));
+            }
+        }
+        return now;
+    }
+
+    private List<ReportedVm> withCopiesNoted(RegisteredMachine host, List<ReportedVm> vms) {
+        if (in.live().heartbeatSeconds() == null) {
+            return vms;
+        }
+        Set<ReportedVm> before = Set.copyOf(host.hardware().vms());
+        boolean needsMatching = vms.stream().anyMatch(vm -> vm.listed() && !vm.running() && !before.contains(vm));
+        Placements placements = needsMatching ? placementsWith(List.of(with(host, vms))) : placements();
+        Set<ReportedVm> copies = new StoppedCopies(in, placements).on(host.number());
+        return vms.stream().map(vm -> copies.contains(vm) ? vm.asCopy() : vm).toList();
+    }
+
     /// Whether a guest that this host or its cluster has listed as running has since been listed as stopped elsewhere.
     private boolean isContradicted(RegisteredMachine host) {
         Placements known = placements();
@@ -90,16 +121,17 @@ public record ReportedGuests(FleetTransaction in) {
 
     /// Declares the hosts that report the machines.
     ///
+    /// @param host null for any that reports them
     /// @throws ActionRefused if several hosts report one machine
-    public void record(Collection<Member> guests) {
-        List<Placements.Guest> reported = reported(guests);
+    public void record(Collection<Member> guests, @Nullable Member host) {
+        List<Placements.Guest> reported = reported(guests, host);
         Map<Integer, String> hostOf = new HashMap<>();
         for (Placements.Guest guest : reported) {
             String other = hostOf.put(guest.place().machine(), hostName(guest));
             if (other != null && !other.equals(hostName(guest))) {
                 throw new ActionRefused(
                         ActionRefused.Why.MACHINE_REFUSED,
-                        "Both %s and %s report %s. Wait for their next reports, or state its runsOn in a file."
+                        "Both %s and %s report %s. Name the right host, or wait for their next reports."
                                 .formatted(other, hostName(guest), name(guest)));
             }
         }
@@ -144,10 +176,12 @@ public record ReportedGuests(FleetTransaction in) {
     }
 
     /// The machines no longer count as guests of the hosts that report them now, for as long as those list them.
-    public void dismiss(Collection<Member> guests) {
+    ///
+    /// @param reporter the only host whose report is dismissed; null for all
+    public void dismiss(Collection<Member> guests, @Nullable Member reporter) {
         Roster roster = in.members().roster();
         Map<String, RegisteredMachine> changed = new TreeMap<>();
-        for (Placements.Guest guest : reported(guests)) {
+        for (Placements.Guest guest : reported(guests, reporter)) {
             String name = in.model().topology().machine(guest.host().machine()).name();
             RegisteredMachine host = Objects.requireNonNull(changed.getOrDefault(name, roster.machines.get(name)));
             changed.put(
@@ -163,11 +197,15 @@ public record ReportedGuests(FleetTransaction in) {
 
     /// The placements with the moves that have woken nobody. This reads the whole fleet if any host is clustered.
     public Placements current() {
-        if (!hasReportingCluster()) {
-            return placements();
-        }
+        return hasReportingCluster() ? placementsWith(List.of()) : placements();
+    }
+
+    /// Reads the whole fleet.
+    private Placements placementsWith(List<RegisteredMachine> changed) {
+        Roster roster = in.members().roster();
+        changed.forEach(machine -> roster.machines.put(machine.name(), machine));
         TopologyBuilder builder = new TopologyBuilder(0, 0);
-        in.members().roster().describeTo(builder);
+        roster.describeTo(builder);
         Policy placed = Policy.DEFAULT.with(
                 PolicySetting.PLACEMENTS,
                 in.model().plan().definition().policy().placements());
@@ -181,11 +219,12 @@ public record ReportedGuests(FleetTransaction in) {
                         guest.report() != null && known.drains(guest.host().machine()));
     }
 
-    private List<Placements.Guest> reported(Collection<Member> guests) {
+    private List<Placements.Guest> reported(Collection<Member> guests, @Nullable Member host) {
         Placements current = current();
         return guests.stream()
                 .flatMap(guest -> current.hostsOf(guest.number()).stream())
                 .filter(guest -> guest.report() != null)
+                .filter(guest -> host == null || guest.host().machine() == host.number())
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.cluster.ClusterState;
 import io.hotfleet.planner.cluster.HostedMachines;
 import io.hotfleet.planner.cluster.HostedMachines.Carried;
+import io.hotfleet.planner.cluster.Placements;
 import io.hotfleet.planner.machine.HostOutage;
 import io.hotfleet.planner.machine.HostOutage.Phase;
 import io.hotfleet.planner.machine.Mark;
@@ -25,6 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +56,7 @@ public final class GuestWatch {
     private Restraints restraints = Restraints.NONE;
     private Map<Integer, Long> lastSeen = Map.of();
     private Set<Integer> neverSeen = Set.of();
+    private Set<Integer> stopped = Set.of();
 
     public GuestWatch(LiveContext in, NearbyUnits units) {
         this.in = in;
@@ -61,10 +64,26 @@ public final class GuestWatch {
         this.hosts = in.topology().dependencies().hosts();
     }
 
-    static HostOutage restarting(Marks marks, long until, Carried carried) {
+    /// Those of some guests that send no heartbeats, and that their hosts report as stopped. Nothing else shows that
+    /// they are off, so they count as online.
+    static Set<Integer> stoppedUnseen(LiveContext in, List<Integer> guests) {
+        Placements placements = in.topology().dependencies().serviceMap().placements();
+        Set<Integer> stopped =
+                guests.stream().filter(placements::isReportedStopped).collect(Collectors.toCollection(HashSet::new));
+        if (!stopped.isEmpty()) {
+            stopped.removeAll(
+                    in.state().liveness().lastSeen(List.copyOf(stopped)).keySet());
+        }
+        return stopped;
+    }
+
+    /// @param stopped see [#stoppedUnseen]
+    static HostOutage restarting(Marks marks, long until, Carried carried, Set<Integer> stopped) {
         HostOutage before = marks.hostOutage();
         boolean continues = before != null && before.phase() == Phase.RESTARTING;
-        boolean wasUp = marks.isExcusedByHost() || marks.downSince() == Minutes.NEVER;
+        boolean wasUp = marks.isExcusedByHost()
+                || (marks.downSince() == Minutes.NEVER
+                        && !stopped.contains(carried.guest().machine()));
         return new HostOutage(
                 Phase.RESTARTING,
                 before != null && continues ? Math.max(until, before.until()) : until,
@@ -135,6 +154,7 @@ public final class GuestWatch {
         units.prefetch(numbers);
         lastSeen = in.state().liveness().lastSeen(guests);
         neverSeen = Set.copyOf(in.state().liveness().neverSeen(guests).get());
+        stopped = stoppedUnseen(in, guests);
     }
 
     /// Null if the guest needs no mark.
@@ -152,7 +172,8 @@ public final class GuestWatch {
             return late;
         }
         if (lostSince < Minutes.NEVER) {
-            boolean wasUp = guest.marks().isExcusedByHost() || guest.marks().downSince() >= lostSince;
+            boolean wasUp = guest.marks().isExcusedByHost()
+                    || (guest.marks().downSince() >= lostSince && !stopped.contains(guest.machine()));
             return returning(
                     guest, new HostOutage(Phase.HOST_DOWN, Minutes.NEVER, 0, wasUp, true, HostOutage.ANY_HOST));
         }
@@ -177,7 +198,7 @@ public final class GuestWatch {
                 permission.exists() && !(carried.declared() && host.online() && permission.needsRenewal());
         if (isPermitted || (before != null && (permission.slot().isPresent() || !host.online()))) {
             long until = before == null && isPermitted ? permission.overdueAfterGrant() : permission.overdue();
-            HostOutage restarting = restarting(guest.marks(), until, carried);
+            HostOutage restarting = restarting(guest.marks(), until, carried, stopped);
             boolean isBackButForItsHost = !isPermitted && host.marks().isExcusedByHost();
             if (restarting.until() > in.minute() && !isBackButForItsHost) {
                 return restarting;
@@ -195,13 +216,13 @@ public final class GuestWatch {
         long lag = guest.marks().downSince() - host.marks().downSince();
         boolean wentTogether =
                 lag >= -ONSET_MINUTES && lag <= ONSET_MINUTES + in.patience().grace();
-        boolean wasUp = guest.marks().isExcusedByHost() || guest.online() || wentTogether;
+        boolean wasUp = guest.marks().isExcusedByHost() || runs(guest) || wentTogether;
         return new HostOutage(Phase.HOST_DOWN, Minutes.NEVER, 0, wasUp, true, hostAfter(before, carried));
     }
 
     private @Nullable HostOutage returning(Node guest, HostOutage before) {
         boolean hasHeartbeats = lastSeen.containsKey(guest.machine());
-        if (!before.wasUp() && !guest.online()) {
+        if (!before.wasUp() && !runs(guest)) {
             return null;
         }
         ClusterState cluster =
@@ -229,9 +250,7 @@ public final class GuestWatch {
         if (!isLate) {
             return before;
         }
-        if (runs
-                && seen == null
-                && !in.topology().dependencies().serviceMap().placements().isReportedStopped(guest.machine())) {
+        if (seen == null && runs(guest)) {
             return null;
         }
         return before.entering(Phase.MISSING, Minutes.NEVER, runs && seen != null ? before.returnedMs() : 0);
@@ -260,6 +279,10 @@ public final class GuestWatch {
                 && event.kind().isCrash()
                 && event.kind() != Mark.Kind.STOP_ERROR
                 && event.at() >= since);
+    }
+
+    private boolean runs(Node guest) {
+        return guest.online() && !stopped.contains(guest.machine());
     }
 
     private Node node(int machine) {

@@ -10,6 +10,8 @@ import io.hotfleet.planner.restart.Restraints;
 import io.hotfleet.planner.state.LiveContext;
 import io.hotfleet.planner.state.NearbyUnits;
 import io.hotfleet.planner.unit.UnitSnapshot;
+import java.util.Collection;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -39,11 +41,14 @@ public record RestartMarks(LiveContext in, NearbyUnits units) {
         }
         long until = permission.overdueAfterGrant();
         SortedMap<Integer, UnaryOperator<Marks>> changes = new TreeMap<>();
-        for (HostedMachines.Carried carried : dependencies.hosts().guestsOf(machine)) {
+        Collection<HostedMachines.Carried> guests = dependencies.hosts().guestsOf(machine);
+        Set<Integer> stopped = GuestWatch.stoppedUnseen(
+                in, guests.stream().map(carried -> carried.guest().machine()).toList());
+        for (HostedMachines.Carried carried : guests) {
             boolean claims =
                     !dependencies.claimedNodes(carried.guest().machine()).isEmpty();
             changes.put(carried.guest().machine(), marks -> {
-                Marks away = marks.with(GuestWatch.restarting(marks, until, carried));
+                Marks away = marks.with(GuestWatch.restarting(marks, until, carried, stopped));
                 return claims ? withTurn(away, "HOST_", permission, until) : away;
             });
         }

@@ -15,6 +15,10 @@ public record LiveFleet(int number, FleetClock clock, Integer heartbeatSeconds, 
     /// The longest time for which a received heartbeat normally waits to be stored.
     public static final Duration HEARTBEAT_DELAY = Duration.ofSeconds(1);
 
+    /// How far the clock of a simulated fleet jumps while a machine is at work. That is short enough for the nodes of a
+    /// cluster to fit into its window as they do in a rehearsal.
+    public static final long BUSY_JUMP_MINUTES = 10;
+
     private static final long MS_A_SECOND = 1_000;
 
     public static LiveFleet of(int number, FleetClock clock, FleetDefinition definition) {

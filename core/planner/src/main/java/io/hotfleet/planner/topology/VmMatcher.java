@@ -5,18 +5,22 @@ import io.hotfleet.planner.cluster.ReportedVm;
 import io.hotfleet.windows.HardwareId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// Finds the machines behind the virtual machines that hosts report: by a hardware id, or else a name, that fits only
-/// one machine.
+/// one machine. Clones share their id, so their names decide, and one that no name settles counts as each machine with
+/// that id.
 @NullMarked
 final class VmMatcher {
     private static final int GUID_CHARACTERS = 36;
@@ -42,40 +46,68 @@ final class VmMatcher {
         return vmsOfHost.isEmpty();
     }
 
-    /// A saved or stopped guest keeps its host unless it runs elsewhere. An older list does not show that, because the
-    /// guest may have moved and then stopped.
     List<Match> match(MachineIndex machines) {
         Map<String, List<Place>> byId = new HashMap<>();
         idOfMachine.forEach((machine, id) ->
                 byId.computeIfAbsent(key(id), absent -> new ArrayList<>(1)).add(machines.place(machine)));
+        Set<String> cloned = idsOfClones();
         List<Match> matches = new ArrayList<>();
         vmsOfHost.forEach((host, vms) -> {
             for (ReportedVm vm : vms) {
-                if (!vm.dismissed()) {
-                    identify(vm, byId, machines)
-                            .ifPresent(guest -> matches.add(new Match(guest, machines.place(host), vm)));
+                if (vm.listed() && !vm.dismissed() && !vm.copy()) {
+                    String id = idOf(vm);
+                    identify(vm, byId.getOrDefault(id, List.of()), cloned.contains(id), machines)
+                            .forEach(guest -> matches.add(new Match(guest, machines.place(host), vm)));
                 }
             }
         });
-        Map<Place, Long> seenRunning = matches.stream()
-                .filter(match -> match.vm().running())
-                .collect(Collectors.toMap(Match::guest, match -> match.vm().sinceMs(), Math::max));
-        matches.removeIf(match -> !match.vm().running()
-                && seenRunning.getOrDefault(match.guest(), Long.MIN_VALUE)
-                        >= match.vm().sinceMs());
+        Map<Place, List<Match>> byGuest = matches.stream().collect(Collectors.groupingBy(Match::guest));
+        matches.removeIf(match -> byGuest.getOrDefault(match.guest(), List.of()).stream()
+                .anyMatch(other -> outweighs(other.vm(), match.vm())));
         return matches;
     }
 
-    private static Optional<Place> identify(ReportedVm vm, Map<String, List<Place>> byId, MachineIndex machines) {
-        Stream<List<Place>> withId = Stream.ofNullable(vm.hardwareId())
-                .filter(id -> !HardwareId.identifiesNothing(id))
-                .map(id -> byId.getOrDefault(key(id), List.of()));
-        Stream<List<Place>> withName =
-                Stream.of(vm.computerName(), vm.name()).filter(Objects::nonNull).map(machines::find);
-        return Stream.concat(withId, withName)
+    /// A saved or stopped guest keeps its host until it has run elsewhere. An older list does not show that, because
+    /// the guest may have moved and then stopped.
+    private static boolean outweighs(ReportedVm other, ReportedVm vm) {
+        return !vm.running() && (other.running() ? other.sinceMs() >= vm.sinceMs() : other.ranMs() > vm.sinceMs());
+    }
+
+    /// The ids that virtual machines of different names have. One that has just moved may be on two lists.
+    private Set<String> idsOfClones() {
+        Map<String, String> firstNames = new HashMap<>();
+        Set<String> shared = new HashSet<>();
+        for (List<ReportedVm> vms : vmsOfHost.values()) {
+            for (ReportedVm vm : vms) {
+                String id = idOf(vm);
+                if (id != null && !vm.name().equals(firstNames.computeIfAbsent(id, absent -> vm.name()))) {
+                    shared.add(id);
+                }
+            }
+        }
+        return shared;
+    }
+
+    /// @param withId the machines that have its hardware id
+    /// @param isCloned whether another virtual machine has that id too
+    private List<Place> identify(ReportedVm vm, List<Place> withId, boolean isCloned, MachineIndex machines) {
+        if (withId.size() == 1 && !isCloned) {
+            return withId;
+        }
+        // A clone that has yet to enrol has no known id.
+        Predicate<Place> mayBeIt =
+                place -> withId.isEmpty() || withId.contains(place) || !idOfMachine.containsKey(place.machine());
+        return Stream.of(vm.computerName(), vm.name())
+                .filter(Objects::nonNull)
+                .map(name -> machines.find(name).stream().filter(mayBeIt).toList())
                 .filter(found -> found.size() == 1)
-                .map(List::getFirst)
-                .findFirst();
+                .findFirst()
+                .orElse(withId);
+    }
+
+    private static @Nullable String idOf(ReportedVm vm) {
+        String id = vm.hardwareId();
+        return id == null || HardwareId.identifiesNothing(id) ? null : key(id);
     }
 
     private static String key(String id) {

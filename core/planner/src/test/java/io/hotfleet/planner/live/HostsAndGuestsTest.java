@@ -7,7 +7,6 @@ import io.hotfleet.domain.diagnostic.Diagnostic;
 import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.fleet.Freeze;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
-import io.hotfleet.domain.fleet.Policy;
 import io.hotfleet.domain.fleet.PolicySetting;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.time.Minutes;
@@ -20,6 +19,7 @@ import io.hotfleet.planner.machine.NodeReport;
 import io.hotfleet.planner.machine.ReportMeaning;
 import io.hotfleet.planner.machine.RestartCause;
 import io.hotfleet.planner.memory.StateCopy;
+import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.problem.Problem;
 import io.hotfleet.planner.problem.ProblemKind;
 import io.hotfleet.planner.problem.Problems;
@@ -42,9 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Unless a test says otherwise, the hosts `hv-1` and `hv-2` lack January's baseline, and the controllers have it.
-class HostsAndGuestsTest extends FleetStory {
-    private static final String FIRST_HOST = "hv-1 " + BASELINE + " restart";
-    private static final String SECOND_HOST = "hv-2 " + BASELINE + " restart";
+class HostsAndGuestsTest extends HostStory {
     private static final String HOSTS_FIRST =
             "'rings': [{'name': 'hosts', 'sharePercent': 0, 'machines': ['hv-*']}, {'name': 'broad', 'sharePercent': 100}]";
 
@@ -79,6 +77,33 @@ class HostsAndGuestsTest extends FleetStory {
         assertThat(problems(ProblemKind.NOT_BACK)).containsExactly("dc-1");
         lists("hv-1", "dc-1");
         assertThat(work()).containsExactly(SECOND_HOST);
+    }
+
+    @Test
+    void aGuestWithoutAnAgentThatWasOffBeforeItsHostsRestartIsNotExpectedBack() {
+        silent.add("app-1");
+        createHosts();
+        servers("app", 1);
+        listsVms("hv-1", stopped("app-1"));
+        assertThat(work()).contains(FIRST_HOST);
+
+        settle(Duration.ofHours(1));
+        assertThat(problems(ProblemKind.NOT_BACK)).isEmpty();
+    }
+
+    @Test
+    void aSimulatedMachineIsNotBackOnlyAfterTheMinutesThatItsSimulatorHasYetToReport() {
+        heartbeatSeconds = null;
+        clock = new FleetDefinition.Pace(null, 1.0, null);
+        createHosts();
+        settle();
+        answer("hv-1", NodeReport.Outcome.PROGRESS, "installing");
+        report("hv-1", NodeReport.Outcome.OFFLINE, null, null);
+
+        settle(Duration.ofMinutes(20));
+        assertThat(problems(ProblemKind.NOT_BACK)).isEmpty();
+        settle(Duration.ofMinutes(6));
+        assertThat(problems(ProblemKind.NOT_BACK)).containsExactly("hv-1");
     }
 
     @Test
@@ -452,6 +477,7 @@ class HostsAndGuestsTest extends FleetStory {
 
     @Test
     void aGuestThatHasStoppedOnANewHostCountsThereUntilItsOldHostListsItAgain() {
+        silent.add("dc-1");
         createReported();
         settle(Duration.ofMinutes(1));
         List<ReportedVm> both = List.of(
@@ -491,8 +517,8 @@ class HostsAndGuestsTest extends FleetStory {
     @Test
     void aDismissalAndARecordOutlastTheNextReport() {
         createReported();
-        new ReportedGuests(fleet).dismiss(List.of(fleet.model().topology().machine(number("dc-1"))));
-        new ReportedGuests(fleet).record(List.of(fleet.model().topology().machine(number("dc-2"))));
+        new ReportedGuests(fleet).dismiss(List.of(fleet.model().topology().machine(number("dc-1"))), null);
+        new ReportedGuests(fleet).record(List.of(fleet.model().topology().machine(number("dc-2"))), null);
         lists("hv-1", "dc-1");
         lists("hv-2");
 
@@ -572,44 +598,6 @@ class HostsAndGuestsTest extends FleetStory {
         fleet.report(report.restated(0, progress, null, new ReportMeaning(code, null, null)), true);
     }
 
-    private void createHosts(String... settings) {
-        inJanuary();
-        create(Stream.concat(Stream.of(AUTO), Stream.of(settings)).toArray(String[]::new));
-        roles = List.of("hyper-v");
-        servers("hv", 2);
-        installed = BASELINE;
-        roles = List.of("domain-controller");
-        servers("dc", 2);
-        roles = List.of();
-    }
-
-    private void createReported(String... settings) {
-        createHosts(settings);
-        lists("hv-1", "dc-1");
-        lists("hv-2", "dc-2");
-    }
-
-    private void lists(String host, String... guests) {
-        fleet.reportGuests(
-                number(host),
-                Stream.of(guests)
-                        .map(name -> new ReportedVm(name, null, null, true, false, false))
-                        .toList());
-    }
-
-    private void place(String host, String... guests) {
-        fleet.setPolicy(
-                present().with(PolicySetting.PLACEMENTS, List.of(Placement.on(host, List.of(guests), List.of()))));
-    }
-
-    private Policy present() {
-        return fleet.model().plan().definition().policy();
-    }
-
-    private List<String> guestsOf(String host) {
-        return fleet.model().topology().guestsOf(number(host));
-    }
-
     private UpdatePlan plan() {
         settle();
         return RunAhead.plan(StateCopy.of(fleet.context()), new PlanScope.Through(YearMonth.of(2025, 1)), () -> false);
@@ -617,12 +605,5 @@ class HostsAndGuestsTest extends FleetStory {
 
     private List<DiagnosticCode> warnings() {
         return plan().diagnostics().stream().map(Diagnostic::code).toList();
-    }
-
-    private List<String> problems(ProblemKind kind) {
-        return Problems.of(fleet.context()).stream()
-                .filter(problem -> problem.kind() == kind)
-                .flatMap(problem -> problem.names().stream())
-                .toList();
     }
 }

@@ -66,6 +66,7 @@ class ChoreResource {
             String witness,
 
             @Nullable ClaimDecision placements,
+            @Nullable String host,
 
             @Schema(description = "With `skipReason`: whether later rings may open without the machines") @Nullable
             Boolean letRingsContinue)
@@ -89,6 +90,9 @@ class ChoreResource {
                 faults.add(
                         "/witness",
                         "must be none, disk, file-share or cloud, and applies only when claims are recorded");
+            }
+            if (host != null && (placements == null || !HostName.isValid(host))) {
+                faults.add("/host", "must name a machine, and applies only with placements");
             }
             if (skipReason != null && !skipReason.matches("\\P{C}{1," + Holds.REASON_CHARACTERS_MAX + "}")) {
                 faults.add(

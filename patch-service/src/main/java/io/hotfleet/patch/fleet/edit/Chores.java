@@ -76,9 +76,9 @@ record Chores(FleetTransaction in, FleetPlan plan) {
         } else if (edit.claims() == ChoreResource.ClaimDecision.DISMISS) {
             new MachineConversions(in).dismiss(units(edit.machines()).keySet());
         } else if (edit.placements() == ChoreResource.ClaimDecision.RECORD) {
-            new ReportedGuests(in).record(members(edit.machines()));
+            new ReportedGuests(in).record(members(edit.machines()), host(edit));
         } else if (edit.placements() == ChoreResource.ClaimDecision.DISMISS) {
-            new ReportedGuests(in).dismiss(members(edit.machines()));
+            new ReportedGuests(in).dismiss(members(edit.machines()), host(edit));
         } else if (edit.ring() != null) {
             moveToRing(edit.machines(), edit.ring());
         } else if (edit.window() != null) {
@@ -237,6 +237,10 @@ record Chores(FleetTransaction in, FleetPlan plan) {
         StatedCluster stated = new StatedCluster(
                 name, witness, body.clusteredRoles(), cluster.window(), cluster.nodes(), null, host, null, null);
         change(List.of(name), members -> members.change(cluster.withSettingsOf(stated, in.minute())));
+    }
+
+    private @Nullable Member host(ChoreResource.MachineEdit edit) {
+        return edit.host() == null ? null : members(List.of(edit.host())).getFirst();
     }
 
     private List<Member> members(List<String> machines) {
