@@ -11,6 +11,9 @@ public enum ExposureText implements MessageCode {
     CHECK_STILL_FAILS(
             "still fails its health script or role check an hour after {0}",
             "besteht sein Integritätsskript oder die Rollenprüfung eine Stunde nach {0} noch immer nicht"),
+    GUESTS_STAY_OFF(
+            "had at least half of its virtual machines still off 30 minutes after {0}",
+            "hatte 30 Minuten nach {0} mindestens die Hälfte seiner virtuellen Computer noch nicht wieder in Betrieb"),
     LEFT_CLUSTER_TWICE(
             "has lost its Cluster service twice since {0}", "hat seit {0} zweimal seinen Clusterdienst verloren"),
     REVERTED_TWICE(

@@ -17,11 +17,12 @@ import org.jspecify.annotations.Nullable;
 /// What the registered machines and the witnesses of a fleet go down with. It has no cycle, and is immutable.
 @NullMarked
 public final class Placements {
-    public static final Placements NONE = new Placements(List.of(), List.of(), Set.of());
+    public static final Placements NONE = new Placements(List.of(), List.of(), Set.of(), Map.of());
 
     private final List<Guest> guests;
     private final List<Domain> domains;
     private final Set<Integer> clusteredHosts;
+    private final Map<Integer, List<ReportedVm>> vmsOfHost;
     private final Map<Integer, List<Guest>> byHost = new HashMap<>();
     private final Map<Integer, List<Guest>> byMachine = new HashMap<>();
     private final Map<Integer, List<Domain>> domainsOfHost = new HashMap<>();
@@ -44,7 +45,13 @@ public final class Placements {
     public record Domain(Placement spec, List<Place> machines, List<Integer> witnesses, int host, int hostCluster) {}
 
     /// @param clusteredHosts the hosts whose declared or claimed cluster has another node
-    public Placements(List<Guest> guests, List<Domain> domains, Set<Integer> clusteredHosts) {
+    /// @param vmsOfHost see [#vmsOf]
+    public Placements(
+            List<Guest> guests,
+            List<Domain> domains,
+            Set<Integer> clusteredHosts,
+            Map<Integer, List<ReportedVm>> vmsOfHost) {
+        this.vmsOfHost = vmsOfHost;
         this.guests = guests;
         this.domains = domains;
         this.clusteredHosts = clusteredHosts;
@@ -74,7 +81,7 @@ public final class Placements {
             guestsOf(domain.host()).stream().filter(hasLeft).map(Guest::place).forEach(machines::remove);
             kept.add(new Domain(domain.spec(), machines, domain.witnesses(), domain.host(), domain.hostCluster()));
         }
-        return new Placements(guests.stream().filter(hasLeft.negate()).toList(), kept, clusteredHosts);
+        return new Placements(guests.stream().filter(hasLeft.negate()).toList(), kept, clusteredHosts, vmsOfHost);
     }
 
     /// See [PlacementLists#hostSpelling].
@@ -90,6 +97,23 @@ public final class Placements {
     /// Without the guests of those guests.
     public List<Guest> guestsOf(int host) {
         return byHost.getOrDefault(host, List.of());
+    }
+
+    /// All that the host has reported, including the virtual machines that are no machine of the fleet.
+    public List<ReportedVm> vmsOf(int host) {
+        return vmsOfHost.getOrDefault(host, List.of());
+    }
+
+    /// Whether a host lists a running virtual machine with this one's name and hardware id.
+    public boolean runsOnAnyHost(ReportedVm vm) {
+        String id = vm.hardwareId();
+        return id != null
+                && vmsOfHost.values().stream()
+                        .flatMap(List::stream)
+                        .anyMatch(other -> other.listed()
+                                && other.running()
+                                && id.equals(other.hardwareId())
+                                && vm.name().equals(other.name()));
     }
 
     /// Several if the declaration and the reports disagree.

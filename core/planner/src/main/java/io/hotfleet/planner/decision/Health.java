@@ -94,7 +94,7 @@ public record Health(FleetPlan plan, RingGate gates, Restraints restraints) {
                                 mark));
                     }
                 }
-                case STILL_FAILING, LEFT_CLUSTER_AGAIN, REVERTED_AGAIN -> {
+                case STILL_FAILING, GUESTS_OFF, LEFT_CLUSTER_AGAIN, REVERTED_AGAIN -> {
                     boolean isReviewed =
                             mark.kind() != Mark.Kind.REVERTED_AGAIN || marks.has(Mark.Kind.RETURNED_WITHOUT, kb);
                     if (kb != null
@@ -274,6 +274,7 @@ public record Health(FleetPlan plan, RingGate gates, Restraints restraints) {
     private static ExposureText malfunction(Mark.Event mark, Marks marks) {
         return switch (mark.kind()) {
             case LEFT_CLUSTER_AGAIN -> ExposureText.LEFT_CLUSTER_TWICE;
+            case GUESTS_OFF -> ExposureText.GUESTS_STAY_OFF;
             case REVERTED_AGAIN -> ExposureText.REVERTED_TWICE;
             default ->
                 marks.has(Mark.Kind.POST_SCRIPT_FAILED)

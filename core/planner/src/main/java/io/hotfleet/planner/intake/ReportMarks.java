@@ -189,7 +189,7 @@ public record ReportMarks(Supplier<FleetPlan> plan, ReportIntake.Sender sender, 
         return isNewer(plan.get(), sender.member().product(), kb, than);
     }
 
-    static boolean isNewer(FleetPlan plan, String product, @Nullable String kb, @Nullable String than) {
+    public static boolean isNewer(FleetPlan plan, String product, @Nullable String kb, @Nullable String than) {
         Offer.Dated one = plan.row(product, kb);
         Offer.Dated other = plan.row(product, than);
         return one != null && (other == null || one.appears() > other.appears());

@@ -18,6 +18,7 @@ public sealed interface Mark
                 Mark.RequestResult,
                 Mark.ClaimTurn,
                 HostOutage,
+                AwaitedGuests,
                 OpenRequest {
 
     int REASON_CHARACTERS_MAX = 200;
@@ -83,6 +84,8 @@ public sealed interface Mark
         CHECK_FAILED,
         /// One of those two has lasted for [Marks#CHECK_MINUTES].
         STILL_FAILING,
+        /// At least half of the virtual machines that ran before the host's restart have stayed off.
+        GUESTS_OFF,
         /// It is [#OUTSIDE_CLUSTER], and may yet report a restart that explains this.
         LEAVING_CLUSTER,
         /// It has lost its Cluster service with the update, and nothing has explained that.

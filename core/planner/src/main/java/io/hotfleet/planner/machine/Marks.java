@@ -252,6 +252,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
                 .without(Kind.UNKNOWN_OFFER)
                 .without(mark -> mark instanceof OpenRequest || mark instanceof Mark.UnknownBuild)
                 .without(mark -> mark instanceof HostOutage || mark instanceof Mark.ClaimTurn)
+                .without(mark -> mark instanceof AwaitedGuests)
                 .isEmpty();
     }
 
@@ -327,6 +328,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
                         case OpenRequest.Granted request -> request.until();
                         case HostOutage outage -> outage.nextChange(minute);
                         case Mark.ClaimTurn turn -> turn.until();
+                        case AwaitedGuests awaited -> awaited.until();
                         case Event event
                         when event.kind() == Kind.POST_SCRIPT_FAILED || event.kind() == Kind.CHECK_FAILED ->
                             event.at() + CHECK_MINUTES;
@@ -395,6 +397,7 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
                             SUCCESSOR,
                             LEFT_CLUSTER,
                             LEFT_CLUSTER_AGAIN,
+                            GUESTS_OFF,
                             REVERTED -> Importance.HISTORY;
 
                     case REMOVED, UNDONE, UNINSTALLED, RETURNED_WITHOUT, FOUND_GONE, REVERTED_AGAIN ->
@@ -449,6 +452,12 @@ public record Marks(long installedAt, List<Mark> entries, OtherLedger others, lo
     /// The machine's own check that is failing; null if there is none.
     public @Nullable Event failedCheck() {
         return first(has(Kind.POST_SCRIPT_FAILED) ? Kind.POST_SCRIPT_FAILED : Kind.CHECK_FAILED);
+    }
+
+    /// Whether a check is still failing, or the host's virtual machines are still off, after an update.
+    public boolean stillMalfunctions(String kb) {
+        AwaitedGuests awaited = has(Kind.GUESTS_OFF, kb) ? first(AwaitedGuests.class) : null;
+        return has(Kind.STILL_FAILING, kb) || (awaited != null && awaited.isMalfunction());
     }
 
     public Marks withChecksPassed() {

@@ -3,6 +3,7 @@ package io.hotfleet.planner.memory;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.cluster.ClusterState;
 import io.hotfleet.planner.entitlement.Entitlement;
+import io.hotfleet.planner.machine.AwaitedGuests;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Node;
@@ -157,7 +158,7 @@ public final class StateCopy {
         UnitSnapshot unit = facts.snapshot();
         int number = unit.unit().number();
         state.units().save(unit);
-        unit.nodes().forEach(this::put);
+        unit.nodes().forEach(node -> put(expectingGuestsBack(node)));
         if (facts.held() != null) {
             state.units().obstacles().put(number, facts.held());
         }
@@ -170,6 +171,12 @@ public final class StateCopy {
                 state.withdrawals().progressed(open.id());
             }
         }
+    }
+
+    /// No host lists its virtual machines in a copy, so those that have yet to start would seem to stay off.
+    private static Node expectingGuestsBack(Node node) {
+        return node.with(
+                node.marks().without(mark -> mark instanceof AwaitedGuests awaited && !awaited.isMalfunction()));
     }
 
     private void readRestraints(LiveContext original, Restraints restraints) {

@@ -4,7 +4,6 @@ import io.hotfleet.domain.Kb;
 import io.hotfleet.domain.message.Message;
 import io.hotfleet.domain.message.RolloutReason;
 import io.hotfleet.domain.message.WaitText;
-import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Member;
 import io.hotfleet.planner.machine.Node;
 import io.hotfleet.planner.policy.FleetPlan;
@@ -45,7 +44,8 @@ public record MachineConcern(
         SKIPPED,
         /// Its update source offers only a later release.
         SUPERSEDED,
-        /// Its own checks keep failing, or it has twice lost its Cluster service or returned to a snapshot.
+        /// Its own checks keep failing, its virtual machines stay off, or it has twice lost its Cluster service or
+        /// returned to a snapshot.
         MALFUNCTION
     }
 
@@ -60,7 +60,7 @@ public record MachineConcern(
                 && plan.removes(member.product(), kb)
                 && node.online()
                 && !kb.equals(node.kb())
-                && !node.marks().has(Mark.Kind.STILL_FAILING, kb);
+                && !node.marks().stillMalfunctions(kb);
     }
 
     /// Whether the concern is history, because its machine [#hasRecovered].

@@ -4,7 +4,9 @@ import io.hotfleet.planner.machine.Mark;
 import io.hotfleet.planner.machine.Mark.Kind;
 import io.hotfleet.planner.machine.Marks;
 import io.hotfleet.planner.machine.Node;
+import io.hotfleet.planner.slot.GuestStarts;
 import io.hotfleet.planner.state.LiveContext;
+import io.hotfleet.planner.state.NearbyUnits;
 import io.hotfleet.planner.state.WorkingSet;
 import io.hotfleet.planner.unit.UnitSnapshot;
 import org.jspecify.annotations.NullMarked;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.NullMarked;
 /// - A machine's own check that has failed for an hour. Its agent keeps its command or its slot until the check passes.
 /// - A loss of the Cluster service that no restart has explained.
 /// - A pilot's second return to a snapshot, after which it does not get that update again.
+/// - A host's virtual machines that have stayed off: see [GuestStarts].
 @NullMarked
 record MalfunctionReview(LiveContext in, WorkingSet units) {
 
@@ -27,7 +30,8 @@ record MalfunctionReview(LiveContext in, WorkingSet units) {
                 }
             }
         }
-        return changes.save();
+        boolean isChanged = changes.save();
+        return new GuestStarts(in, new NearbyUnits(in, units)).review(units.snapshots()) || isChanged;
     }
 
     private Marks withChecks(UnitSnapshot unit, Node node) {

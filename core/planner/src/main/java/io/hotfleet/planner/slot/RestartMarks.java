@@ -24,9 +24,9 @@ public record RestartMarks(LiveContext in, NearbyUnits units) {
     /// Whether the machine is a host, or claims a declared cluster.
     public boolean concern(int machine) {
         Dependencies dependencies = in.topology().dependencies();
-        return dependencies.hasMachine(machine)
-                && !(dependencies.hosts().guestsOf(machine).isEmpty()
-                        && dependencies.claimedNodes(machine).isEmpty());
+        return new GuestStarts(in, units).isHost(machine)
+                || (dependencies.hasMachine(machine)
+                        && !dependencies.claimedNodes(machine).isEmpty());
     }
 
     /// The machine has just got a restart command or a slot.
@@ -54,6 +54,13 @@ public record RestartMarks(LiveContext in, NearbyUnits units) {
         }
         if (!dependencies.claimedNodes(machine).isEmpty()) {
             changes.put(machine, marks -> withTurn(marks, "", permission, until));
+        }
+        GuestStarts starts = new GuestStarts(in, units);
+        if (starts.isHost(machine)) {
+            changes.merge(
+                    machine,
+                    starts.permitted(unit.node(machine)),
+                    (turn, note) -> marks -> note.apply(turn.apply(marks)));
         }
         units.changeMarks(changes);
     }

@@ -100,7 +100,7 @@ final class DependencyResolver {
         reports.match(machines)
                 .forEach(match ->
                         resolver.add(match.guest(), match.host(), match.vm().clustered(), match.vm()));
-        return resolver.build();
+        return resolver.build(reports.vmsOfHost());
     }
 
     /// A cluster of one node is that node, because its guests have nowhere else to go.

@@ -63,8 +63,8 @@ final class PlacementResolver {
         }
     }
 
-    Placements build() {
-        return new Placements(withAgreedDeclarations(), List.copyOf(domains), clustered);
+    Placements build(Map<Integer, List<ReportedVm>> vmsOfHost) {
+        return new Placements(withAgreedDeclarations(), List.copyOf(domains), clustered, vmsOfHost);
     }
 
     /// An entry of `failsTogether` cannot say that a guest stays, so another declaration for the same host decides.

@@ -46,6 +46,10 @@ final class VmMatcher {
         return vmsOfHost.isEmpty();
     }
 
+    Map<Integer, List<ReportedVm>> vmsOfHost() {
+        return Map.copyOf(vmsOfHost);
+    }
+
     List<Match> match(MachineIndex machines) {
         Map<String, List<Place>> byId = new HashMap<>();
         idOfMachine.forEach((machine, id) ->

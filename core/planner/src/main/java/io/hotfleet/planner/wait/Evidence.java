@@ -23,7 +23,8 @@ public record Evidence(Weight weight, String kb, Message what, boolean accepted,
 
     /// Whether it holds the rollout whatever the gate's limits are.
     public boolean holdsAlone() {
-        return weight == Weight.MALFUNCTION && !accepted && mark.kind() != Mark.Kind.STILL_FAILING;
+        boolean isRepeated = mark.kind() != Mark.Kind.STILL_FAILING && mark.kind() != Mark.Kind.GUESTS_OFF;
+        return weight == Weight.MALFUNCTION && !accepted && isRepeated;
     }
 
     /// From the strongest to the weakest.

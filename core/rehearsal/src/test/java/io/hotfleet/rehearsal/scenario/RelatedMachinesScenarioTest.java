@@ -56,6 +56,20 @@ class RelatedMachinesScenarioTest {
     }
 
     @Test
+    void updateAfterWhichThePilotsGuestStaysOffReachesNoOtherHost() {
+        Map<String, MachineLog> logs = logs("""
+                servers: [hv-a, hv-b, {name: a-1, runsOn: hv-a}, {name: b-1, runsOn: hv-b}]
+                policy:
+                  failureGate: auto
+                  rings: [{name: pilot, machines: [hv-a], soak: 2d}, {name: broad, share: 100%}]
+                events: [{whenRestarting: hv-a, machine: a-1, offline: true}]
+                """ + BASELINE);
+
+        assertThat(logs.get("hv-a").periods()).isNotEmpty();
+        assertThat(logs.get("hv-b").periods()).isEmpty();
+    }
+
+    @Test
     void soakKeepsAFaultyHotpatchFromANodeOrFromItsWitnessHost() {
         assertThat(verdict("""
                 servers: [share]

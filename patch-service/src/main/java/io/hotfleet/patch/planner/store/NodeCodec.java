@@ -1,5 +1,6 @@
 package io.hotfleet.patch.planner.store;
 
+import io.hotfleet.planner.machine.AwaitedGuests;
 import io.hotfleet.planner.machine.Command.Action;
 import io.hotfleet.planner.machine.HostOutage;
 import io.hotfleet.planner.machine.Mark;
@@ -129,6 +130,16 @@ public final class NodeCodec {
                         Boolean.parseBoolean(parts[2]),
                         parts.length > 3 ? Integer.parseInt(parts[3]) : HostOutage.ANY_HOST);
             }
+            case "AWAITED_GUESTS" -> {
+                String[] parts = subject.split(" ", 6);
+                yield new AwaitedGuests(
+                        new AwaitedGuests.Pending(Integer.parseInt(parts[3]), numbers(parts[4]), numbers(parts[5])),
+                        at,
+                        Integer.parseInt(parts[0]),
+                        Long.parseLong(parts[1]),
+                        unless(NONE, parts[2]),
+                        soon);
+            }
             case "REPORT_ONLY" -> new Mark.ReportOnly(at);
             case "DEFERRALS" -> {
                 String[] parts = subject.split(" ", 4);
@@ -173,6 +184,17 @@ public final class NodeCodec {
             case Mark.ClaimTurn one -> words("CLAIM_TURN", one.until(), false, one.subject());
             case HostOutage one ->
                 words("WITH_HOST", one.until(), one.wasUp(), one.phase(), one.returnedMs(), one.declared(), one.host());
+            case AwaitedGuests one ->
+                words(
+                        "AWAITED_GUESTS",
+                        one.until(),
+                        one.isMalfunction(),
+                        one.restarts(),
+                        one.changedAt(),
+                        one.kb(),
+                        one.pending().ran(),
+                        word(one.pending().machines()),
+                        word(one.pending().vms()));
             case Mark.ReportOnly one -> words("REPORT_ONLY", one.at(), false, NONE);
             // The agent's words are encoded, so that no search in SQL can take them for a mark.
             case Mark.Deferrals one ->
@@ -211,6 +233,16 @@ public final class NodeCodec {
                     case Returned one -> words(one.kb(), "RETURNED", offer, 0, one.at(), one.rollout(), one.on());
                 };
         return entry.replaced().isEmpty() ? line : line + " " + String.join(" ", entry.replaced());
+    }
+
+    private static List<Integer> numbers(String word) {
+        return word.equals(NONE)
+                ? List.of()
+                : Stream.of(word.split(",", -1)).map(Integer::valueOf).toList();
+    }
+
+    private static String word(List<Integer> numbers) {
+        return numbers.isEmpty() ? NONE : joined(numbers, String::valueOf, ",");
     }
 
     private static String words(@Nullable Object... values) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotfleet.patch.rollout.LiveTest;
 import io.hotfleet.patch.testing.Api;
+import io.hotfleet.planner.machine.AwaitedGuests;
 import io.hotfleet.planner.machine.Command;
 import io.hotfleet.planner.machine.HostOutage;
 import io.hotfleet.planner.machine.Mark;
@@ -55,6 +56,8 @@ class NodeCodecTest extends LiveTest {
         POST_SCRIPT_FAILED 8 false KB2
         CHECK_FAILED 8 false KB2
         STILL_FAILING 8 false KB2
+        GUESTS_OFF 8 true KB2
+        AWAITED_GUESTS 38 true 2 7 KB2 3 - 97,-12
         LEAVING_CLUSTER 8 false KB2
         LEFT_CLUSTER 8 false KB2
         LEFT_CLUSTER_AGAIN 8 false KB2
@@ -122,6 +125,8 @@ class NodeCodecTest extends LiveTest {
                     new Event(Kind.POST_SCRIPT_FAILED, "KB2", 8, false),
                     new Event(Kind.CHECK_FAILED, "KB2", 8, false),
                     new Event(Kind.STILL_FAILING, "KB2", 8, false),
+                    new Event(Kind.GUESTS_OFF, "KB2", 8, true),
+                    new AwaitedGuests(new AwaitedGuests.Pending(3, List.of(), List.of(97, -12)), 38, 2, 7, "KB2", true),
                     new Event(Kind.LEAVING_CLUSTER, "KB2", 8, false),
                     new Event(Kind.LEFT_CLUSTER, "KB2", 8, false),
                     new Event(Kind.LEFT_CLUSTER_AGAIN, "KB2", 8, false),
