@@ -11,6 +11,8 @@ import io.hotfleet.planner.ahead.RunAhead;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import java.time.YearMonth;
 import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -39,6 +41,12 @@ public final class FleetPaces {
     }
 
     public PaceOption option(Pace pace) {
-        return comparison.option(pace, MonthPlan.fleet(prepared), RunAhead::planNew);
+        return option(pace, () -> false);
+    }
+
+    /// @param outOfTime ends the plan early, which makes the option's figures incomplete
+    public PaceOption option(Pace pace, BooleanSupplier outOfTime) {
+        return comparison.option(
+                pace, MonthPlan.fleet(prepared), (fleet, scope) -> RunAhead.planNew(fleet, scope, Set.of(), outOfTime));
     }
 }

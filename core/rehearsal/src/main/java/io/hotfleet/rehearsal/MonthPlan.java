@@ -18,6 +18,7 @@ import io.hotfleet.rehearsal.simulation.PlannerInput;
 import io.hotfleet.report.rehearsal.Caveats;
 import java.time.YearMonth;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /// The plan of a fleet's files for one month, from its Patch Tuesday.
@@ -30,8 +31,20 @@ public final class MonthPlan {
     ///
     /// @throws InvalidInput if the month cannot be planned
     public static UpdatePlan of(Fleet files, YearMonth month, long seed, VendorData vendor, List<Release> overlay) {
+        return of(files, month, seed, vendor, overlay, () -> false);
+    }
+
+    /// @param outOfTime ends the plan early, with a warning
+    public static UpdatePlan of(
+            Fleet files,
+            YearMonth month,
+            long seed,
+            VendorData vendor,
+            List<Release> overlay,
+            BooleanSupplier outOfTime) {
         RehearsalPlan prepared = prepare(files, month, seed, vendor, overlay);
-        return RunAhead.planNew(fleet(prepared), new PlanScope.Through(month), PlannerInput.restartingSoftly(files))
+        return RunAhead.planNew(
+                        fleet(prepared), new PlanScope.Through(month), PlannerInput.restartingSoftly(files), outOfTime)
                 .with(Caveats.assumed(
                                 prepared.input().assessment().eligibility(),
                                 files.machines().size())

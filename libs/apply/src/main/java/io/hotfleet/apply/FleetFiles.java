@@ -8,7 +8,6 @@ import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jboss.resteasy.reactive.multipart.FileUpload;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// The fleet files of a multipart request.
 public final class FleetFiles {
     /// One fleet is read at a time: a large one takes more of the heap while it is read than ever after.
-    private static final Lock READING = new ReentrantLock(true);
+    private static final ReentrantLock READING = new ReentrantLock(true);
 
     private FleetFiles() {}
 
@@ -53,6 +52,21 @@ public final class FleetFiles {
             throw new ProblemException(ProblemType.UNKNOWN_MACHINE, String.valueOf(e.getMessage()));
         } finally {
             READING.unlock();
+        }
+    }
+
+    /// For a long step within [#reading] that reads no file, such as a plan.
+    public static <T> T whileOthersRead(Supplier<T> work) {
+        int holds = READING.getHoldCount();
+        for (int i = 0; i < holds; i++) {
+            READING.unlock();
+        }
+        try {
+            return work.get();
+        } finally {
+            for (int i = 0; i < holds; i++) {
+                READING.lock();
+            }
         }
     }
 

@@ -6,6 +6,7 @@ import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /// Who sent the request that is being answered.
 @Singleton
@@ -40,6 +41,12 @@ public class CurrentCaller {
     /// Empty where no token is asked for.
     public Optional<Caller> authenticated() {
         return Optional.ofNullable(request.getCurrent()).flatMap(CurrentCaller::of);
+    }
+
+    /// Becomes true when the caller's connection ends, so that no response can reach it. Any thread may ask.
+    public BooleanSupplier hasLeft() {
+        RoutingContext call = request.getCurrent();
+        return call == null ? () -> false : call.response()::closed;
     }
 
     /// Where no token is asked for, somebody without a name from whom nothing is hidden.

@@ -1,5 +1,6 @@
 package io.hotfleet.simulator.assessment;
 
+import io.hotfleet.apply.FleetFiles;
 import io.hotfleet.assessment.Assessments;
 import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.time.ComingYear;
@@ -15,9 +16,11 @@ import io.hotfleet.rehearsal.RehearsalPlan;
 import io.hotfleet.rehearsal.RehearsalPlanner;
 import io.hotfleet.report.JsonReport;
 import io.hotfleet.report.rehearsal.Report;
+import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import io.hotfleet.rest.StrictForm;
+import io.hotfleet.rest.Turns;
 import io.hotfleet.simulator.upload.Uploads;
 import io.hotfleet.simulator.vendor.ServedVendorData;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -34,6 +37,7 @@ import java.time.YearMonth;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -57,12 +61,16 @@ class ForecastResource {
 
     private static final int MONTH_MACHINES_MAX = 10_000;
     private static final Duration WAIT_MAX = Duration.ofSeconds(30);
+    private static final Duration MONTH_TIME_MAX = Duration.ofMinutes(1);
 
     private final ServedVendorData vendor;
     private final Clock clock;
+    private final CurrentCaller caller;
     private final Semaphore turn = new Semaphore(1, true);
+    private final Turns months = new Turns(2, "Other plans are being computed. Retry later.");
 
-    ForecastResource(ServedVendorData vendor, Clock clock) {
+    ForecastResource(ServedVendorData vendor, Clock clock, CurrentCaller caller) {
+        this.caller = caller;
         this.vendor = vendor;
         this.clock = clock;
     }
@@ -118,11 +126,20 @@ class ForecastResource {
         List<Source> files = Uploads.sources(form.files, form.columns);
         VendorData data = vendor.current();
         YearMonth month = PatchTuesday.nextMonth(clock.instant());
-        return Uploads.reading(() -> {
-            Fleet fleet = new Assessments(data).fleet(files, true);
-            requireAtMost(MONTH_MACHINES_MAX, fleet, "Create the paused fleet and open its plan instead.");
-            return MonthPlan.of(fleet, month, FleetRings.DEFAULT_SEED, data, List.of());
-        });
+        return months.take(
+                WAIT_MAX,
+                () -> Uploads.reading(() -> {
+                    Fleet fleet = new Assessments(data).fleet(files, true);
+                    requireAtMost(MONTH_MACHINES_MAX, fleet, "Create the paused fleet and open its plan instead.");
+                    return FleetFiles.whileOthersRead(
+                            () -> MonthPlan.of(fleet, month, FleetRings.DEFAULT_SEED, data, List.of(), deadline()));
+                }));
+    }
+
+    private BooleanSupplier deadline() {
+        BooleanSupplier abandoned = caller.hasLeft();
+        long began = System.nanoTime();
+        return () -> abandoned.getAsBoolean() || System.nanoTime() - began > MONTH_TIME_MAX.toNanos();
     }
 
     private static void requireAtMost(int limit, Fleet fleet, String advice) {

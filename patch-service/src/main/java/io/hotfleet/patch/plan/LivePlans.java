@@ -37,6 +37,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -81,7 +82,7 @@ public final class LivePlans implements DeclarationPlanner {
     }
 
     /// @throws ProblemException if the plans would exceed a limit
-    List<PaceOption> paces(FleetId fleet) {
+    List<PaceOption> paces(FleetId fleet, BooleanSupplier abandoned) {
         record Copies(PaceComparison comparison, InMemoryLiveFleet careful, InMemoryLiveFleet prompt) {}
         return inTurn(config.timeMax().multipliedBy(2), () -> {
             Copies copies = fleets.read(fleet, in -> {
@@ -91,9 +92,10 @@ public final class LivePlans implements DeclarationPlanner {
                 requireWithinLimits(live, comparison.scope());
                 return new Copies(comparison, StateCopy.editable(in, live), StateCopy.editable(in, live));
             });
+            BiFunction<InMemoryLiveFleet, PlanScope, UpdatePlan> planner = (copy, scope) -> run(copy, scope, abandoned);
             return List.of(
-                    copies.comparison().option(Pace.CAREFUL, copies.careful(), this::run),
-                    copies.comparison().option(Pace.PROMPT, copies.prompt(), this::run));
+                    copies.comparison().option(Pace.CAREFUL, copies.careful(), planner),
+                    copies.comparison().option(Pace.PROMPT, copies.prompt(), planner));
         });
     }
 
@@ -128,25 +130,30 @@ public final class LivePlans implements DeclarationPlanner {
         return turns.take(patience, work);
     }
 
-    @Override
+    /// For a plan that no single caller waits for.
     public UpdatePlan run(InMemoryLiveFleet copy, PlanScope scope) {
-        return RunAhead.plan(copy, scope, timeLimit());
+        return run(copy, scope, () -> false);
     }
 
     @Override
-    public Optional<ChangePreview> planned(FleetId fleet, FleetChange change) {
+    public UpdatePlan run(InMemoryLiveFleet copy, PlanScope scope, BooleanSupplier abandoned) {
+        return RunAhead.plan(copy, scope, deadline(abandoned));
+    }
+
+    @Override
+    public Optional<ChangePreview> planned(FleetId fleet, FleetChange change, BooleanSupplier abandoned) {
         Supplier<ChangeTrial> trial = () -> fleets.read(fleet, in -> {
             LiveContext live = PostgresLiveState.context(in, in.known());
             requireWithinLimits(live, new PlanScope.Next(true));
             return Refusals.translating(() -> ChangeTrial.of(in, live, change));
         });
-        return ifFree(fleet, () -> trial.get().preview(timeLimit()));
+        return ifFree(fleet, () -> trial.get().preview(deadline(abandoned)));
     }
 
     @Override
-    public ChangePreview preview(FleetId fleet, FleetChange change) {
+    public ChangePreview preview(FleetId fleet, FleetChange change, BooleanSupplier abandoned) {
         // A refusal of the change also ends the first attempt. The second one reports it.
-        return planned(fleet, change)
+        return planned(fleet, change, abandoned)
                 .orElseGet(() -> unplanned.take(OPTIONAL_WAIT, () -> fleets.read(fleet, in -> risks(in, change))));
     }
 
@@ -163,11 +170,13 @@ public final class LivePlans implements DeclarationPlanner {
 
     @SuppressWarnings(
             "ThreadPriorityCheck") // virtual threads are not time-sliced, and the leader's rounds need their carrier
-    private BooleanSupplier timeLimit() {
+    @Override
+    public BooleanSupplier deadline(BooleanSupplier abandoned) {
         long began = System.nanoTime();
         return () -> {
             Thread.yield();
-            return System.nanoTime() - began > config.timeMax().toNanos();
+            return abandoned.getAsBoolean()
+                    || System.nanoTime() - began > config.timeMax().toNanos();
         };
     }
 

@@ -4,6 +4,7 @@ import io.hotfleet.domain.apply.PaceOption;
 import io.hotfleet.domain.message.PaceText;
 import io.hotfleet.patch.fleet.LiveFleets;
 import io.hotfleet.patch.fleet.renewal.FleetRenewal;
+import io.hotfleet.rest.CurrentCaller;
 import io.hotfleet.rest.FleetId;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -25,10 +26,12 @@ import org.jspecify.annotations.NullMarked;
 @RegisterForReflection(targets = PaceOption.class, registerFullHierarchy = true)
 class PaceResource {
     private final LivePlans plans;
+    private final CurrentCaller caller;
     private final LiveFleets fleets;
     private final FleetRenewal renewal;
 
-    PaceResource(LivePlans plans, LiveFleets fleets, FleetRenewal renewal) {
+    PaceResource(LivePlans plans, LiveFleets fleets, FleetRenewal renewal, CurrentCaller caller) {
+        this.caller = caller;
         this.fleets = fleets;
         this.renewal = renewal;
         this.plans = plans;
@@ -41,7 +44,7 @@ class PaceResource {
                     "Plans the next three months at each pace, and changes nothing. To choose a pace, save its policy; send an absent hotpatchSchedule or extraWindows as null.")
     public List<PaceOption> listPaces(@PathParam("fleet") FleetId fleet) {
         boolean entitled = renewal.catchUp(fleets, fleet);
-        return plans.paces(fleet).stream()
+        return plans.paces(fleet, caller.hasLeft()).stream()
                 .map(option -> entitled ? option : option.noting(PaceText.PACE_ENTITLEMENTS_MISSING.of()))
                 .toList();
     }

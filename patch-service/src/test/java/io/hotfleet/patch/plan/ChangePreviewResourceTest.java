@@ -181,11 +181,20 @@ class ChangePreviewResourceTest {
     void beyondItsLimitsItStillListsTheRisks() {
         for (Limits limits : List.of(new Limits(2, Duration.ofMinutes(1)), new Limits(99, Duration.ZERO))) {
             ChangePreview preview = new LivePlans(fleets, limits)
-                    .preview(id, new FleetChange.Edit(copy -> copy.setPolicy(Policy.DEFAULT)));
+                    .preview(id, new FleetChange.Edit(copy -> copy.setPolicy(Policy.DEFAULT)), () -> false);
 
             assertThat(preview.planned()).isFalse();
             assertThat(preview.risks()).anyMatch(risk -> risk.text().contains("Failure limit"));
         }
+    }
+
+    @Test
+    void previewThatNobodyWaitsForIsNotPlanned() {
+        LivePlans plans = new LivePlans(fleets, new Limits(99, Duration.ofMinutes(5)));
+        FleetChange change = new FleetChange.Edit(copy -> copy.setPolicy(Policy.DEFAULT));
+
+        assertThat(plans.preview(id, change, () -> false).planned()).isTrue();
+        assertThat(plans.preview(id, change, () -> true).planned()).isFalse();
     }
 
     @Test

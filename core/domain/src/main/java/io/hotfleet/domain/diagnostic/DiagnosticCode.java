@@ -437,6 +437,9 @@ public enum DiagnosticCode {
             "The files omit some prerequisites of hotpatching, which are assumed to pass. A machine that lacks one restarts. `hotfleet check` lists them."),
     PLAN_EVENTS_IGNORED(WARNING, "The `events` of the files apply only to rehearsals, and are not part of the plan."),
     PLAN_INCOMPLETE(WARNING, "The plan ends at {time}, because it took too long to compute (hotfleet.plan.time-max)."),
+    PLAN_OMITTED(
+            WARNING,
+            "A plan was omitted, because it took too long (hotfleet.plan.time-max) or other plans were being computed. The rings may not suit the windows, so read the fleet's plan before you resume it."),
     PLAN_UNAVAILABLE(
             WARNING,
             "The next updates have only their earliest possible times, without rings, order or holds. The plan is busy or has failed, or the fleet has more than {limit} machines (hotfleet.plan.machines-max)."),

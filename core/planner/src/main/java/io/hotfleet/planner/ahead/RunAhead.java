@@ -85,12 +85,13 @@ public final class RunAhead {
 
     /// The same plan in less time, for a fleet that has no holds, slots, requests, failures or unseen machines.
     public static UpdatePlan planNew(InMemoryLiveFleet fleet, PlanScope scope) {
-        return planNew(fleet, scope, Set.of());
+        return planNew(fleet, scope, Set.of(), () -> false);
     }
 
     /// @param restartingSoftly see [WorkDurations]
-    public static UpdatePlan planNew(InMemoryLiveFleet fleet, PlanScope scope, Set<String> restartingSoftly) {
-        return new RunAhead(fleet, true, restartingSoftly).plan(scope, () -> false);
+    public static UpdatePlan planNew(
+            InMemoryLiveFleet fleet, PlanScope scope, Set<String> restartingSoftly, BooleanSupplier outOfTime) {
+        return new RunAhead(fleet, true, restartingSoftly).plan(scope, outOfTime);
     }
 
     private UpdatePlan plan(PlanScope scope, BooleanSupplier outOfTime) {
@@ -103,6 +104,7 @@ public final class RunAhead {
     }
 
     private UpdatePlan planAsItIs(PlanScope scope, BooleanSupplier outOfTime) {
+        fleet.stopRoundsWhen(outOfTime);
         YearMonth month = begin(scope);
         long horizon = scope instanceof PlanScope.Within(Duration span)
                 ? start.minute() + span.toMinutes()

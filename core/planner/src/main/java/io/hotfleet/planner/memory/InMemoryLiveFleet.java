@@ -65,6 +65,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +74,9 @@ import org.jspecify.annotations.Nullable;
 /// it has no rules of its own. Nothing is decided until [#round] is called. Not thread-safe.
 public final class InMemoryLiveFleet implements FleetTransaction {
     private static final Duration TICK = Duration.ofSeconds(1);
+
+    /// Enough for an ordinary minute, which a plan completes even if it is out of time.
+    private static final int ROUNDS_WITHOUT_DEADLINE = 10;
 
     private final String name;
     private final LiveFleet live;
@@ -82,6 +87,7 @@ public final class InMemoryLiveFleet implements FleetTransaction {
     private FleetMemory memory;
     private Instant now;
     private int entitled;
+    private BooleanSupplier outOfTime = () -> false;
     private int unitsPerRound = WorkingSet.UNITS_MAX;
 
     /// @param definition its clock is ignored. With a first and a last month, the machines' facts are taken as given
@@ -133,6 +139,11 @@ public final class InMemoryLiveFleet implements FleetTransaction {
     /// See [FleetRound#unitsMax].
     public void limitRounds(int units) {
         unitsPerRound = units;
+    }
+
+    /// Lets a plan end within a minute that needs many rounds. The units that are left stay due.
+    public void stopRoundsWhen(BooleanSupplier condition) {
+        outOfTime = condition;
     }
 
     /// Register a cluster before its nodes.
@@ -356,7 +367,11 @@ public final class InMemoryLiveFleet implements FleetTransaction {
     /// The same for agents that start the commands themselves.
     List<Command> decide() {
         List<Command> commands = new ArrayList<>();
+        AtomicInteger rounds = new AtomicInteger();
         FleetRound.settle(() -> {
+            if (rounds.incrementAndGet() > ROUNDS_WITHOUT_DEADLINE && outOfTime.getAsBoolean()) {
+                return Optional.empty();
+            }
             FleetRound.Turn turn = round();
             commands.addAll(turn.result().commands());
             return Optional.of(turn);

@@ -3,10 +3,17 @@ package io.hotfleet.planner.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.domain.catalog.Release;
+import io.hotfleet.domain.diagnostic.Diagnostic;
+import io.hotfleet.domain.diagnostic.DiagnosticCode;
 import io.hotfleet.domain.fleet.MaintenanceWindow;
+import io.hotfleet.domain.fleet.UpdatePlan;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.planner.action.CumulativeSteering;
+import io.hotfleet.planner.ahead.PlanScope;
+import io.hotfleet.planner.ahead.RunAhead;
 import io.hotfleet.planner.machine.Mark;
+import io.hotfleet.planner.memory.InMemoryLiveFleet;
+import io.hotfleet.planner.memory.StateCopy;
 import io.hotfleet.planner.round.FleetRound;
 import io.hotfleet.planner.state.WorkingSet;
 import java.time.Duration;
@@ -114,6 +121,20 @@ class RoundProgressTest extends FleetStory {
         comeToRest(MINUTES);
 
         assertThat(names("web", 3)).noneMatch(name -> node(name).marks().has(Mark.Kind.CUMULATIVE_CHOSEN));
+    }
+
+    @Test
+    void planThatIsOutOfTimeEndsWithinAMinuteThatNeedsManyRounds() {
+        create();
+        servers("web", 100);
+        advance(MINUTES);
+        InMemoryLiveFleet copy = StateCopy.of(fleet.context());
+        copy.limitRounds(1);
+
+        UpdatePlan plan = RunAhead.plan(copy, new PlanScope.Next(false), () -> true);
+
+        assertThat(plan.diagnostics()).extracting(Diagnostic::code).contains(DiagnosticCode.PLAN_INCOMPLETE);
+        assertThat(plan.timed()).hasSizeBetween(1, 20);
     }
 
     private void passDays(int days) {

@@ -120,7 +120,11 @@ public record FleetSetup(
     /// What the set-up needs besides the files.
     ///
     /// @param live the policy of the live fleet that the files are for, given their own name for it
-    public record Context(VendorData vendor, Instant now, Function<String, Optional<Policy>> live) {
+    public record Context(VendorData vendor, Instant now, Function<String, Optional<Policy>> live, PlanLimit plans) {
+        public Context(VendorData vendor, Instant now, Function<String, Optional<Policy>> live) {
+            this(vendor, now, live, PlanLimit.NONE);
+        }
+
         /// That of the next Patch Tuesday.
         YearMonth month() {
             return PatchTuesday.nextMonth(now);
@@ -204,7 +208,10 @@ public record FleetSetup(
             FleetPaces careful = new FleetPaces(written.fleet(), context.month(), context.vendor());
             FleetPaces prompt = sameRings ? careful : new FleetPaces(base.fleet(), context.month(), context.vendor());
             if (tables.machines().size() <= PLANNED_MACHINES_MAX) {
-                options = List.of(careful.option(Pace.CAREFUL), prompt.option(Pace.PROMPT));
+                options = context.plans()
+                        .run(outOfTime ->
+                                List.of(careful.option(Pace.CAREFUL, outOfTime), prompt.option(Pace.PROMPT, outOfTime)))
+                        .orElse(List.of());
             }
             if (pace == Pace.PROMPT) {
                 Policy policy = paced(base.draft().policy(), prompt.policy(pace));
@@ -272,6 +279,9 @@ public record FleetSetup(
             return Optional.empty();
         }
         Written other = written(scheduled.inOrder(order).getLast(), scheduled, tables, reading, context);
+        if (context.plans().hasOmitted()) {
+            return Optional.empty();
+        }
         return Optional.of(SetupText.OWN_RINGS_COST.of(
                 ShellCommand.local().word(String.join(",", order)), other.delayed(), other.losing(), chosen.losing()));
     }
@@ -309,6 +319,10 @@ public record FleetSetup(
         Written best = null;
         for (ScheduledRings.Draft draft : drafts) {
             Written written = written(draft, scheduled, tables, reading, context);
+            if (best != null && context.plans().hasOmitted()) {
+                // Without its plan, this draft only seems to lose less.
+                break;
+            }
             if (written.delayed() == 0 || (best == null && draft.equals(drafts.getLast()))) {
                 best = best == null || written.losing() < best.losing() ? written : best;
                 if (best.losing() == 0) {
@@ -337,7 +351,13 @@ public record FleetSetup(
             notes.add(SetupText.SCHEDULE_NOT_COMPARED.of(PLANNED_MACHINES_MAX));
             return new Written(draft, text, result, notes, List.of(), 0, List.of());
         }
-        ScheduleCheck check = new ScheduleCheck(result, context.month(), context.vendor());
+        Fleet planned = result;
+        ScheduleCheck check = context.plans()
+                .run(outOfTime -> new ScheduleCheck(planned, context.month(), context.vendor(), outOfTime))
+                .orElse(null);
+        if (check == null) {
+            return new Written(draft, text, result, notes, List.of(), 0, List.of());
+        }
         notes.addAll(check.notes());
         return new Written(draft, text, result, notes, check.alerts(), check.delayedByRings(), check.nights());
     }
@@ -419,6 +439,9 @@ public record FleetSetup(
         Assessment assessment = Assessor.assess(result, catalogue, context.now());
         return Stream.of(
                         written.alerts(),
+                        context.plans().hasOmitted()
+                                ? List.of(Diagnostic.of(DiagnosticCode.PLAN_OMITTED))
+                                : List.<Diagnostic>of(),
                         assessment.diagnostics(),
                         assessment.rings(FleetRings.DEFAULT_SEED).warnings(),
                         InstallerWarnings.notImported(result, catalogue, context.now()),

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /// Has the engine plan a month in which every server restarts, and compares that plan with the servers' windows.
@@ -52,7 +53,7 @@ final class ScheduleCheck {
 
     private final Map<Delay, List<String>> delays = new LinkedHashMap<>();
 
-    ScheduleCheck(Fleet fleet, YearMonth month, VendorData vendor) {
+    ScheduleCheck(Fleet fleet, YearMonth month, VendorData vendor, BooleanSupplier outOfTime) {
         policy = fleet.policy();
         plan = MonthPlan.of(
                 fleet.with(
@@ -60,7 +61,8 @@ final class ScheduleCheck {
                 month,
                 FleetRings.DEFAULT_SEED,
                 vendor,
-                List.of());
+                List.of(),
+                outOfTime);
         release = RingLayout.release(month);
         machines = fleet.machines().stream().collect(Collectors.toMap(Machine::name, machine -> machine));
         grouped = new HashSet<>(fleet.related());

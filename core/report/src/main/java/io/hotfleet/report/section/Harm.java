@@ -87,6 +87,7 @@ enum Harm {
                     EXPORT_HAS_NEXT_PAGE,
                     EXPORT_AT_PAGE_LIMIT,
                     PLAN_INCOMPLETE,
+                    PLAN_OMITTED,
                     PLAN_UNAVAILABLE -> INCOMPLETE;
             case ROLE_WITHOUT_PILOT,
                     PILOTS_WITHOUT_ROLES,

@@ -24,6 +24,7 @@ import io.hotfleet.rest.ProblemException;
 import io.hotfleet.rest.ProblemType;
 import io.hotfleet.rest.StrictForm;
 import io.hotfleet.rest.StrictJson;
+import io.hotfleet.rest.Turns;
 import io.hotfleet.rest.client.CallRefused;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.BeanParam;
@@ -38,8 +39,10 @@ import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
 import java.io.ByteArrayInputStream;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -52,6 +55,12 @@ import org.jspecify.annotations.NullMarked;
 @Path("/api/v1/apply")
 @Tag(name = "Fleets")
 class ApplyResource {
+    private static final Duration WAIT_MAX = Duration.ofMinutes(2);
+
+    /// This heap also serves the machines. Only one fleet is planned at a time, so the other turn is soon free.
+    private final Turns inMemory = new Turns(2, "Other fleet files are still being applied.");
+
+    private final DeclarationPlanner plans;
     private final DeclarationResource declarations;
     private final DeclarationService service;
     private final LicensingDeclarations licensing;
@@ -67,7 +76,9 @@ class ApplyResource {
             Fleets fleets,
             CurrentCaller caller,
             ObjectMapper json,
-            Clock clock) {
+            Clock clock,
+            DeclarationPlanner plans) {
+        this.plans = plans;
         this.declarations = declarations;
         this.service = service;
         this.licensing = licensing;
@@ -103,11 +114,16 @@ class ApplyResource {
     public Response apply(@BeanParam FilesForm form, @Context HttpHeaders headers, @Context Request http) {
         ApplyRequest request = ApplyRequest.of(form, FleetFiles.sources(form.files, form.columns), null, null);
         VendorData data = vendorData(headers);
-        // One fleet at a time is in memory, because this heap also serves the machines.
-        ApplyResult result = FleetFiles.reading(
-                () -> FleetApplier.of(request, caller.get(), data, clock.instant(), new Local(headers))
-                        .apply(new Local(headers), FleetApplier.Nodes.NONE));
+        ApplyResult result =
+                inMemory.take(WAIT_MAX, () -> FleetFiles.reading(() -> apply(request, data, new Local(headers))));
         return ApplyResponses.of(result, http, headers);
+    }
+
+    /// Other uploads are read meanwhile, unless the fleet is too large for a plan. It then needs the heap for itself.
+    private ApplyResult apply(ApplyRequest request, VendorData data, Registry registry) {
+        FleetApplier applier = FleetApplier.of(request, caller.get(), data, clock.instant(), registry);
+        Supplier<ApplyResult> work = () -> applier.apply(registry, FleetApplier.Nodes.NONE);
+        return applier.files().machines().size() > plans.machinesMax() ? work.get() : FleetFiles.whileOthersRead(work);
     }
 
     /// Prices play no part in reading files.

@@ -13,11 +13,14 @@ import io.hotfleet.postgres.Transaction;
 import io.hotfleet.rest.FleetId;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /// Plans the fleet that a declaration or another change would leave. Plans build on rollouts, which build on this
 /// package.
+///
+/// A parameter `abandoned` ends the plans early when nobody waits for them any more.
 @NullMarked
 public interface DeclarationPlanner {
     int machinesMax();
@@ -29,11 +32,14 @@ public interface DeclarationPlanner {
     /// The state to copy.
     LiveContext context(Transaction sql, FleetRow row, LiveFleet live, KnownFleet known, Instant real);
 
-    UpdatePlan run(InMemoryLiveFleet copy, PlanScope scope);
+    /// Starts the clock. The result becomes true when plans that begin now have to end, and stays so.
+    BooleanSupplier deadline(BooleanSupplier abandoned);
+
+    UpdatePlan run(InMemoryLiveFleet copy, PlanScope scope, BooleanSupplier abandoned);
 
     /// Empty if the change is refused, or the fleet cannot be planned now.
-    Optional<ChangePreview> planned(FleetId fleet, FleetChange change);
+    Optional<ChangePreview> planned(FleetId fleet, FleetChange change, BooleanSupplier abandoned);
 
     /// Stores nothing, and takes no lock. The preview has only the risks if the plans exceed a limit or fail.
-    ChangePreview preview(FleetId fleet, FleetChange change);
+    ChangePreview preview(FleetId fleet, FleetChange change, BooleanSupplier abandoned);
 }

@@ -49,7 +49,12 @@ class DeclarationResource {
             @NotNull DeclarationBody body,
             @Context HttpHeaders headers) {
         return service.apply(new JointDeclaration.Call(
-                fleet, body, prune, caller.get().subject(), headers.getHeaderString(HttpHeaders.AUTHORIZATION)));
+                fleet,
+                body,
+                prune,
+                caller.get().subject(),
+                headers.getHeaderString(HttpHeaders.AUTHORIZATION),
+                caller.hasLeft()));
     }
 
     @POST
@@ -61,6 +66,11 @@ class DeclarationResource {
             @NotNull DeclarationBody body,
             @Context HttpHeaders headers) {
         return service.preview(new JointDeclaration.Call(
-                fleet, body, prune, caller.get().subject(), headers.getHeaderString(HttpHeaders.AUTHORIZATION)));
+                fleet,
+                body,
+                prune,
+                caller.get().subject(),
+                headers.getHeaderString(HttpHeaders.AUTHORIZATION),
+                caller.hasLeft()));
     }
 }

@@ -61,6 +61,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -119,9 +120,10 @@ class DeclarationService implements FleetDifference.Spelling {
 
     /// Only a preview has the next updates, because planning must not hold the fleet's lock.
     /// Without a plan it has the earliest possible times, so that no plan can keep a change from being applied.
-    DeclarationResult preview(FleetId id, DeclarationBody body, boolean prune, String caller) {
+    DeclarationResult preview(
+            FleetId id, DeclarationBody body, boolean prune, String caller, BooleanSupplier abandoned) {
         Function<Boolean, DeclarationResult> preview =
-                withPlan -> withNext(Refusals.translating(() -> read(id, body, prune, caller, withPlan)));
+                withPlan -> withNext(Refusals.translating(() -> read(id, body, prune, caller, withPlan)), abandoned);
         DeclarationResult result = plans.ifFree(id, () -> preview.apply(true)).orElseGet(() -> preview.apply(false));
         if (result.created() || !result.changed()) {
             return result;
@@ -130,11 +132,22 @@ class DeclarationService implements FleetDifference.Spelling {
                 .map(Diagnostic::code)
                 .noneMatch(code -> code == DiagnosticCode.PLAN_UNAVAILABLE || code == DiagnosticCode.PLAN_INCOMPLETE);
         Optional<ChangePreview> effect = plannable
-                ? plans.planned(id, new FleetChange.Edit(copy -> applyTo(copy, body.declaration(prune))))
+                ? plans.planned(id, new FleetChange.Edit(copy -> applyTo(copy, body.declaration(prune))), abandoned)
                 : Optional.empty();
         return result.with(result.review()
                 .with(effect.orElseGet(
                         () -> ChangePreview.unplanned(result.review().risks()))));
+    }
+
+    /// A preview without any next updates.
+    DeclarationResult compare(FleetId id, DeclarationBody body, boolean prune, String caller) {
+        return Refusals.translating(() -> {
+            try {
+                return live.read(id, in -> compare(in, body, prune)).result();
+            } catch (FleetNotFound absent) {
+                return ofAbsentFleet(id, body, caller).result();
+            }
+        });
     }
 
     /// A machine gets the entitlement that its declared facts will earn it, unless it still waits for one.
@@ -183,11 +196,11 @@ class DeclarationService implements FleetDifference.Spelling {
         return done.result();
     }
 
-    private DeclarationResult withNext(Unplanned read) {
+    private DeclarationResult withNext(Unplanned read, BooleanSupplier abandoned) {
         if (read.copy() == null) {
             return read.result();
         }
-        UpdatePlan plan = plans.run(read.copy(), new PlanScope.Next(false));
+        UpdatePlan plan = plans.run(read.copy(), new PlanScope.Next(false), abandoned);
         // `apply` has its own warnings for these.
         return read.result()
                 .planned(
@@ -209,15 +222,15 @@ class DeclarationService implements FleetDifference.Spelling {
                             compare(in, body, prune),
                             plans.context(in.sql(), in.row(), in.live(), in.known(), in.real())));
         } catch (FleetNotFound absent) {
-            Instant now = live.clock().instant().truncatedTo(ChronoUnit.MILLIS);
-            FleetPause pause = new FleetPause(caller, FleetPause.NEW_FLEET, now);
-            long minute = clock(body, now).minute(now);
-            return copied(
-                    id,
-                    withPlan,
-                    live.database().snapshotByKeys(sql -> ofNewFleet(sql, id, body, pause, minute)),
-                    null);
+            return copied(id, withPlan, ofAbsentFleet(id, body, caller), null);
         }
+    }
+
+    private Comparison ofAbsentFleet(FleetId id, DeclarationBody body, String caller) {
+        Instant now = live.clock().instant().truncatedTo(ChronoUnit.MILLIS);
+        FleetPause pause = new FleetPause(caller, FleetPause.NEW_FLEET, now);
+        long minute = clock(body, now).minute(now);
+        return live.database().snapshotByKeys(sql -> ofNewFleet(sql, id, body, pause, minute));
     }
 
     private Unplanned copied(FleetId id, boolean withPlan, Comparison comparison, @Nullable LiveContext original) {

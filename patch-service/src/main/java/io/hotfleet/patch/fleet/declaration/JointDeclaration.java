@@ -8,13 +8,15 @@ import io.hotfleet.postgres.ApplyLock;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.rest.client.CallRefused;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.function.BooleanSupplier;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// Makes both services match a declaration that has facts, under one lock, so that two requests cannot interleave.
 ///
-/// 1. Both services compare. Whatever they can refuse is refused here, and a preview ends here.
+/// 1. Both services compare. Whatever they can refuse is refused here, and a preview ends here. The plans are made
+///    before the lock is taken, because other fleets wait for it, and the comparison is then repeated under the lock.
 /// 2. licensing-service adds and changes machines, so that their entitlements are ready.
 /// 3. This service is written, and removes machines unless one has begun an update meanwhile.
 /// 4. licensing-service removes them last, because a machine cannot report without its key.
@@ -32,12 +34,14 @@ class JointDeclaration {
     }
 
     /// @param authorization the caller's header, which is passed on
+    /// @param abandoned ends the plans, but not the writes
     record Call(
             FleetId fleet,
             DeclarationBody body,
             boolean prune,
             String caller,
-            @Nullable String authorization) {
+            @Nullable String authorization,
+            BooleanSupplier abandoned) {
         Call {
             body = body.withoutRetired();
         }
@@ -45,29 +49,31 @@ class JointDeclaration {
 
     DeclarationResult preview(Call call) {
         if (!call.body().hasFacts()) {
-            return own.preview(call.fleet(), call.body(), call.prune(), call.caller());
+            return own.preview(call.fleet(), call.body(), call.prune(), call.caller(), call.abandoned());
         }
         LicensingDeclarations.Result facts = compareFacts(call);
-        return own.preview(call.fleet(), call.body().with(facts.statuses()), call.prune(), call.caller())
+        return own.preview(
+                        call.fleet(), call.body().with(facts.statuses()), call.prune(), call.caller(), call.abandoned())
                 .and(facts.changed(), facts.changes());
     }
 
     DeclarationResult apply(Call call) {
-        return lock.holding(
-                call.fleet(),
-                () -> call.body().hasFacts() ? applyToBoth(call) : write(call, call.body(), preview(call)));
+        DeclarationResult preview = preview(call);
+        DeclarationResult done =
+                lock.holding(call.fleet(), () -> call.body().hasFacts() ? applyToBoth(call) : write(call, call.body()));
+        return done.with(done.review().with(preview.review().effect())).planned(preview.next(), preview.ringWarnings());
     }
 
     private DeclarationResult applyToBoth(Call call) {
         LicensingDeclarations.Result facts = compareFacts(call);
         DeclarationBody body = call.body().with(facts.statuses());
-        DeclarationResult result = own.preview(call.fleet(), body, call.prune(), call.caller());
+        DeclarationResult result = own.compare(call.fleet(), body, call.prune(), call.caller());
         boolean removes = facts.changes().stream().anyMatch(change -> change.action() == Change.Action.REMOVE);
         if (facts.changed()) {
             writeFacts(call, DeclaredFacts.of(body, result.created()), call.prune() && !removes);
         }
         if (result.changed()) {
-            result = write(call, body, result);
+            result = write(call, body);
         }
         if (removes) {
             writeFacts(call, DeclaredFacts.of(body, false), true);
@@ -75,9 +81,8 @@ class JointDeclaration {
         return result.and(facts.changed(), facts.changes());
     }
 
-    private DeclarationResult write(Call call, DeclarationBody body, DeclarationResult preview) {
-        DeclarationResult done = own.apply(call.fleet(), body, call.prune(), call.caller());
-        return done.with(done.review().with(preview.review().effect())).planned(preview.next(), preview.ringWarnings());
+    private DeclarationResult write(Call call, DeclarationBody body) {
+        return own.apply(call.fleet(), body, call.prune(), call.caller());
     }
 
     private LicensingDeclarations.Result compareFacts(Call call) {

@@ -47,8 +47,15 @@ class SetupResource {
     private final DeclarationService declarations;
     private final CurrentCaller caller;
     private final Clock clock;
+    private final DeclarationPlanner plans;
 
-    SetupResource(Fleets fleets, DeclarationService declarations, CurrentCaller caller, Clock clock) {
+    SetupResource(
+            Fleets fleets,
+            DeclarationService declarations,
+            CurrentCaller caller,
+            Clock clock,
+            DeclarationPlanner plans) {
+        this.plans = plans;
         this.fleets = fleets;
         this.declarations = declarations;
         this.caller = caller;
@@ -134,7 +141,8 @@ class SetupResource {
         FleetSetup.Context context = new FleetSetup.Context(
                 data,
                 clock.instant(),
-                named -> setup.zone() == null ? livePolicy(form, named, files) : Optional.empty());
+                named -> setup.zone() == null ? livePolicy(form, named, files) : Optional.empty(),
+                new SetupPlans(() -> plans.deadline(caller.hasLeft())));
         boolean accepts = ApplyRequest.flag("acceptProposals", form.acceptProposals);
         return FleetFiles.reading(() -> setup.propose(files, context, question -> accepts));
     }

@@ -41,6 +41,8 @@ class ChangePreviewResource {
                     "It compares the plans without and with the change, for the releases up to next month's. An invalid change gets the error of its own operation.")
     public ChangePreview preview(@PathParam("fleet") FleetId fleet, @NotNull ProposedChange change) {
         return plans.preview(
-                fleet, change.toChange(caller.get().subject(), hold -> fleets.read(fleet, hold::onClockOf)));
+                fleet,
+                change.toChange(caller.get().subject(), hold -> fleets.read(fleet, hold::onClockOf)),
+                caller.hasLeft());
     }
 }
