@@ -172,8 +172,14 @@ public final class HoldCommand {
         /// Replacing such a hold could release machines that it covers.
         private boolean isOther(FleetHold old, String name, @Nullable Instant end) {
             return old.hold().equals(name)
-                    && !Arrays.asList(old.until(), old.ring(), old.cluster(), old.role(), old.machine())
-                            .equals(Arrays.asList(end, ring, cluster, role, machine));
+                    && !Arrays.asList(
+                                    old.until(),
+                                    old.ring(),
+                                    old.cluster(),
+                                    old.role(),
+                                    old.machine(),
+                                    old.exceptMachine())
+                            .equals(Arrays.asList(end, ring, cluster, role, machine, null));
         }
     }
 
@@ -262,9 +268,12 @@ public final class HoldCommand {
                             scope("machine", hold.machine()))
                     .flatMap(Optional::stream)
                     .collect(Collectors.joining(", "));
+            String exception = scope(" except", hold.exceptMachine()).orElse("");
             table.add(
                     hold.hold(),
-                    (covers.isEmpty() ? "whole fleet" : covers) + (hold.letRingsContinue() ? " (rings continue)" : ""),
+                    (covers.isEmpty() ? "whole fleet" : covers)
+                            + exception
+                            + (hold.letRingsContinue() ? " (rings continue)" : ""),
                     Terminal.time(hold.since()),
                     Terminal.time(hold.until()),
                     Terminal.message(hold.why()));

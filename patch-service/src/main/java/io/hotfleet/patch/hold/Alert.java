@@ -78,7 +78,8 @@ record Alert(boolean firing, String name, String fleet, FleetHold hold, Instant 
                         null,
                         null,
                         why,
-                        false),
+                        false,
+                        null),
                 end.isAfter(start) ? end : start);
     }
 

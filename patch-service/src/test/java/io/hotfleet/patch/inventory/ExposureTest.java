@@ -52,6 +52,24 @@ class ExposureTest extends LiveTest {
     }
 
     @Test
+    void aHoldsExceptionIsCheckedStoredAndReported() {
+        String path = fleet.path("/holds/others");
+        assertThat(Api.put(path, Map.of("exceptMachine", "helt", "reason", "trial"))
+                        .status())
+                .isEqualTo(400);
+        assertThat(Api.put(path, Map.of("exceptMachine", "held", "machine", "mid", "reason", "trial"))
+                        .status())
+                .isEqualTo(400);
+
+        Api.put(path, Map.of("exceptMachine", "held", "reason", "trial")).ok();
+
+        assertThat(Api.get(fleet.path("/holds")).findValuesAsText("exceptMachine"))
+                .containsExactly("held");
+        assertThat(report().findValuesAsText("exceptMachine")).containsExactly("held");
+        assertThat(report().at("/machines/0/exceptions")).hasSize(1);
+    }
+
+    @Test
     void aCveFindsTheMachinesWithoutEitherOfItsUpdates() {
         Api.put(
                         "fixed-cves",

@@ -212,6 +212,7 @@ final class RestFleetUnderTest implements FleetUnderTest {
                         .put("ring", hold.ring())
                         .put("cluster", hold.cluster())
                         .put("machine", hold.machine())
+                        .put("exceptMachine", hold.exceptMachine())
                         .put("reason", hold.reason())
                         .put("letRingsContinue", hold.letRingsContinue())
                         .put("until", until));

@@ -144,7 +144,9 @@ public final class MonthAssessor {
         }
         return switch (exception.kind()) {
             case FLEET_PAUSED -> true;
-            case HOLD -> log.held().test(exception);
+            case HOLD ->
+                !log.name().equalsIgnoreCase(exception.exceptMachine())
+                        && log.held().test(exception);
             case BLOCK, GLOBAL_BLOCK, EXCLUSION ->
                 month.has(exception.subject())
                         || others.gaps().stream()

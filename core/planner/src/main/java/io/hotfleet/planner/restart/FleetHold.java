@@ -23,6 +23,7 @@ import java.time.Instant;
 /// @param machine the only machine that it covers; its cluster peers go on. Null for all
 /// @param message the reason as a code; null if a user has written it
 /// @param letRingsContinue whether later rings may open without its machines, unless those are pilots
+/// @param exceptMachine a machine that it leaves out; its cluster peers stay covered. Null for none
 public record FleetHold(
         String hold,
         String ring,
@@ -33,7 +34,8 @@ public record FleetHold(
         Instant until,
         String machine,
         @JsonInclude(JsonInclude.Include.NON_NULL) Message message,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean letRingsContinue) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean letRingsContinue,
+        @JsonInclude(JsonInclude.Include.NON_NULL) String exceptMachine) {
     public FleetHold(
             String hold,
             String ring,
@@ -43,7 +45,7 @@ public record FleetHold(
             Instant since,
             Instant until,
             String machine) {
-        this(hold, ring, cluster, role, reason, since, until, machine, null, false);
+        this(hold, ring, cluster, role, reason, since, until, machine, null, false, null);
     }
 
     public FleetHold(
@@ -56,13 +58,23 @@ public record FleetHold(
 
     /// @param member null for a neighbour of the cluster that is not registered
     boolean covers(Unit unit, Member member, Policy policy) {
-        return (machine == null || (member != null && machine.equalsIgnoreCase(member.name()))) && covers(unit, policy);
+        return (member == null ? machine == null : includes(member.name())) && fits(unit, policy);
+    }
+
+    private boolean includes(String name) {
+        return (machine == null || machine.equalsIgnoreCase(name)) && !name.equalsIgnoreCase(exceptMachine);
     }
 
     /// Whether it covers any machine of the unit.
     public boolean covers(Unit unit, Policy policy) {
-        return (machine == null || unit.members().stream().map(Member::name).anyMatch(machine::equalsIgnoreCase))
-                && (ring == null || Names.same(ring, policy.ringName(unit.ring())))
+        // A cluster may consist only of neighbours, which are not its members.
+        boolean coversAll =
+                machine == null && (exceptMachine == null || unit.members().isEmpty());
+        return (coversAll || unit.members().stream().map(Member::name).anyMatch(this::includes)) && fits(unit, policy);
+    }
+
+    private boolean fits(Unit unit, Policy policy) {
+        return (ring == null || Names.same(ring, policy.ringName(unit.ring())))
                 && (cluster == null || cluster.equalsIgnoreCase(unit.name()))
                 && (role == null
                         || unit.members().stream().anyMatch(member -> MachineRole.isAmong(role, member.roles())));
@@ -95,11 +107,12 @@ public record FleetHold(
     ///
     /// @param cluster null for the whole fleet
     public static FleetHold automatic(String name, String cluster, Message why, Instant since) {
-        return new FleetHold(name, null, cluster, null, why.toString(), since, null, null, why, false);
+        return new FleetHold(name, null, cluster, null, why.toString(), since, null, null, why, false, null);
     }
 
     public FleetHold because(Message why) {
-        return new FleetHold(hold, ring, cluster, role, why.toString(), since, until, machine, why, letRingsContinue);
+        return new FleetHold(
+                hold, ring, cluster, role, why.toString(), since, until, machine, why, letRingsContinue, exceptMachine);
     }
 
     public Message why() {
@@ -120,11 +133,16 @@ public record FleetHold(
     }
 
     public FleetHold ending(Instant end) {
-        return new FleetHold(hold, ring, cluster, role, reason, since, end, machine, message, letRingsContinue);
+        return new FleetHold(
+                hold, ring, cluster, role, reason, since, end, machine, message, letRingsContinue, exceptMachine);
     }
 
     public FleetHold lettingRingsContinue(boolean lets) {
-        return new FleetHold(hold, ring, cluster, role, reason, since, until, machine, message, lets);
+        return new FleetHold(hold, ring, cluster, role, reason, since, until, machine, message, lets, exceptMachine);
+    }
+
+    public FleetHold except(String name) {
+        return new FleetHold(hold, ring, cluster, role, reason, since, until, machine, message, letRingsContinue, name);
     }
 
     /// Whether it is a pause that Hotfleet itself has placed for this reason.

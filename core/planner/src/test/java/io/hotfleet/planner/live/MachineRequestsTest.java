@@ -47,6 +47,33 @@ class MachineRequestsTest extends FleetStory {
     }
 
     @Test
+    void aHoldOnAllOtherMachinesLetsOnlyItsExceptionUpdate() {
+        create(RINGS);
+        servers("web", 4);
+        settle();
+        String spare = ring(1).getFirst();
+        fleet.hold(new FleetHold("others", null, null, null, "trial", now, null).except(spare));
+        servers("later", 1);
+
+        submit("r", UPDATE, "*");
+
+        assertThat(work()).containsExactly(spare + " " + HOTPATCH);
+        assertThat(states("r")).containsOnlyOnce("DONE").containsOnly("DONE", "WAITING HOLD");
+    }
+
+    @Test
+    void anExceptedNodeDoesNotFreeItsPeers() {
+        create();
+        cluster("c", 3);
+        fleet.hold(new FleetHold("others", null, null, null, "trial", now, null).except("C-2"));
+
+        submit("r", RESTART, "c");
+
+        assertThat(work()).containsExactly("c-2 null restart");
+        assertThat(states("r")).containsExactly("WAITING HOLD", "DONE", "WAITING HOLD");
+    }
+
+    @Test
     void aCancelledUpdateStopsAtTheRenewalOfItsSlot() {
         create();
         servers("web", 1);

@@ -224,7 +224,14 @@ record Event(Kind kind, long seed) {
                 operator.setPolicy(world.policy.with(
                         PolicySetting.HOTPATCH_WINDOW,
                         dice.oneIn(4) ? Policy.HotpatchWindow.KEEP : Policy.HotpatchWindow.IGNORE));
-            case HOLD_MACHINE -> operator.holdMachine(dice.pick(world.machines));
+            case HOLD_MACHINE -> {
+                Machine named = dice.pick(world.machines);
+                if (dice.oneIn(4)) {
+                    operator.holdAllBut(named);
+                } else {
+                    operator.holdMachine(named);
+                }
+            }
             case PAUSE_FLEET -> operator.setPaused(true);
             case LIFT -> operator.liftHolds();
             case APPROVE -> operator.approveAll();

@@ -145,6 +145,14 @@ record Operator(World world) {
         world.fleet.hold(hold);
     }
 
+    void holdAllBut(Machine machine) {
+        FleetHold hold = new FleetHold("others", null, null, null, "test", Minutes.instant(world.now), null)
+                .except(machine.name);
+        world.log("hold all but", machine);
+        world.holds.put(hold.hold(), hold);
+        world.fleet.hold(hold);
+    }
+
     void liftHolds() {
         for (String name : world.holds.keySet()) {
             world.log("lift the hold on", name);

@@ -237,6 +237,7 @@ final class World {
                         .anyMatch(hold -> (hold.until() == null || Minutes.of(hold.until()) > now)
                                 && (machine.unit().equals(hold.cluster())
                                         || machine.name.equals(hold.machine())
+                                        || (hold.exceptMachine() != null && !machine.name.equals(hold.exceptMachine()))
                                         || (machine.ring >= 0
                                                 && policy.ringName(machine.ring).equals(hold.ring()))));
     }

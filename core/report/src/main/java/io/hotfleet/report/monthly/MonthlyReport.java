@@ -130,6 +130,7 @@ public record MonthlyReport(
     /// @param text the reason, an approval's reference, or a ticket's number
     /// @param until the planned end, in real time
     /// @param ended null if it was still in effect at the end of the report
+    /// @param exceptMachine a machine that a hold did not cover
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record MonthlyRecord(
             MonthlyRecordKind kind,
@@ -142,7 +143,8 @@ public record MonthlyReport(
             @Nullable String text,
             Instant since,
             @Nullable Instant until,
-            @Nullable Instant ended) {
+            @Nullable Instant ended,
+            @Nullable String exceptMachine) {
 
         /// Whether the subject is a monthly or out-of-band rollout of the product.
         public boolean concerns(String product) {

@@ -95,6 +95,7 @@ class MonthlyDocumentTest {
                     "=CHG1001",
                     FROM,
                     null,
+                    null,
                     null)),
             List.of(new MonthlyRecord(
                     MonthlyRecordKind.HOLD,
@@ -107,6 +108,7 @@ class MonthlyDocumentTest {
                     "<script>year-end",
                     FROM,
                     TO,
+                    null,
                     null)),
             0,
             List.of(),

@@ -45,7 +45,10 @@ public record HoldBody(
         LocalDate to,
 
         @Schema(description = "Whether later rings may open without its machines, unless those are pilots") @Nullable
-        Boolean letRingsContinue) {
+        Boolean letRingsContinue,
+
+        @Schema(description = "A machine that the hold does not cover") @Nullable
+        String exceptMachine) {
 
     /// Places it in a fleet, or in a preview's copy.
     public FleetHold place(FleetTransaction in, FleetDefinition definition, String name, String by) {
@@ -75,7 +78,11 @@ public record HoldBody(
                         holds.find(name).map(FleetHold::since).orElse(in.real()),
                         until,
                         machine)
-                .lettingRingsContinue(Boolean.TRUE.equals(letRingsContinue));
+                .lettingRingsContinue(Boolean.TRUE.equals(letRingsContinue))
+                .except(exceptMachine);
+        if (exceptMachine != null) {
+            HoldErrors.checkException(hold, in.model());
+        }
         if (until != null && !until.isAfter(in.real())) {
             throw HoldErrors.inThePast(until, in);
         }
@@ -101,7 +108,7 @@ public record HoldBody(
         }
         Instant end =
                 Minutes.instant(Math.max(in.minute() + 1, in.live().clock().minute(until)));
-        return new HoldBody(ring, cluster, role, reason, end, machine, from, to, letRingsContinue);
+        return new HoldBody(ring, cluster, role, reason, end, machine, from, to, letRingsContinue, exceptMachine);
     }
 
     private FleetHold freeze(Freezes freezes, String name) {
@@ -111,6 +118,9 @@ public record HoldBody(
         }
         if (Boolean.TRUE.equals(letRingsContinue)) {
             throw ProblemException.invalid("/letRingsContinue", "does not apply to a freeze");
+        }
+        if (exceptMachine != null) {
+            throw ProblemException.invalid("/exceptMachine", "does not apply to a freeze");
         }
         if (from == null || to == null) {
             throw ProblemException.invalid(from == null ? "/from" : "/to", "is required for a freeze");

@@ -57,12 +57,10 @@ final class HoldErrors {
         }
         if (hold.machine() != null) {
             given.add("machine '%s'".formatted(hold.machine()));
-            List<String> names = known.topology().machines().map(Member::name).toList();
-            if (names.stream().noneMatch(hold.machine()::equalsIgnoreCase)) {
-                faults.add(Fault.at(
-                        "/machine",
-                        "the fleet has no machine '%s'%s".formatted(hold.machine(), hint(hold.machine(), names))));
-            }
+            machineFault(hold.machine(), known).ifPresent(detail -> faults.add(Fault.at("/machine", detail)));
+        }
+        if (hold.exceptMachine() != null) {
+            given.add("exceptMachine '%s'".formatted(hold.exceptMachine()));
         }
         return faults.isEmpty()
                 ? ProblemException.invalid(
@@ -70,6 +68,23 @@ final class HoldErrors {
                         "no machine matches %s together; add a separate hold for each"
                                 .formatted(String.join(" and ", given)))
                 : ProblemException.invalid(faults);
+    }
+
+    /// A misspelt exception would hold the very machine that is meant to go on.
+    static void checkException(FleetHold hold, FleetModel known) {
+        if (hold.machine() != null) {
+            throw ProblemException.invalid("/exceptMachine", "cannot be combined with machine");
+        }
+        machineFault(hold.exceptMachine(), known).ifPresent(detail -> {
+            throw ProblemException.invalid("/exceptMachine", detail);
+        });
+    }
+
+    private static Optional<String> machineFault(String name, FleetModel known) {
+        List<String> names = known.topology().machines().map(Member::name).toList();
+        return names.stream().anyMatch(name::equalsIgnoreCase)
+                ? Optional.empty()
+                : Optional.of("the fleet has no machine '%s'%s".formatted(name, hint(name, names)));
     }
 
     private static Optional<String> ringFault(String ring, Policy policy, List<Unit> units) {
