@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Carries out the commands of one simulated machine, as the Windows agent does.
 ///
-/// 1. It returns a command that [RestartCheck] refuses, whose update is superseded, or that meets a fault of its own.
+/// 1. It returns a command that [AgentClusterCheck] refuses, whose update is superseded, or that meets a fault of its
+///    own.
 /// 2. It drains and installs. If the machine goes down meanwhile, it returns the command once it is back.
 /// 3. It checks again, asks the engine about related machines, and restarts.
 /// 4. It reports the result when the machine is up.

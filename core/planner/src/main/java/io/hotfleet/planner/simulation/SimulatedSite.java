@@ -23,7 +23,7 @@ public final class SimulatedSite {
     private final Topology topology;
     private final @Nullable SimulatedMachine[] machines;
     private final Map<String, List<Outage>> witnessOutages = new HashMap<>();
-    private final Map<String, RestartCheck.Peers> clusterOf = new HashMap<>();
+    private final Map<String, AgentClusterCheck.Peers> clusterOf = new HashMap<>();
     private SimulatedHosts hosts = new SimulatedHosts(this, List.of());
     private boolean canFail;
 
@@ -45,7 +45,7 @@ public final class SimulatedSite {
     }
 
     /// Needed only if machines or witnesses can fail.
-    public void connect(List<RestartCheck.Peers> peers, List<Hosting> hostings) {
+    public void connect(List<AgentClusterCheck.Peers> peers, List<Hosting> hostings) {
         peers.forEach(cluster -> cluster.machines().forEach(node -> clusterOf.put(node, cluster)));
         hosts = new SimulatedHosts(this, hostings);
         canFail = true;
@@ -95,7 +95,7 @@ public final class SimulatedSite {
 
     Optional<AgentAnswer> clusterRefusal(SimulatedMachine machine) {
         return Optional.ofNullable(clusterOf.get(machine.name()))
-                .flatMap(cluster -> RestartCheck.refusal(machine.name(), cluster, time.minute(), downtimes()));
+                .flatMap(cluster -> AgentClusterCheck.refusal(machine.name(), cluster, time.minute(), downtimes()));
     }
 
     /// Why the engine would refuse the renewal of the machine's slot, by what it knew at the end of its last round.

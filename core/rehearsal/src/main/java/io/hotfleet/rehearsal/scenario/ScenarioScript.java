@@ -7,8 +7,8 @@ import io.hotfleet.domain.simulation.Downtime;
 import io.hotfleet.domain.time.Minutes;
 import io.hotfleet.inventory.FactChanges;
 import io.hotfleet.node.workflow.Fault;
+import io.hotfleet.planner.simulation.AgentClusterCheck;
 import io.hotfleet.planner.simulation.Hosting;
-import io.hotfleet.planner.simulation.RestartCheck;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public record ScenarioScript(
         Instant until,
         List<Event> events,
-        List<RestartCheck.Peers> peers,
+        List<AgentClusterCheck.Peers> peers,
         List<Hosting> hosts,
         Set<String> restartingSoftly,
         Assumptions.@Nullable Span softRestart,

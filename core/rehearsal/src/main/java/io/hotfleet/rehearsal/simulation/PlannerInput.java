@@ -15,9 +15,9 @@ import io.hotfleet.planner.cluster.Quorum;
 import io.hotfleet.planner.memory.InMemoryLiveFleet;
 import io.hotfleet.planner.policy.FleetDefinition;
 import io.hotfleet.planner.policy.Strategy;
+import io.hotfleet.planner.simulation.AgentClusterCheck;
 import io.hotfleet.planner.simulation.Hosting;
 import io.hotfleet.planner.simulation.HostingReader;
-import io.hotfleet.planner.simulation.RestartCheck;
 import io.hotfleet.planner.simulation.WorkDurations;
 import io.hotfleet.planner.topology.ClusterSpec;
 import io.hotfleet.planner.topology.DeclaredTopology;
@@ -58,12 +58,12 @@ public final class PlannerInput {
                 .collect(Collectors.toSet());
     }
 
-    public static List<RestartCheck.Peers> peers(Fleet fleet) {
-        List<RestartCheck.Peers> peers = new ArrayList<>();
+    public static List<AgentClusterCheck.Peers> peers(Fleet fleet) {
+        List<AgentClusterCheck.Peers> peers = new ArrayList<>();
         for (Cluster cluster : fleet.clusters()) {
             int resyncMinutes =
                     cluster.storageSpacesDirect() ? fleet.assumptions().storageResyncMinutes() : 0;
-            peers.add(new RestartCheck.Peers(cluster.nodes(), resyncMinutes, true, cluster.witnessHost()));
+            peers.add(new AgentClusterCheck.Peers(cluster.nodes(), resyncMinutes, true, cluster.witnessHost()));
         }
 
         return peers;

@@ -6,8 +6,8 @@ import io.hotfleet.node.signal.FaultPeriod;
 import io.hotfleet.node.workflow.Fault;
 import io.hotfleet.node.workflow.Node;
 import io.hotfleet.planner.simulation.AgentAnswer;
+import io.hotfleet.planner.simulation.AgentClusterCheck;
 import io.hotfleet.planner.simulation.FleetDowntimes;
-import io.hotfleet.planner.simulation.RestartCheck;
 import io.hotfleet.rehearsal.scenario.ScenarioScript;
 import io.hotfleet.simulator.client.LiveFeed.Halted;
 import io.hotfleet.simulator.fleet.FleetService.Present;
@@ -81,6 +81,6 @@ class CommandChecks {
                 .filter(peers -> peers.cluster() && peers.machines().contains(machine))
                 .findFirst()
                 .flatMap(cluster ->
-                        RestartCheck.refusal(machine, cluster, Minutes.notBefore(present.nowSeconds()), site));
+                        AgentClusterCheck.refusal(machine, cluster, Minutes.notBefore(present.nowSeconds()), site));
     }
 }

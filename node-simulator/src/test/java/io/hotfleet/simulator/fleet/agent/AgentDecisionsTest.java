@@ -4,7 +4,7 @@ import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hotfleet.node.protocol.UpdateCommand;
-import io.hotfleet.planner.simulation.RestartCheck;
+import io.hotfleet.planner.simulation.AgentClusterCheck;
 import io.hotfleet.rehearsal.scenario.ScenarioScript;
 import io.hotfleet.rest.FleetId;
 import io.hotfleet.simulator.client.LiveFeed.Halted;
@@ -106,7 +106,7 @@ class AgentDecisionsTest {
     private Present asScenario(Instant witnessFails) {
         ScenarioScript.Event failure = new ScenarioScript.Event(
                 witnessFails, null, null, null, 0, NODES, ScenarioScript.Kind.WITNESS_OFFLINE, null, 0, Map.of());
-        RestartCheck.Peers cluster = new RestartCheck.Peers(NODES, RESYNC_MINUTES, true, null);
+        AgentClusterCheck.Peers cluster = new AgentClusterCheck.Peers(NODES, RESYNC_MINUTES, true, null);
         ScenarioScript script =
                 new ScenarioScript(NOW, List.of(failure), List.of(cluster), List.of(), Set.of(), null, true);
         SimulatedFleet scripted = new SimulatedFleet(

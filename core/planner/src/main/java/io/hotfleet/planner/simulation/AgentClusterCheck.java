@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 /// What an agent checks in its own cluster before it begins work that needs a restart, and again just before that
 /// restart: the nodes, the witness and the pool. The scheduler keeps the restarts for updates apart, so only other
 /// downtimes count here. For related machines, an agent asks the engine.
-public final class RestartCheck {
+public final class AgentClusterCheck {
     private static final AgentAnswer NO_WITNESS = AgentAnswer.ofCluster("the witness is not online");
 
-    private RestartCheck() {}
+    private AgentClusterCheck() {}
 
     /// The nodes of a cluster. Scenarios store it as JSON.
     ///
